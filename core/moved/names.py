@@ -44,6 +44,7 @@ RENAMED = {
     "journal.actors": {"fault_author": "author"},
     "journal.events.base": {"Happening": "JournalEvent"},
     "journal.fault_verbs": {"DEEDS": "FAULT_VERBS", "Deed": "FaultVerb"},
+    "kubernetes.apiserver.processing.batch": {"Batch.section": "transaction"},
     "kubernetes.client.agenda": {"Agenda.standing": "ready_count", "Agenda.stand": "mark_ready"},
     "kubernetes.client.calls": {
         "Answers": "Responses",
@@ -76,6 +77,11 @@ RENAMED = {
     "simulator.engine.history.forks": {"NothingKept": "NoCheckpoint"},
     "simulator.engine.history.retention": {"mend": "repair_bootstrap", "keep_up": "run_retention"},
     "simulator.engine.history.temporary_clusters": {"lent": "temporary_cluster"},
+    "simulator.engine.host_calls.etcd_operations": {
+        "transaction": "open_transaction",
+        "Serving.section": "transaction",
+    },
+    "simulator.engine.host_calls.etcd_startup": {"Start.section": "transaction"},
     "simulator.engine.injection.chaos": {"Programmes": "ExperimentRunner"},
     "simulator.engine.injection.dropped_events": {"Lapse": "DroppedEvent", "Lapses": "DroppedEvents"},
     "simulator.engine.injection.node_drain": {"give_up": "stop_drain"},
@@ -90,6 +96,7 @@ RENAMED = {
     },
     "simulator.engine.loop.drive": {"Deed": "LoopWrite"},
     "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker"},
+    "simulator.faults.acts": {"Act.section": "transaction"},
     "simulator.faults.experiments.parsing": {
         "ACTS_MAX": "ACTIONS_MAX",
         "UNDONE": "UNDO_VERBS",

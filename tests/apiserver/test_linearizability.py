@@ -265,8 +265,8 @@ class Run:
 
     def compact(self) -> None:
         server = self.servers[0]
-        with server.group.transaction() as section, suppress(LookupError):
-            section.compact(max(1, self.logged - self.random.choice((0, 5, 30))))
+        with server.group.transaction() as transaction, suppress(LookupError):
+            transaction.compact(max(1, self.logged - self.random.choice((0, 5, 30))))
         self.follow_log()
 
     def repair(self) -> None:
@@ -340,8 +340,8 @@ def test_the_runs_are_eventful(seed: int) -> None:
 
 
 def test_a_server_is_caught_that_acknowledges_a_write_before_its_commit(monkeypatch: pytest.MonkeyPatch) -> None:
-    def outcome(section: Transaction, pending: Pending) -> Outcome:
-        return Change(section.revision + 1, pending.key, None, 0, 0, 0, "", 0, section.now)
+    def outcome(transaction: Transaction, pending: Pending) -> Outcome:
+        return Change(transaction.revision + 1, pending.key, None, 0, 0, 0, "", 0, transaction.now)
 
     monkeypatch.setattr(Transaction, "outcome", outcome)
     run = Run(0).go(50)

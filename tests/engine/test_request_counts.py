@@ -23,12 +23,12 @@ def exchange(time: float, outcome: str = "answered", status: int = 200, seconds:
 
 def written(exchanges: list[Exchange], speed: float = 1.0, *, save_each: bool = False) -> list[RequestsCounted]:
     entries: list[RequestsCounted] = []
-    section, counts = SimpleNamespace(record=entries.append), RequestCounts(Agenda(0.0), lambda: speed)
+    transaction, counts = SimpleNamespace(record=entries.append), RequestCounts(Agenda(0.0), lambda: speed)
     for one in exchanges:
         counts.count(one)
         if save_each:
-            counts.save(section, one.time)
-    counts.save(section, 1e9)
+            counts.save(transaction, one.time)
+    counts.save(transaction, 1e9)
     return [entry for entry in entries if isinstance(entry, RequestsCounted)]
 
 

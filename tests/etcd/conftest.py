@@ -30,14 +30,14 @@ class Store:
         self.wait(0)
 
     def write(self, *keys: str, expected: int | None = None) -> list[Outcome]:
-        with self.group.transaction() as section:
-            return section.propose([put(key, expected=expected) for key in keys])
+        with self.group.transaction() as transaction:
+            return transaction.propose([put(key, expected=expected) for key in keys])
 
     def wait(self, seconds: float) -> list[Change]:
         """Let time pass; what was applied meanwhile."""
         self.now += seconds
-        with self.group.transaction() as section:
-            return list(section.changes)
+        with self.group.transaction() as transaction:
+            return list(transaction.changes)
 
     def fault(self, verb: str, target: str, peer: str = "") -> Done:
         return act(self.cluster, verb, target, peer, now=lambda cluster: self.now)

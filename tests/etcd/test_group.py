@@ -117,8 +117,8 @@ def test_a_member_behind_the_compacted_log_gets_a_snapshot(store: Store) -> None
     victim = store.others[0]
     store.fault("kill", victim)
     store.write("a", "b", "c")
-    with store.group.transaction() as section:
-        section.compact(2)
+    with store.group.transaction() as transaction:
+        transaction.compact(2)
     store.fault("restart", victim)
     store.wait(ELECTION)
     assert store.member(victim)["snapshot_index"] > 0
@@ -126,12 +126,12 @@ def test_a_member_behind_the_compacted_log_gets_a_snapshot(store: Store) -> None
 
 
 def test_a_read_needs_a_majority(store: Store) -> None:
-    with store.group.transaction() as section:
-        assert section.confirm_read()
+    with store.group.transaction() as transaction:
+        assert transaction.confirm_read()
     for name in store.others:
         store.fault("pause", name)
-    with store.group.transaction() as section:
-        assert not section.confirm_read()
+    with store.group.transaction() as transaction:
+        assert not transaction.confirm_read()
 
 
 def test_a_settled_group_does_not_tick(store: Store) -> None:
@@ -144,15 +144,15 @@ def test_another_process_sees_the_same_members(store: Store) -> None:
     other = Group(store.cluster.pk, lambda cluster: store.now)
     for turn in range(4):
         group = (store.group, other)[turn % 2]
-        with group.transaction() as section:
-            assert succeeded(section.propose([put(f"k{turn}")]))
+        with group.transaction() as transaction:
+            assert succeeded(transaction.propose([put(f"k{turn}")]))
     assert store.status()["members"][0]["commit"] == 5
 
 
 def test_what_was_rolled_back_did_not_happen(store: Store) -> None:
     def fail_after_writing() -> None:
-        with store.group.transaction() as section:
-            section.propose([put("gone")])
+        with store.group.transaction() as transaction:
+            transaction.propose([put("gone")])
             raise RuntimeError
 
     with pytest.raises(RuntimeError):
@@ -176,11 +176,11 @@ def test_members_and_the_failures_they_survive(store_of: Callable[[int], Store],
 def test_a_watched_group_tells_its_commits_while_members_leave(store: Store) -> None:
     group = Group(store.cluster.pk, lambda cluster: store.now, watched=lambda cluster: True)
     follower = store.others[0]
-    with group.transaction() as section:
-        leaving = section.member(follower)
+    with group.transaction() as transaction:
+        leaving = transaction.member(follower)
         assert leaving is not None
-        section.propose([put("a")])
-        membership.remove(section, leaving)
+        transaction.propose([put("a")])
+        membership.remove(transaction, leaving)
     told = {entry.event.member for entry in of_kinds(store.cluster.pk, 0, ["raft.commit"])}
     assert told == {row["name"] for row in store.status()["members"]}
 
@@ -209,8 +209,8 @@ def test_old_revisions_are_readable_until_compacted(store: Store) -> None:
     assert history.get(store.cluster, "/registry/configmaps/a", 1).version == 1
     assert [change.revision for change in history.range_at(store.cluster, "/registry/", 3)[0]] == [2, 3]
     assert history.range_at(store.cluster, "/registry/", 3, limit=1)[1] == 2
-    with store.group.transaction() as section:
-        section.compact(2)
+    with store.group.transaction() as transaction:
+        transaction.compact(2)
     store.cluster.refresh_from_db()
     with pytest.raises(CompactedError):
         history.get(store.cluster, "/registry/configmaps/a", 1)

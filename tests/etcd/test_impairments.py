@@ -24,10 +24,10 @@ def impair(store: Store, *lines: str) -> None:
 def await_outcome(store: Store, outcome: Outcome, seconds: float = 7.0) -> Outcome:
     deadline = store.now + seconds
     while isinstance(outcome, Pending) and store.now < deadline:
-        with store.group.transaction() as section:
-            outcome = section.outcome(outcome)
+        with store.group.transaction() as transaction:
+            outcome = transaction.outcome(outcome)
             if isinstance(outcome, Pending):
-                store.now = section.next_event
+                store.now = transaction.next_event
     return outcome
 
 
@@ -135,9 +135,9 @@ def test_jitter_reorders_messages(store: Store) -> None:
 def test_messages_and_uncommitted_entries_are_bounded(store: Store) -> None:
     leader = store.leader
     impair(store, "hold etcd")
-    with store.group.transaction() as section:
+    with store.group.transaction() as transaction:
         for _ in range(INBOX_MAX + 1):
-            section.force_timeout(leader)
+            transaction.force_timeout(leader)
     assert len(store.status()["in_flight"]) == 2 * INBOX_MAX
     store.write(*map(str, range(UNCOMMITTED_MAX)))
     assert store.write("one-more") == [Failure.NO_LEADER]
@@ -152,7 +152,7 @@ def test_a_healed_cluster_settles_and_records_nothing_more(store: Store) -> None
     impair(store, "clear etcd")
     store.wait(3)
     recorded = JournalEntry.objects.count()
-    with store.group.transaction() as section:
-        assert (section.wait, section.is_timed) == (None, False)
+    with store.group.transaction() as transaction:
+        assert (transaction.wait, transaction.is_timed) == (None, False)
     assert isinstance(*store.write("b"), Change)
     assert JournalEntry.objects.count() == recorded

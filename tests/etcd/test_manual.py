@@ -10,16 +10,16 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def campaign(store: Store, name: str) -> None:
-    with store.group.transaction() as section:
-        section.force_timeout(name)
+    with store.group.transaction() as transaction:
+        transaction.force_timeout(name)
 
 
 def deliver(store: Store, *links: tuple[str, str]) -> None:
     """Deliver the oldest message on each link, in turn."""
     for link in links:
         id = next(one["id"] for one in store.status()["in_flight"] if (one["from"], one["to"]) == link)
-        with store.group.transaction() as section:
-            section.deliver(id)
+        with store.group.transaction() as transaction:
+            transaction.deliver(id)
 
 
 def deliver_all(store: Store) -> None:
@@ -29,9 +29,9 @@ def deliver_all(store: Store) -> None:
 
 def drop_all(store: Store) -> None:
     messages = store.status()["in_flight"]
-    with store.group.transaction() as section:
+    with store.group.transaction() as transaction:
         for message in messages:
-            section.drop(message["id"])
+            transaction.drop(message["id"])
 
 
 def standing(store: Store, name: str) -> tuple[str, int, str | None]:
@@ -64,16 +64,16 @@ def test_a_minority_log_is_overwritten(store: Store) -> None:
     deliver_all(store)
     assert store.member(old)["log"][-1] == (2, 1, "/registry/configmaps/lost")
     assert store.member(new)["log"][-1] == (2, 2, "")
-    with store.group.transaction() as section:
-        section.propose_empty(old)
+    with store.group.transaction() as transaction:
+        transaction.propose_empty(old)
     assert store.member(old)["log"][-1] == (3, 1, "")
     store.fault("heal", old)
     campaign(store, new)
     deliver_all(store)
     assert store.member(old)["log"] == store.member(new)["log"]
     assert isinstance(lost, Pending)
-    with store.group.transaction() as section:
-        assert section.outcome(lost) == lost
+    with store.group.transaction() as transaction:
+        assert transaction.outcome(lost) == lost
 
 
 @pytest.mark.parametrize("pre_vote", [True, False])
@@ -97,8 +97,8 @@ def test_appends_that_are_delivered_out_of_order_are_rejected_and_sent_again(sto
     store.write("a")
     store.write("b")
     _, second = (one["id"] for one in store.status()["in_flight"] if one["to"] == follower)
-    with store.group.transaction() as section:
-        section.deliver(second)
+    with store.group.transaction() as transaction:
+        transaction.deliver(second)
     response = store.status()["in_flight"][-1]
     assert (response["type"], response["reject"], response["due"]) == ("MsgAppResp", True, None)
     store.fault("clear", "etcd")
@@ -110,8 +110,8 @@ def test_leadership_transfer(store: Store, fault: tuple[str, ...]) -> None:
     successor = store.others[1]
     if fault:
         store.fault(*fault)
-    with store.group.transaction() as section:
-        assert section.transfer_leadership(successor) is not bool(fault)
+    with store.group.transaction() as transaction:
+        assert transaction.transfer_leadership(successor) is not bool(fault)
     store.wait(1)
     assert (store.leader, store.member(successor)["term"]) == (successor, 2)
 
@@ -120,8 +120,8 @@ def test_a_transfer_to_an_unreachable_member_is_given_up(store: Store) -> None:
     leader, (successor, _) = store.leader, store.others
     store.fault("split", "etcd", successor)
     store.wait(5)
-    with store.group.transaction() as section:
-        assert not section.transfer_leadership(successor)
+    with store.group.transaction() as transaction:
+        assert not transaction.transfer_leadership(successor)
     store.wait(1.1)
     assert store.leader == leader
     assert isinstance(*store.write("a"), Change)
@@ -130,12 +130,12 @@ def test_a_transfer_to_an_unreachable_member_is_given_up(store: Store) -> None:
 def test_refusals(store: Store) -> None:
     leader, (stopped, follower) = store.leader, store.others
     store.fault("kill", stopped)
-    with store.group.transaction() as section:
+    with store.group.transaction() as transaction:
         with pytest.raises(ValueError, match="message 7 is not in flight"):
-            section.deliver(7)
+            transaction.deliver(7)
         with pytest.raises(ValueError, match="is not running"):
-            section.force_timeout(stopped)
+            transaction.force_timeout(stopped)
         with pytest.raises(ValueError, match="is not a leader"):
-            section.propose_empty(follower)
+            transaction.propose_empty(follower)
         with pytest.raises(ValueError, match="is already the leader"):
-            section.transfer_leadership(leader)
+            transaction.transfer_leadership(leader)

@@ -1,10 +1,11 @@
-"""The members that a process keeps between sections are always the ones that their rows describe."""
+"""The members that a process keeps between transactions are always the ones that their rows describe."""
 
 from collections.abc import Callable
 from itertools import combinations, cycle
 
 import pytest
-from django.db import connection, transaction
+from django.db import connection
+from django.db.transaction import atomic, set_rollback
 from django.test.utils import CaptureQueriesContext
 
 from core.journal.events import Committed, RaftMessage
@@ -23,9 +24,9 @@ def process(store: Store) -> Group:
 
 def write(group: Group, key: str, expected: int | None = None) -> int:
     """Return the index of the new entry."""
-    with group.transaction() as section:
-        section.propose([put(key, expected=expected)])
-        return section.log_end[1]
+    with group.transaction() as transaction:
+        transaction.propose([put(key, expected=expected)])
+        return transaction.log_end[1]
 
 
 def play(processes: Callable[[Store], Callable[[], Group]]) -> list[object]:
@@ -62,15 +63,15 @@ def test_a_write_takes_six_statements_if_no_other_process_wrote(store: Store) ->
 
 def test_an_entry_without_a_revision_is_noticed(store: Store) -> None:
     index = write(store.group, "a")
-    with Group(store.cluster.pk, lambda cluster: store.now).transaction() as section:
-        assert section.propose([put("a", expected=0)]) == [Failure.COMPARE]
+    with Group(store.cluster.pk, lambda cluster: store.now).transaction() as transaction:
+        assert transaction.propose([put("a", expected=0)]) == [Failure.COMPARE]
     assert write(store.group, "b") == index + 2
 
 
-def test_a_section_that_fails_leaves_nothing_behind(store: Store) -> None:
+def test_a_transaction_that_fails_leaves_nothing_behind(store: Store) -> None:
     def fail() -> None:
-        with store.group.transaction() as section:
-            section.propose([put("b")])
+        with store.group.transaction() as transaction:
+            transaction.propose([put("b")])
             raise LookupError
 
     index = write(store.group, "a")
@@ -81,25 +82,25 @@ def test_a_section_that_fails_leaves_nothing_behind(store: Store) -> None:
 
 def test_an_outer_rollback_is_noticed_although_the_revision_returns(store: Store) -> None:
     index = write(store.group, "a")
-    with transaction.atomic():
+    with atomic():
         store.write("b")
-        transaction.set_rollback(True)
-    with Group(store.cluster.pk, lambda cluster: store.now).transaction() as section:
-        outcomes = section.propose([put("a", expected=0), put("c")])
+        set_rollback(True)
+    with Group(store.cluster.pk, lambda cluster: store.now).transaction() as transaction:
+        outcomes = transaction.propose([put("a", expected=0), put("c")])
     assert isinstance(outcomes[1], Change)
     assert write(store.group, "d") == index + 3
 
 
-def test_a_fault_that_the_last_section_stored_unsettles_the_next(store: Store) -> None:
-    with store.group.transaction() as section:
-        for one, other in combinations(section.members, 2):
+def test_a_fault_that_the_last_transaction_stored_unsettles_the_next(store: Store) -> None:
+    with store.group.transaction() as transaction:
+        for one, other in combinations(transaction.members, 2):
             Fault.objects.create(
                 cluster=store.cluster, kind=PARTITION, target=one.name, peer=other.name, since=store.now
             )
-        section.cluster.topology += 1
-        Cluster.objects.update(topology=section.cluster.topology)
-    with store.group.transaction() as section:
-        assert not section._was_settled
+        transaction.cluster.topology += 1
+        Cluster.objects.update(topology=transaction.cluster.topology)
+    with store.group.transaction() as transaction:
+        assert not transaction._was_settled
 
 
 @pytest.mark.parametrize("kind", [RaftMessage, Committed])

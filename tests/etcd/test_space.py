@@ -19,8 +19,8 @@ pytestmark = pytest.mark.django_db
 
 
 def operate(world: World, operation: Callable[[Transaction], object]) -> None:
-    with world.host.server.group.transaction() as section:
-        operation(section)
+    with world.host.server.group.transaction() as transaction:
+        operation(transaction)
     world.cluster.refresh_from_db()
 
 
@@ -50,7 +50,10 @@ def test_the_alarm_returns_unless_every_member_is_compacted_and_defragmented(com
     operate(world, space.fill)
     if compacts:
         operate(world, space.compact)
-    operate(world, lambda section: [space.defragment(section, member) for member in section.members[:defragmented]])
+    operate(
+        world,
+        lambda transaction: [space.defragment(transaction, member) for member in transaction.members[:defragmented]],
+    )
     operate(world, space.disarm)
 
     if is_cured:

@@ -81,8 +81,8 @@ def test_a_learner_counts_for_nothing(world: World) -> None:
 
 
 def test_a_member_joins_by_snapshot_when_the_log_does_not_go_back(world: World) -> None:
-    with world.host.server.group.transaction() as section:
-        section.compact(section.revision)
+    with world.host.server.group.transaction() as transaction:
+        transaction.compact(transaction.revision)
     do(world, "add etcd-3", "promote etcd-3")
     row = next(row for row in group_status(world.cluster.pk)["members"] if row["name"] == "etcd-3")
     assert row["snapshot_index"] > 0
@@ -136,8 +136,8 @@ def test_etcd_refuses_in_its_own_words(world: World, first: list[str], line: str
 
 def test_a_learner_that_is_behind_is_not_promoted(world: World) -> None:
     do(world, "add etcd-3", "kill etcd-3")
-    with world.host.server.group.transaction() as section:
-        section.propose([put(f"missed-{number}") for number in range(200)])
+    with world.host.server.group.transaction() as transaction:
+        transaction.propose([put(f"missed-{number}") for number in range(200)])
     assert refusal(world, "promote etcd-3") == NOT_IN_SYNC
     do(world, "restart etcd-3", "promote etcd-3")
 

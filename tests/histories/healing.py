@@ -16,8 +16,8 @@ from tests.histories.writes import Client
 
 def undo_commands(cluster: Cluster) -> list[Command]:
     """Return the command that ends each active fault. Machines come first, because their processes need them."""
-    with Group(cluster.pk, WallClock().now).transaction() as section:
-        commands = filter(None, map(undo_of, active_faults(section).values()))
+    with Group(cluster.pk, WallClock().now).transaction() as transaction:
+        commands = filter(None, map(undo_of, active_faults(transaction).values()))
     return sorted(commands, key=lambda command: (not command[1].startswith("node/"), command))
 
 
@@ -28,10 +28,10 @@ def replacements(cluster: Cluster) -> Iterator[Command]:
         yield "add", "node/worker-5", ""
     if not cluster.is_kubeadm:
         return
-    with Group(cluster.pk, WallClock().now).transaction() as section:
-        learners = belonging(section.members).learners
+    with Group(cluster.pk, WallClock().now).transaction() as transaction:
+        learners = belonging(transaction.members).learners
     for name in filter(None, map(member_on, nodes)):
-        member = section.member(name)
+        member = transaction.member(name)
         if member is None:
             yield "add", name, ""
         elif member.hard_state.blank:

@@ -60,8 +60,8 @@ def test_an_exercise_that_hides_anything_hides_every_cause(client, hidden):
 
 def test_the_set_up_of_a_lab_step_is_not_named():
     world = crashing()
-    with Group(world.cluster.pk, world.clock.now).transaction() as section:
-        section.record(Continued("setup", world.cluster.name))
+    with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
+        transaction.record(Continued("setup", world.cluster.name))
     assert [(each["cause"], each["cause_state"]) for each in agreed_incidents(world)] == [(None, "hidden")]
     earlier = world.now - world.cluster.started - 5
     assert "hides the cause" in get(world, f"outlook.json?at={earlier}").json()["pane"]
@@ -69,8 +69,8 @@ def test_the_set_up_of_a_lab_step_is_not_named():
 
 def test_a_change_after_a_set_up_is_named_although_the_clock_was_paused():
     world = web_cluster()
-    with Group(world.cluster.pk, world.clock.now).transaction() as section:
-        section.record(Continued("setup", world.cluster.name))
+    with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
+        transaction.record(Continued("setup", world.cluster.name))
     change(world, "web", image="nginx:nope-x")
     world.run(30)
     assert causes(world) == ["update Deployment web"]
@@ -78,9 +78,9 @@ def test_a_change_after_a_set_up_is_named_although_the_clock_was_paused():
 
 def test_a_cause_before_the_kept_history_says_so():
     world = crashing()
-    with Group(world.cluster.pk, world.clock.now).transaction() as section:
-        section.compact(section.revision)
-        section.forget(section.revision)
+    with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
+        transaction.compact(transaction.revision)
+        transaction.forget(transaction.revision)
     world.run(15)
     assert causes(world) == [None]
     assert "older than the history" in why(world)

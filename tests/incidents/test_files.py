@@ -97,8 +97,8 @@ def test_a_pod_that_edits_a_host_path_is_the_actor(world):
 
 def test_an_edit_at_the_very_end_of_a_set_up_is_hidden(world):
     ssh(world, CONTROL, TYPO, login="")
-    with Group(world.cluster.pk, world.clock.now).transaction() as section:
-        section.record(Continued("setup", world.cluster.name))
+    with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
+        transaction.record(Continued("setup", world.cluster.name))
     world.run(40)
     assert causes(world) == [None]
 

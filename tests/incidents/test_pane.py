@@ -100,8 +100,8 @@ def test_a_report_reads_the_past_only_once():
 def test_an_exercise_hides_the_cause_of_an_ended_incident():
     world = recovered()
     assert "Deployment catalog" in get(world, SEEN).json()["pane"]
-    with Group(world.cluster.pk, world.clock.now).transaction() as section:
-        section.record(Continued("setup", world.cluster.name))
+    with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
+        transaction.record(Continued("setup", world.cluster.name))
     assert "hides the cause" in get(world, SEEN).json()["pane"]
     Programme.objects.create(cluster=world.cluster, began=world.now, hides=[CAUSES])
     assert get(world, SEEN).json() == {}

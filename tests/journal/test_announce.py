@@ -7,15 +7,17 @@ from core.journal import Announcement, announce, announce_end, on_announcement, 
 from core.models import Cluster
 
 
-def section(*keys: str) -> Any:
+def transaction(*keys: str) -> Any:
     cluster = Cluster(pk=7, revision=12, journal_seq=34)
     return SimpleNamespace(cluster=cluster, changes=[SimpleNamespace(key=key) for key in keys])
 
 
-def test_a_section_announces_what_it_changed_by_the_names_that_watches_have() -> None:
+def test_a_transaction_announces_what_it_changed_by_the_names_that_watches_have() -> None:
     heard: list[Announcement] = []
     unlisten = on_announcement(heard.append)
-    announce(section("/registry/minions/worker-1", "/registry/services/specs/default/web", "/registry/pods/default/a"))
+    announce(
+        transaction("/registry/minions/worker-1", "/registry/services/specs/default/web", "/registry/pods/default/a")
+    )
     unlisten()
     assert heard == [Announcement(7, 12, 34, frozenset({"nodes", "services", "pods"}))]
 

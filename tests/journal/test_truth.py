@@ -113,7 +113,7 @@ def test_raft_messages_that_were_too_many_are_told_as_a_number() -> None:
     world = watched(members=7, workers=0)
     (*_, leader) = [event.member for event in told(world, RoleChanged) if event.role == "leader"]
     act(world.cluster, "kill", leader, now=world.clock.now)
-    world.clock.time += 10  # a whole election in one section
+    world.clock.time += 10  # a whole election in one transaction
     world.create("configmaps", config_map("a"))
     (dropped,) = told(world, Dropped)
     assert dropped.of == "raft.message"

@@ -60,9 +60,9 @@ def test_who_thinks_for_long_can_still_pass():
     world = World(workers=0)
     began = mark(moment_of(world))
     for _ in range(110):
-        with world.host.server.group.transaction() as section:
+        with world.host.server.group.transaction() as transaction:
             for _ in range(100):
-                section.record(Relisted("nodes", 1, 0))
+                transaction.record(Relisted("nodes", 1, 0))
     act(world.cluster, "kill", "etcd-0", now=world.clock.now)
     killed = Expression("journal.exists(e, e.kind == 'fault' && e.verb == 'kill')")
     assert CelContext(moment_of(world), began).ask(killed) is True

@@ -77,8 +77,8 @@ def test_a_failed_commit_announces_nothing_and_the_work_is_done_again(ids, annou
 
 
 def test_one_clusters_error_leaves_the_others_alone(ids, announced, monkeypatch):
-    def save(host, section, save=Host.save):
-        save(host, section)
+    def save(host, transaction, save=Host.save):
+        save(host, transaction)
         if host.cluster_id == ids[1]:
             raise RuntimeError("a bug")
 

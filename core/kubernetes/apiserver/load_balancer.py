@@ -51,12 +51,12 @@ class LoadBalancer:
         self._servers: list[Component] = []
         self._is_healthy = False
 
-    def route(self, section: Transaction, *, is_external: bool = False) -> Problem:
+    def route(self, transaction: Transaction, *, is_external: bool = False) -> Problem:
         """Send the requests of a transaction through the selected server's member, and return that server's problem.
 
         Only clients outside the cluster wait for a slow member: a control loop needs a response before its watch event.
         """
-        cluster = section.cluster
+        cluster = transaction.cluster
         if not cluster.is_kubeadm or (cluster.topology == self._topology and self._is_healthy):
             return Problem.NONE
         if cluster.topology != self._topology:
@@ -64,11 +64,11 @@ class LoadBalancer:
         self._is_healthy = False
         if not self._servers:  # only the simulator itself sends requests, such as those that create the cluster
             return Problem.NONE
-        conditions = section.wires.conditions
-        problems = health.problems(section.members, conditions)
+        conditions = transaction.wires.conditions
+        problems = health.problems(transaction.members, conditions)
         server = select(self._servers, problems)
         problem = etcd_problem(server, problems)
         self._is_healthy = not (problem or conditions.cut or conditions.is_timed)
-        section.is_unreachable = problem.blocks_requests
-        section.endpoint = member_of(server) if is_external else ""
+        transaction.is_unreachable = problem.blocks_requests
+        transaction.endpoint = member_of(server) if is_external else ""
         return problem

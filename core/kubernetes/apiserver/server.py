@@ -1,4 +1,4 @@
-"""One request after another through the stages, many requests in one critical section.
+"""One request after another through the stages, many requests in one transaction.
 
 `ApiServer` is this process's API server for one cluster. It is stateless but for its watch cache, its memory of
 authorization decisions and the number of its answers. `execute` decides requests of any kind under the cluster's
@@ -87,7 +87,7 @@ class ApiServer:
     detach      receives a request that waits for a webhook although its sender does not follow up
     """
 
-    BATCH = 60  # requests in one critical section, so that it stays well under 50 ms
+    BATCH = 60  # requests in one transaction, so that it stays well under 50 ms
 
     def __init__(
         self,
@@ -183,7 +183,7 @@ class ApiServer:
     ) -> list[Obj | ApiError]:
         """Answer each request, in order; a failed one does not disturb the others. Objects are shared: do not mutate.
 
-        `also` runs first inside each critical section; what it raises abandons the section.
+        `also` runs first inside each transaction; what it raises abandons the transaction.
         """
         answers: list[Obj | ApiError] = []
         for start in range(0, max(len(requests), 1), self.batch_max):
@@ -220,13 +220,13 @@ class ApiServer:
         self, writes: Sequence[InFlight], also: Callable[[Transaction], None] | None
     ) -> list[Obj | ApiError]:
         """Let etcd catch up, and answer each write again. One that lost a race and has no precondition is decided anew."""
-        with self.group.transaction() as section:
+        with self.group.transaction() as transaction:
             if also is not None:
-                also(section)
-            ended = [write for write in writes if write.update(section)]
-            lost = [write for write in ended if write.decision.is_outdated and section.now < write.deadline]
-            self._finish(section, [write.decision for write in ended], [write.decision for write in lost])
-        self._publish(section)
+                also(transaction)
+            ended = [write for write in writes if write.update(transaction)]
+            lost = [write for write in ended if write.decision.is_outdated and transaction.now < write.deadline]
+            self._finish(transaction, [write.decision for write in ended], [write.decision for write in lost])
+        self._publish(transaction)
         anew = self.execute([write.decision.request for write in lost], also) if lost else []
         for write, answer in zip(lost, anew, strict=True):
             write.decision.answer = answer
@@ -262,11 +262,11 @@ class ApiServer:
         self._answered_aside(trace, answer)
 
     def tell_asides(self) -> None:
-        """Journal what was answered without a section, for whoever watches and would hear of it only with the next write."""
+        """Journal what was answered without a transaction, for whoever watches and would hear of it only with the next write."""
         if self.asides:
-            with self.group.transaction() as section:
-                self.asides.journal(section, watched=self.watched(section.cluster))
-            self._publish(section)
+            with self.group.transaction() as transaction:
+                self.asides.journal(transaction, watched=self.watched(transaction.cluster))
+            self._publish(transaction)
 
     def _answered_aside(self, trace: Trace, answer: Obj | ApiError) -> None:
         trace.conclude(answer)
@@ -287,19 +287,19 @@ class ApiServer:
         """Whether a read now is linearizable. While nothing is broken that is certain; otherwise the quorum is asked."""
         if not self.is_broken():
             return True
-        with self.group.transaction() as section:
-            self.load_balancer.route(section)
-            confirmed = section.confirm_read()
-        self._publish(section)
+        with self.group.transaction() as transaction:
+            self.load_balancer.route(transaction)
+            confirmed = transaction.confirm_read()
+        self._publish(transaction)
         return confirmed
 
     def passes_etcd_check(self) -> bool:
         """Whether the check `etcd` of the health endpoints passes. It waits long enough for an election."""
         if not self.is_broken():
             return True
-        with self.group.transaction() as section:
-            passes = section.verdict().quorum and not self.load_balancer.route(section)
-        self._publish(section)
+        with self.group.transaction() as transaction:
+            passes = transaction.verdict().quorum and not self.load_balancer.route(transaction)
+        self._publish(transaction)
         return passes
 
     def is_broken(self) -> bool:
@@ -352,7 +352,7 @@ class ApiServer:
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None, attempt: int = 0
     ) -> list[Obj | ApiError]:
         """Answer one batch. Between its transactions, do the work that deferred requests wait for."""
-        answers, steps = self._section(requests, also, attempt), BATCH_STEPS
+        answers, steps = self._run_transaction(requests, also, attempt), BATCH_STEPS
         waiting = requests[len(answers) :]
         waits: dict[int, WebhookWait] = {}
         while waiting:
@@ -361,7 +361,7 @@ class ApiServer:
             waits |= {id(wait.request): wait for wait in evaluating}
             waits |= self._call_webhooks([request for request in waiting if id(request) not in waits])
             if waiting := [request for request in waiting if id(request) not in waits]:
-                decided = self._section(waiting, also, attempt)
+                decided = self._run_transaction(waiting, also, attempt)
                 answers, waiting = answers + decided, waiting[len(decided) :]
         if waits:
             others = iter(answers)
@@ -393,25 +393,25 @@ class ApiServer:
                 self.detach(wait)
         return waits
 
-    def _section(
+    def _run_transaction(
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None, attempt: int
     ) -> list[Obj | ApiError]:
         """Decide the requests under the cluster's lock, commit their changes at once, and answer them.
 
         There are no answers from the first deferred request on.
         """
-        with self.group.transaction() as section:
+        with self.group.transaction() as transaction:
             if also is not None:
-                also(section)
-            must_hurry = section.is_timed and any(not (one.is_read or one.can_wait) for one in requests)
-            self.load_balancer.route(section, is_external=also is None and not must_hurry)
-            with section.without_delays() if must_hurry else nullcontext():
-                decisions, stored = self._propose(section, requests, attempt, can_wait=not must_hurry)
-            if not stored and want_newest(decisions) and self.is_broken() and not section.confirm_read():
+                also(transaction)
+            must_hurry = transaction.is_timed and any(not (one.is_read or one.can_wait) for one in requests)
+            self.load_balancer.route(transaction, is_external=also is None and not must_hurry)
+            with transaction.without_delays() if must_hurry else nullcontext():
+                decisions, stored = self._propose(transaction, requests, attempt, can_wait=not must_hurry)
+            if not stored and want_newest(decisions) and self.is_broken() and not transaction.confirm_read():
                 withdraw_reads(decisions)
             outdated = [decision for decision in decisions if decision.is_outdated and attempt < RETRIES]
-            self._finish(section, decisions, outdated)
-        self._publish(section, stored)
+            self._finish(transaction, decisions, outdated)
+        self._publish(transaction, stored)
         self.has_deferred |= len(decisions) < len(requests)
         if outdated:
             anew = self._answer([decision.request for decision in outdated], also, attempt + 1)
@@ -420,21 +420,21 @@ class ApiServer:
         return [decision.answer for decision in decisions]
 
     def _propose(
-        self, section: Transaction, requests: Sequence[Request], attempt: int, *, can_wait: bool
+        self, transaction: Transaction, requests: Sequence[Request], attempt: int, *, can_wait: bool
     ) -> tuple[list[Decision], dict[int, Obj]]:
         """Decide the requests and propose their writes. Return the decisions, and the stored objects by revision."""
-        self.cache.catch_up(section.revision)
-        is_timed, is_told = section.is_timed, self.watched(section.cluster)
-        # Sections with writes in flight share a revision, and must not draw the same names and UIDs.
-        seed = f"{section.cluster.seed}:{section.revision}:{attempt}{section.log_end if is_timed else ''}"
-        batch = Batch(section, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
-        batch.configuration = self.configuration.of(section.cluster)
+        self.cache.catch_up(transaction.revision)
+        is_timed, is_told = transaction.is_timed, self.watched(transaction.cluster)
+        # Transactions with writes in flight share a revision, and must not draw the same names and UIDs.
+        seed = f"{transaction.cluster.seed}:{transaction.revision}:{attempt}{transaction.log_end if is_timed else ''}"
+        batch = Batch(transaction, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
+        batch.configuration = self.configuration.of(transaction.cluster)
         batch.write_filter = self.write_filter
         for request in requests:
-            request.received = request.received or section.now
+            request.received = request.received or transaction.now
         traces = [Trace(request, self.stopwatch, is_told) for request in requests]
         decisions = decide_all(traces, batch, isolated=is_timed and can_wait)
-        outcomes = section.propose(batch.ops)
+        outcomes = transaction.propose(batch.ops)
         if is_timed and can_wait:
             track(decisions, batch, outcomes)
             return decisions, {}
@@ -445,34 +445,34 @@ class ApiServer:
 
         Each write has a resource, the stored object and the new one. None stands for an object that does not exist.
         """
-        with self.group.transaction() as section, section.without_delays():
-            self.cache.catch_up(section.revision)
-            batch = Batch(section, self.cache, self.authorizer, self.admitted, section.revision)
-            batch.configuration = self.configuration.of(section.cluster)
+        with self.group.transaction() as transaction, transaction.without_delays():
+            self.cache.catch_up(transaction.revision)
+            batch = Batch(transaction, self.cache, self.authorizer, self.admitted, transaction.revision)
+            batch.configuration = self.configuration.of(transaction.cluster)
             try:
                 for resource, old, new in writes:
                     batch.overwrite(resource, old, new)
             except ApiError:  # the store is full
                 return False
             revision = batch.revision
-            section.propose(batch.ops)
-        self._publish(section)
+            transaction.propose(batch.ops)
+        self._publish(transaction)
         return self.cache.revision >= revision
 
     def catch_up_store(self, also: Callable[[Transaction], None]) -> float | None:
         """Let the store's own time pass: elections, heartbeats of an unsettled group. In how many virtual seconds there is
         more to come; None: nothing is, until somebody breaks or heals something."""
-        with self.group.transaction() as section:
-            also(section)
-            wait = section.wait
-        self._publish(section)
+        with self.group.transaction() as transaction:
+            also(transaction)
+            wait = transaction.wait
+        self._publish(transaction)
         return wait
 
-    def _publish(self, section: Transaction, stored: dict[int, Obj] | None = None) -> None:
+    def _publish(self, transaction: Transaction, stored: dict[int, Obj] | None = None) -> None:
         """Put what was committed into the cache, and tell the world if anything happened."""
-        self.cache.apply(section.changes, stored)
-        if section.changes or section.minutes:
-            announce(section)
+        self.cache.apply(transaction.changes, stored)
+        if transaction.changes or transaction.minutes:
+            announce(transaction)
 
     def conclude(self, request: Request, answer: ApiError) -> None:
         """A request that waited is not tried again, and answered as its last try was: told to whom it was told to wait."""
@@ -481,21 +481,21 @@ class ApiServer:
         waiting = request.waiting
         if waiting is None or not waiting.entry:
             return
-        with self.group.transaction() as section:
-            conclude(section, waiting.told, waiting)
-        self._publish(section)
+        with self.group.transaction() as transaction:
+            conclude(transaction, waiting.told, waiting)
+        self._publish(transaction)
 
-    def _finish(self, section: Transaction, decisions: Sequence[Decision], again: Sequence[Decision]) -> None:
+    def _finish(self, transaction: Transaction, decisions: Sequence[Decision], again: Sequence[Decision]) -> None:
         """Complete the traces with what was answered, count that, and journal it while somebody watches; but not those of
         `again`, which are decided anew."""
-        self.asides.journal(section, watched=self.watched(section.cluster))
+        self.asides.journal(transaction, watched=self.watched(transaction.cluster))
         answered = []
         for decision in decisions:
             if decision in again:
                 continue
             decision.trace.conclude(decision.answer)
-            if self.waits.tell(section, decision.trace, decision.answer):
+            if self.waits.tell(transaction, decision.trace, decision.answer):
                 answered.append((decision.trace, decision.answer))
-        self.audit.add_all(section, answered)
+        self.audit.add_all(transaction, answered)
         for trace, answer in answered:
-            self.counts.add(trace.request, answer, section.now)
+            self.counts.add(trace.request, answer, transaction.now)

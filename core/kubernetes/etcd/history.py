@@ -42,7 +42,7 @@ AT_ONCE = 500  # revisions in one statement
 
 
 def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> None:
-    """Write what was applied. An entry that was appended in an earlier section has its row already."""
+    """Write what was applied. An entry that was appended in an earlier transaction has its row already."""
     store.write(
         REVISIONS,
         [
@@ -112,7 +112,7 @@ def _row(
 
 
 def open_ops(cluster_id: int, after: int, last: int) -> dict[Name, Op]:
-    """The operations of earlier sections that nobody could confirm then, among the entries after `after` up to `last`."""
+    """The operations of earlier transactions that nobody could confirm then, among the entries after `after` up to `last`."""
     with connection.cursor() as cursor:
         cursor.execute(
             'SELECT term, "index", key, value, expected, resource, actor, cause FROM core_revision'

@@ -1,7 +1,7 @@
-"""The key space of a cluster within one section: what Raft committed is applied to it, in order and once.
+"""The key space of a cluster within one transaction: what Raft committed is applied to it, in order and once.
 
 All members hold the same entries up to their commits, so one key space stands for all of theirs: `applied` is as far as the
-newest of them. An entry's operation is at hand when it was proposed in this section; one of an earlier section, which no
+newest of them. An entry's operation is at hand when it was proposed in this transaction; one of an earlier transaction, which no
 majority could confirm then, is read back. `ClusterObject` rows are the newest version of each key, `history` has all.
 """
 
@@ -29,7 +29,7 @@ OBJECTS = Table(
 
 
 class KeySpace:
-    """`changes` is all that was applied within the section, oldest first."""
+    """`changes` is all that was applied within the transaction, oldest first."""
 
     def __init__(self, cluster: Cluster, now: float, applied: int, index: KeyIndex | None = None) -> None:
         self.cluster = cluster

@@ -1,6 +1,6 @@
 """The members between their rows and the Raft core: what is on a member's disk, and what only in its memory.
 
-A stopped member has a disk and no Raft. Everything about a member is one row, written with all else when a section commits,
+A stopped member has a disk and no Raft. Everything about a member is one row, written with all else when a transaction commits,
 so a crash of our own loses no member's memory: only a fault does.
 """
 

@@ -34,65 +34,67 @@ class Refused(ValueError):
     """The group stays as it is; the message is etcd's."""
 
 
-def add(section: Transaction, name: str, id: int) -> None:
+def add(transaction: Transaction, name: str, id: int) -> None:
     """Start a member called `name` and take it in as a learner. `id` is one that no member ever had. Raises Refused."""
-    raft, heard = _asked(section)
+    raft, heard = _asked(transaction)
     if len(raft.configuration.learners) >= LEARNERS_MAX:
         raise Refused(TOO_MANY_LEARNERS)
     if not heard.issuperset(raft.voters):
         raise Refused(UNHEALTHY)
-    section.admit(name, id)
-    _change(section, raft, raft.configuration.with_learner(id))
+    transaction.admit(name, id)
+    _change(transaction, raft, raft.configuration.with_learner(id))
 
 
-def announce(section: Transaction, name: str, peer_url: str, *, learner: bool = False) -> Identity:
+def announce(transaction: Transaction, name: str, peer_url: str, *, learner: bool = False) -> Identity:
     """Add a member that has not started yet, as `etcdctl member add` does, and return its identity. Raises Refused.
 
     A voter counts toward the quorum at once, so a group of one stops until the second member starts.
     """
-    raft, heard = _asked(section)
-    cluster, metadata = section.cluster, Metadata.parse(section.cluster.etcd)
+    raft, heard = _asked(transaction)
+    cluster, metadata = transaction.cluster, Metadata.parse(transaction.cluster.etcd)
     if not heard.issuperset(raft.voters):
         raise Refused(UNHEALTHY)
-    if any(member.name == name or metadata.identity(member).peer_url == peer_url for member in section.members):
+    if any(member.name == name or metadata.identity(member).peer_url == peer_url for member in transaction.members):
         raise Refused(PEER_URL_EXISTS)
     if learner and len(raft.configuration.learners) >= LEARNERS_MAX:
         raise Refused(TOO_MANY_LEARNERS)
     id = MEMBERS_MAX + 1 + cluster.topology
     cluster.topology += 1
     Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
-    section.admit(name, id)
-    section.members[-1].turn(State.STOPPED)
-    _change(section, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id))
+    transaction.admit(name, id)
+    transaction.members[-1].turn(State.STOPPED)
+    _change(transaction, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id))
     identity = metadata.members[str(id)] = Identity(member_id(peer_url, f"{id}"), peer_url)
-    metadata.save(section)
+    metadata.save(transaction)
     return identity
 
 
-def promote(section: Transaction, member: Member) -> None:
+def promote(transaction: Transaction, member: Member) -> None:
     """Give a learner its vote. Raises Refused."""
-    raft, _ = _asked(section)
+    raft, _ = _asked(transaction)
     if member.id not in raft.configuration.learners:
         raise Refused(NO_LEARNER)
     if raft.progress[member.id].match < IN_SYNC * raft.log.last_index:
         raise Refused(NOT_IN_SYNC)
-    _change(section, raft, raft.configuration.with_voter(member.id))
+    _change(transaction, raft, raft.configuration.with_voter(member.id))
 
 
-def remove(section: Transaction, member: Member) -> None:
+def remove(transaction: Transaction, member: Member) -> None:
     """Take a member out of the group, and give its machine back. Raises Refused."""
-    raft, heard = _asked(section)
+    raft, heard = _asked(transaction)
     if member.id in raft.voters:
         may_go(member.id, raft.voters, heard)
-    _change(section, raft, raft.configuration.without(member.id))
-    section.dismiss(member)
-    heal_faults(section, [member.name])
-    Metadata.parse(section.cluster.etcd).save(section)
+    _change(transaction, raft, raft.configuration.without(member.id))
+    transaction.dismiss(member)
+    heal_faults(transaction, [member.name])
+    Metadata.parse(transaction.cluster.etcd).save(transaction)
 
 
-def heal_faults(section: Transaction, removed: Collection[str]) -> None:
+def heal_faults(transaction: Transaction, removed: Collection[str]) -> None:
     """End the faults of the members with these names, so that a later member of the same name does not inherit them."""
-    Fault.open(section.cluster.pk).filter(Q(target__in=removed) | Q(peer__in=removed)).update(healed=section.now)
+    Fault.open(transaction.cluster.pk).filter(Q(target__in=removed) | Q(peer__in=removed)).update(
+        healed=transaction.now
+    )
 
 
 def may_go(id: int, voters: Collection[int], heard: Collection[int]) -> None:
@@ -106,15 +108,15 @@ def may_go(id: int, voters: Collection[int], heard: Collection[int]) -> None:
         raise Refused(UNHEALTHY)
 
 
-def _asked(section: Transaction) -> tuple[Raft, frozenset[int]]:
+def _asked(transaction: Transaction) -> tuple[Raft, frozenset[int]]:
     """The leader, and the ids of those it hears, itself included."""
-    leader = leader_of(section.members)
+    leader = leader_of(transaction.members)
     if leader is None or leader.raft is None:
         raise Refused(TIMED_OUT)
-    cut = section.wires.cut
-    return leader.raft, frozenset(member.id for member in section.members if are_joined(leader, member, cut))
+    cut = transaction.wires.cut
+    return leader.raft, frozenset(member.id for member in transaction.members if are_joined(leader, member, cut))
 
 
-def _change(section: Transaction, raft: Raft, wanted: Configuration) -> None:
-    if not section.reconfigure(raft, wanted):
+def _change(transaction: Transaction, raft: Raft, wanted: Configuration) -> None:
+    if not transaction.reconfigure(raft, wanted):
         raise Refused(TIMED_OUT)

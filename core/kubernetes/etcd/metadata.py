@@ -79,18 +79,18 @@ class Metadata:
         peer_url = f"https://{controlplane.address_of(controlplane.node_of(member.name))}:2380"
         return self.members.get(key_of(member)) or Identity(member_id(peer_url), peer_url)
 
-    def save(self, section: Transaction, *, undoable: bool = True) -> None:
+    def save(self, transaction: Transaction, *, undoable: bool = True) -> None:
         """Store the metadata of the current members. With `undoable`, the timeline can show the previous value."""
-        keys = {key_of(member) for member in section.members}
+        keys = {key_of(member) for member in transaction.members}
         stored = asdict(self) | {"alarms": [key for key in self.alarms if key in keys]}
         for name in ("members", "quotas", "allocated"):
             stored[name] = {key: value for key, value in stored[name].items() if key in keys}
         stored = {name: list(value) if isinstance(value, tuple) else value for name, value in stored.items() if value}
-        cluster = section.cluster
+        cluster = transaction.cluster
         if stored == cluster.etcd:
             return
         if undoable:
-            section.record(Before("cluster", {"etcd": {"etcd": cluster.etcd}}))
+            transaction.record(Before("cluster", {"etcd": {"etcd": cluster.etcd}}))
         cluster.etcd = stored
         Cluster.objects.filter(pk=cluster.pk).update(etcd=stored)
 

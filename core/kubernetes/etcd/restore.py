@@ -38,26 +38,28 @@ def values_at(cluster: Cluster, revision: int) -> dict[str, bytes]:
     return {key: value for key, _, value in history.values_of(cluster.pk, newest)}
 
 
-def restore(section: Transaction, values: Mapping[str, bytes], members: Mapping[str, Identity], new: Metadata) -> None:
+def restore(
+    transaction: Transaction, values: Mapping[str, bytes], members: Mapping[str, Identity], new: Metadata
+) -> None:
     """Replace the keys with `values`, and the members with stopped `members`, which are keyed by fault target.
 
     `new` has the ID, generation and snapshot of the new cluster. The caller has validated the values.
     """
-    old = Metadata.parse(section.cluster.etcd)
-    identities = {member.name: old.identity(member) for member in section.members}
-    earlier = [*old.earlier, Generation(old.generation, old.cluster_id, section.revision, identities)]
+    old = Metadata.parse(transaction.cluster.etcd)
+    identities = {member.name: old.identity(member) for member in transaction.members}
+    earlier = [*old.earlier, Generation(old.generation, old.cluster_id, transaction.revision, identities)]
     new.earlier = [each for each in earlier if each.number != new.generation][-EARLIER_MAX:]
-    log = _write_differences(section, values)
-    _replace_members(section, sorted(members), log)
-    new.members = {key_of(member): members[member.name] for member in section.members}
-    new.save(section)
-    if section.revision > section.cluster.compacted:
-        section.compact(section.revision)
+    log = _write_differences(transaction, values)
+    _replace_members(transaction, sorted(members), log)
+    new.members = {key_of(member): members[member.name] for member in transaction.members}
+    new.save(transaction)
+    if transaction.revision > transaction.cluster.compacted:
+        transaction.compact(transaction.revision)
 
 
-def _write_differences(section: Transaction, values: Mapping[str, bytes]) -> Log:
+def _write_differences(transaction: Transaction, values: Mapping[str, bytes]) -> Log:
     """Apply the changes that lead to `values` as entries of a new term, and return the log that holds them."""
-    cluster, current = section.cluster, current_values(section.cluster)
+    cluster, current = transaction.cluster, current_values(transaction.cluster)
     ops: list[Op] = []
     for key in sorted(current.keys() | values.keys()):
         if current.get(key) != values.get(key):
@@ -68,12 +70,12 @@ def _write_differences(section: Transaction, values: Mapping[str, bytes]) -> Log
             if after is not None:
                 ops.append(after)
     written = Revision.objects.filter(cluster=cluster).aggregate(index=Max("index"), term=Max("term"))
-    index = max(written["index"] or 0, *(member.log.last_index for member in section.members))
-    term = 1 + max(written["term"] or 0, *(member.hard_state.term for member in section.members))
+    index = max(written["index"] or 0, *(member.log.last_index for member in transaction.members))
+    term = 1 + max(written["term"] or 0, *(member.hard_state.term for member in transaction.members))
     history.forget_lost(cluster.pk, index)
     log = Log(snapshot_index=index, snapshot_term=term)
     if ops:
-        keyspace = KeySpace(cluster, section.now, index)
+        keyspace = KeySpace(cluster, transaction.now, index)
         keyspace.expect(log.append(term, len(ops)), ops)
         log.commit = log.last_index
         keyspace.apply(log, [log])
@@ -85,18 +87,18 @@ def _put(key: str, value: bytes) -> Op:
     return Op(key, value, None, resource_of_key(key).name, meta.get("namespace", ""), meta["name"], meta["uid"], ACTOR)
 
 
-def _replace_members(section: Transaction, names: list[str], log: Log) -> None:
-    cluster = section.cluster
-    heal_faults(section, [member.name for member in section.members if member.name not in names])
-    for member in list(section.members):
-        section.dismiss(member)
+def _replace_members(transaction: Transaction, names: list[str], log: Log) -> None:
+    cluster = transaction.cluster
+    heal_faults(transaction, [member.name for member in transaction.members if member.name not in names])
+    for member in list(transaction.members):
+        transaction.dismiss(member)
     ids = tuple(range(MEMBERS_MAX + 1 + cluster.topology, MEMBERS_MAX + 1 + cluster.topology + len(names)))
     voters = [(log.last_index, Configuration(ids))]
     for name, id in zip(names, ids, strict=True):
-        section.admit(name, id)
-        member = section.members[-1]
+        transaction.admit(name, id)
+        member = transaction.members[-1]
         member.turn(State.STOPPED)
         member.restore(Log(snapshot_index=log.last_index, snapshot_term=log.last_term, configurations=voters))
     cluster.topology += len(names)
     Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
-    section.wires.load()
+    transaction.wires.load()

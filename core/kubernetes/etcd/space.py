@@ -48,29 +48,29 @@ class Size(NamedTuple):
 class Quota:
     """Checks the puts of one transaction."""
 
-    def __init__(self, section: Transaction) -> None:
-        self._section = section
+    def __init__(self, transaction: Transaction) -> None:
+        self._section = transaction
         self._sizes: dict[str, Size] | None = None
         self._written = 0
 
     def admits(self, size: int) -> bool:
         """Return whether etcd accepts a put of `size` bytes. If it does not fit, raise the alarm."""
-        section = self._section
-        if "alarms" in section.cluster.etcd:
+        transaction = self._section
+        if "alarms" in transaction.cluster.etcd:
             return False
-        if "quotas" not in section.cluster.etcd:
+        if "quotas" not in transaction.cluster.etcd:
             return True
         if self._sizes is None:
-            _store_measurement(section)
-            self._sizes = _sizes(section.cluster, section.members)
+            _store_measurement(transaction)
+            self._sizes = _sizes(transaction.cluster, transaction.members)
         self._written += size
         full = [
             member
-            for member in section.members
+            for member in transaction.members
             if member.runs and (found := self._sizes[member.name]).total + self._written > found.quota
         ]
         if full:
-            _raise_alarms(section, full)
+            _raise_alarms(transaction, full)
         return not full
 
 
@@ -85,65 +85,65 @@ def alarms(cluster: Cluster) -> list[str]:
     return list(cluster.members.filter(node_id__in=raised).values_list("name", flat=True)) if raised else []
 
 
-def fill(section: Transaction) -> None:
+def fill(transaction: Transaction) -> None:
     """Simulate old revisions that fill every member's database up to its quota, and raise the alarm."""
-    metadata = Metadata.parse(section.cluster.etcd)
+    metadata = Metadata.parse(transaction.cluster.etcd)
     metadata.filler = None
-    quotas = {key_of(member): metadata.quotas.get(key_of(member), DEFAULT_QUOTA) for member in section.members}
-    metadata.filler = section.revision, max(0, min(quotas.values()) - _in_use(section.cluster, metadata))
+    quotas = {key_of(member): metadata.quotas.get(key_of(member), DEFAULT_QUOTA) for member in transaction.members}
+    metadata.filler = transaction.revision, max(0, min(quotas.values()) - _in_use(transaction.cluster, metadata))
     metadata.quotas, metadata.allocated = quotas, dict(quotas)
-    metadata.save(section)
-    _raise_alarms(section, section.members)
+    metadata.save(transaction)
+    _raise_alarms(transaction, transaction.members)
 
 
-def compact(section: Transaction, revision: int | None = None) -> None:
+def compact(transaction: Transaction, revision: int | None = None) -> None:
     """Discard the revisions before `revision`, by default the newest. The files keep their size. Raises Refused."""
-    cluster, metadata = section.cluster, Metadata.parse(section.cluster.etcd)
-    revision = section.revision if revision is None else revision
-    _check_quorum(section)
+    cluster, metadata = transaction.cluster, Metadata.parse(transaction.cluster.etcd)
+    revision = transaction.revision if revision is None else revision
+    _check_quorum(transaction)
     # A reset compacts all revisions but leaves the simulated ones, and a full database gets no new revision to name.
     frees_filler = metadata.filler is not None and revision >= metadata.filler[0]
-    if revision > section.revision or (revision <= cluster.compacted and not frees_filler):
-        raise Refused(FUTURE if revision > section.revision else COMPACTED)
-    before = _sizes(cluster, section.members)
-    metadata.allocated = {key_of(member): before[member.name].total for member in section.members}
+    if revision > transaction.revision or (revision <= cluster.compacted and not frees_filler):
+        raise Refused(FUTURE if revision > transaction.revision else COMPACTED)
+    before = _sizes(cluster, transaction.members)
+    metadata.allocated = {key_of(member): before[member.name].total for member in transaction.members}
     metadata.filler = None if frees_filler else metadata.filler
-    metadata.save(section)
+    metadata.save(transaction)
     if revision > cluster.compacted:
-        section.compact(revision)
+        transaction.compact(revision)
 
 
-def defragment(section: Transaction, member: Member) -> None:
+def defragment(transaction: Transaction, member: Member) -> None:
     """Shrink one member's file to the pages in use. This needs no quorum. Raises Refused."""
     if not member.runs:
         raise Refused(TIMED_OUT)
-    metadata = Metadata.parse(section.cluster.etcd)
+    metadata = Metadata.parse(transaction.cluster.etcd)
     metadata.allocated.pop(key_of(member), None)
-    metadata.save(section)
+    metadata.save(transaction)
 
 
-def disarm(section: Transaction) -> None:
+def disarm(transaction: Transaction) -> None:
     """Clear all alarms. The next put raises them again if a file is still too large. Raises Refused."""
-    _check_quorum(section)
-    metadata = Metadata.parse(section.cluster.etcd)
+    _check_quorum(transaction)
+    metadata = Metadata.parse(transaction.cluster.etcd)
     metadata.alarms = []
-    metadata.save(section)
+    metadata.save(transaction)
 
 
-def _check_quorum(section: Transaction) -> None:
-    if not section.verdict().quorum:
+def _check_quorum(transaction: Transaction) -> None:
+    if not transaction.verdict().quorum:
         raise Refused(TIMED_OUT)
 
 
-def _raise_alarms(section: Transaction, members: list[Member]) -> None:
-    metadata = Metadata.parse(section.cluster.etcd)
+def _raise_alarms(transaction: Transaction, members: list[Member]) -> None:
+    metadata = Metadata.parse(transaction.cluster.etcd)
     metadata.alarms = [key_of(member) for member in members]
-    metadata.save(section)
+    metadata.save(transaction)
     message = noted(
         "the database of {members} reached its space quota: etcd raised the NOSPACE alarm and refuses writes",
         members=", ".join(member.name for member in members),
     )
-    section.record(EtcdChanged("alarm", message))
+    transaction.record(EtcdChanged("alarm", message))
 
 
 def _sizes(cluster: Cluster, members: list[Member]) -> dict[str, Size]:
@@ -175,9 +175,9 @@ def _stored_bytes(cluster: Cluster, metadata: Metadata) -> int:
         return int(size + cursor.fetchone()[0])
 
 
-def _store_measurement(section: Transaction) -> None:
-    cluster, metadata = section.cluster, Metadata.parse(section.cluster.etcd)
+def _store_measurement(transaction: Transaction) -> None:
+    cluster, metadata = transaction.cluster, Metadata.parse(transaction.cluster.etcd)
     compacted, revision, _ = metadata.measured or (-1, 0, 0)
     if compacted != cluster.compacted or not 0 <= cluster.revision - revision < MEASURE_EVERY:
         metadata.measured = cluster.compacted, cluster.revision, _stored_bytes(cluster, metadata)
-        metadata.save(section, undoable=False)
+        metadata.save(transaction, undoable=False)

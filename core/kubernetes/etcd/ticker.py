@@ -1,7 +1,7 @@
 """How time passes for a group: not at all while it is settled, tick by tick while something is left to happen.
 
 In a settled group every member that can be reached follows the leader and holds its log: heartbeats would change nothing
-and are implied. A fault unsettles it. From then on each section lets the ticks pass that are due since the last one, until
+and are implied. A fault unsettles it. From then on each transaction lets the ticks pass that are due since the last one, until
 the group has settled again, or is parked because no majority can meet. Messages in flight arrive between the ticks, each at
 its own time. While a user holds the messages, no time passes.
 """
@@ -13,9 +13,9 @@ from core.kubernetes.etcd.connectivity import TICK, has_messages, has_quorum, is
 from core.kubernetes.etcd.journal_writer import JournalWriter
 from core.kubernetes.etcd.transport import HEARTBEATS, Wires
 
-CATCH_UP_MAX = 100  # ticks in one section; an election needs about twenty
+CATCH_UP_MAX = 100  # ticks in one transaction; an election needs about twenty
 FIRST_ELECTION_MAX = 200  # ticks
-STRIDE = 1.0  # virtual seconds between two sections of a group that only exchanges heartbeats or fails to elect
+STRIDE = 1.0  # virtual seconds between two transactions of a group that only exchanges heartbeats or fails to elect
 SOON = 0.001  # virtual seconds
 
 
@@ -44,7 +44,7 @@ class Ticking:
 
     @property
     def wait(self) -> float | None:
-        """Virtual seconds after which a section should let time pass. None: only a fault or a user changes anything."""
+        """Virtual seconds after which a transaction should let time pass. None: only a fault or a user changes anything."""
         conditions = self.wires.conditions
         if conditions.is_held or self.is_settled or self.is_parked:
             return None
@@ -81,7 +81,7 @@ class Ticking:
                 member.ticked = member.heard = None
             return
         for member in self.members:
-            if member.raft is not None and member.ticked is None:  # it was unsettled, or started, in this section
+            if member.raft is not None and member.ticked is None:  # it was unsettled, or started, in this transaction
                 member.ticked = member.heard = self.now
 
     def _pass(self, times: list[float], since: float) -> None:

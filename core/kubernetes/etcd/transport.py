@@ -1,7 +1,7 @@
 """Carries the members' messages, and journals what the members decide on the way.
 
-On a healthy link, a message arrives within the section that sent it. If the link is cut or the receiver does not run, the
-message is lost. If it takes time or is held (`transit`), it waits in the receiver's inbox for a later section.
+On a healthy link, a message arrives within the transaction that sent it. If the link is cut or the receiver does not run, the
+message is lost. If it takes time or is held (`transit`), it waits in the receiver's inbox for a later transaction.
 """
 
 from collections import deque
@@ -20,7 +20,7 @@ from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Message, Raft, ReadState, Role, Type
 from core.models import Cluster
 
-JOURNALED_MAX = 24  # messages of one section; of more only the number is told
+JOURNALED_MAX = 24  # messages of one transaction; of more only the number is told
 VOTE_RESPONSES = frozenset({Type.VOTE_RESP, Type.PRE_VOTE_RESP})
 HEARTBEATS = frozenset({Type.HEARTBEAT, Type.HEARTBEAT_RESP})
 
@@ -43,14 +43,14 @@ class Wires:
         self.confirmed: list[ReadState] = []
         self.opened: list[tuple[int, int]] = []
         self._sent = 0
-        self._losses: set[Wire] = set()  # directions in which this section has journaled a lost heartbeat
+        self._losses: set[Wire] = set()  # directions in which this transaction has journaled a lost heartbeat
         self._commits: dict[str, int] = {}
         self._patience: dict[int, Patience] = {}
         if roster.conditions_at != cluster.topology:
             self.load()
 
     def load(self) -> None:
-        """Read the faults. Call this after you change them within a section."""
+        """Read the faults. Call this after you change them within a transaction."""
         self.roster.conditions = conditions_now(self.cluster.pk, self.members)
         self.roster.conditions_at = self.cluster.topology
         self.roster.is_settled = False
@@ -115,7 +115,7 @@ class Wires:
         self._patience = {}
 
     def _collect(self, member: Member, line: deque[Message]) -> None:
-        """Take a member's duties: its disk is its row, written with everything else when the section commits."""
+        """Take a member's duties: its disk is its row, written with everything else when the transaction commits."""
         ready = member.raft.ready() if member.raft else None
         if ready is None:
             return
@@ -157,7 +157,7 @@ class Wires:
         return True
 
     def _is_routine(self, message: Message, *, arrives: bool) -> bool:
-        """Whether to leave a heartbeat out of the journal. They go on for as long as a fault lasts, so a section journals
+        """Whether to leave a heartbeat out of the journal. They go on for as long as a fault lasts, so a transaction journals
         only the first that each link loses."""
         if message.type not in HEARTBEATS or self.conditions.is_held:
             return False
@@ -198,7 +198,7 @@ class Wires:
             self.record(elected(member, self.by_id, self._patience, self.cut, self.minutes.time))
 
     def flush(self) -> None:
-        """Journal the newest commit of each member and how many messages were not, once a section."""
+        """Journal the newest commit of each member and how many messages were not, once a transaction."""
         if not self.watched:
             return
         if self._sent > JOURNALED_MAX:

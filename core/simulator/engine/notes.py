@@ -25,7 +25,7 @@ class Notes:
         return bool(self._taken)
 
     def record(self, happening: JournalEvent) -> None:
-        """Have it journaled with the next section; fine detail only while it is wanted."""
+        """Have it journaled with the next transaction; fine detail only while it is wanted."""
         if not happening.fine or self.is_watched():
             self._taken.append(self._caused(happening))
             self.is_urgent = self.is_urgent or not _can_wait(happening)
@@ -40,10 +40,10 @@ class Notes:
                 return replace(happening, cause=cause)
         return happening
 
-    def save(self, section: Transaction) -> None:
+    def save(self, transaction: Transaction) -> None:
         """Journal them, in their order."""
         for happening in self._taken:
-            section.record(happening)
+            transaction.record(happening)
         self._taken.clear()
         self.is_urgent = False
 

@@ -12,10 +12,10 @@ from core.models import DRIFT, DROP, Cluster, Component, Fault, State
 from core.simulator.faults import static_pods
 
 
-def active_faults(section: Transaction) -> dict[Key, Effect]:
+def active_faults(transaction: Transaction) -> dict[Key, Effect]:
     """Return the faults that a verb can end."""
-    effects = [*_processes(section), *_rows(section)]
-    if section.cluster.etcd.get("alarms"):
+    effects = [*_processes(transaction), *_rows(transaction)]
+    if transaction.cluster.etcd.get("alarms"):
         effects.append(Effect(NOSPACE, ETCD))
     return {key_of(effect): effect for effect in effects}
 
@@ -40,12 +40,12 @@ def effects_of(
     return tuple(effects)
 
 
-def _processes(section: Transaction) -> Iterator[Effect]:
+def _processes(transaction: Transaction) -> Iterator[Effect]:
     """A process in a Pod also stops and starts without a fault, so it counts as stopped only while a fault keeps it so."""
-    cluster = section.cluster
+    cluster = transaction.cluster
     components = Component.objects.filter(cluster=cluster)
     states = dict(components.exclude(state=State.RUNNING).values_list("target", "state"))
-    states |= {member.name: member.state for member in section.members}
+    states |= {member.name: member.state for member in transaction.members}
     for target, state in states.items():
         is_in_pod = cluster.is_kubeadm and bool(node_of(target) or target.startswith(KUBE_PROXY))
         if state == State.PAUSED:
@@ -58,8 +58,8 @@ def _processes(section: Transaction) -> Iterator[Effect]:
             yield from (Effect(STOPPED, target_on(kind, machine.node)) for kind in kinds)
 
 
-def _rows(section: Transaction) -> Iterator[Effect]:
-    for row in Fault.open(section.cluster.pk):
+def _rows(transaction: Transaction) -> Iterator[Effect]:
+    for row in Fault.open(transaction.cluster.pk):
         kind = DROP if row.kind == DRIFT else row.kind
         if kind in UNDO:
             yield Effect(kind, row.target, row.peer, amount=row.amount)

@@ -13,9 +13,9 @@ class NothingToDo(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Act:
-    """What somebody wants done, and the section it happens in."""
+    """What somebody wants done, and the transaction it happens in."""
 
-    section: Transaction
+    transaction: Transaction
     verb: str
     target: str
     peer: str
@@ -23,13 +23,13 @@ class Act:
 
     @property
     def cluster(self) -> Cluster:
-        """That of the section."""
-        return self.section.cluster
+        """That of the transaction."""
+        return self.transaction.cluster
 
     @property
     def member(self) -> Member:
         """The etcd member that is meant, where the target is one."""
-        member = self.section.member(self.target)
+        member = self.transaction.member(self.target)
         assert member is not None
         return member
 

@@ -19,11 +19,16 @@ def impair(act: Act) -> str:
     active = Fault.open(act.cluster.pk).filter(_placed(impairment, act.target, peer))
     if active.filter(amount=amount).exists():
         raise NothingToDo(noted("{place} already has {fault}", **said))
-    active.update(healed=act.section.now)
+    active.update(healed=act.transaction.now)
     Fault.objects.create(
-        cluster=act.cluster, kind=impairment.kind, target=act.target, peer=peer, amount=amount, since=act.section.now
+        cluster=act.cluster,
+        kind=impairment.kind,
+        target=act.target,
+        peer=peer,
+        amount=amount,
+        since=act.transaction.now,
     )
-    act.section.wires.load()
+    act.transaction.wires.load()
     return impairment.injected.format(**said)
 
 
@@ -44,8 +49,8 @@ def clear(act: Act) -> str:
     found = list(active)
     if not found:
         raise act.refuse(noted("{target} has no such fault"))
-    active.update(healed=act.section.now)
-    act.section.wires.load()
+    active.update(healed=act.transaction.now)
+    act.transaction.wires.load()
     return links.removed(act.target, found)
 
 

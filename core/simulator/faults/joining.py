@@ -24,7 +24,7 @@ NEW_NODE = re.compile(r"node/(?=.{3,63}$)[a-z][a-z0-9-]*-([1-9]\d{0,3})")
 
 def add(act: Act) -> str:
     """A machine is set up; its name says what for."""
-    if act.section.member(act.target) or act.cluster.components.filter(target=act.target).exists():
+    if act.transaction.member(act.target) or act.cluster.components.filter(target=act.target).exists():
         raise act.refuse(wordings.THERE_ALREADY)
     if NEW_MEMBER.fullmatch(act.target):
         return add_member(act)
@@ -38,24 +38,24 @@ def add(act: Act) -> str:
 
 def add_member(act: Act) -> str:
     """It comes as a learner; the leader fills its disk at once, if it can be reached."""
-    members = act.section.members
+    members = act.transaction.members
     if act.cluster.is_kubeadm and not act.cluster.components.filter(target=f"{NODE}{node_of(act.target)}").exists():
         raise act.refuse(wordings.NO_MACHINE_FOR_MEMBER)
     if len(members) >= MEMBERS_MAX:
         raise act.refuse(wordings.ENOUGH_MEMBERS.format(most=MEMBERS_MAX))
     # An id is never given twice, as a member may be remembered by it: no two changes have the same number.
     id = MEMBERS_MAX + 1 + act.cluster.topology
-    return _changed(act, lambda: membership.add(act.section, act.target, id))
+    return _changed(act, lambda: membership.add(act.transaction, act.target, id))
 
 
 def promote_member(act: Act) -> str:
     """A learner that has caught up gets its vote."""
-    return _changed(act, lambda: membership.promote(act.section, act.member))
+    return _changed(act, lambda: membership.promote(act.transaction, act.member))
 
 
 def remove_member(act: Act) -> str:
     """For good: its disk is gone with it, and whoever comes later under its name is another."""
-    return _changed(act, lambda: membership.remove(act.section, act.member))
+    return _changed(act, lambda: membership.remove(act.transaction, act.member))
 
 
 def _changed(act: Act, change: Callable[[], None]) -> str:
@@ -64,7 +64,7 @@ def _changed(act: Act, change: Callable[[], None]) -> str:
         change()
     except membership.Refused as refusal:
         raise act.refuse(str(refusal)) from None
-    return f"{wordings.PAST[act.verb].format(target=act.target)}: {wordings.members_left(act.section.verdict())}"
+    return f"{wordings.PAST[act.verb].format(target=act.target)}: {wordings.members_left(act.transaction.verdict())}"
 
 
 # -- Worker nodes -----------------------------------------------------------------------------------------------------
@@ -91,11 +91,11 @@ def add_control_plane_node(act: Act, name: str) -> str:
     if number_of(name) > MEMBERS_MAX:
         raise act.refuse(wordings.ENOUGH_MEMBERS.format(most=MEMBERS_MAX))
     _add_machine(act, name)
-    for row in Component.in_static_pods(act.cluster, name, act.section.now):
+    for row in Component.in_static_pods(act.cluster, name, act.transaction.now):
         if not act.cluster.components.filter(target=row.target).exists():
             row.state, row.starts = State.STOPPED, 0
             row.save()
-            act.section.record(Before("component", {row.target: None}))
+            act.transaction.record(Before("component", {row.target: None}))
     return wordings.CONTROL_PLANE_NODE_ADDED.format(node=name)
 
 
@@ -104,4 +104,4 @@ def _add_machine(act: Act, name: str) -> None:
         model._default_manager.filter(cluster=act.cluster, node=name).delete()
     # Its processes are none that a machine of this name had before: no two changes have the same number.
     starts = act.cluster.topology + 2
-    Component.objects.bulk_create(Component.on_node(act.cluster, name, act.section.now, starts))
+    Component.objects.bulk_create(Component.on_node(act.cluster, name, act.transaction.now, starts))

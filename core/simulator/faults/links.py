@@ -20,14 +20,16 @@ def partition(act: Act) -> str:
     check_link(act, act.peer)
     if _active(act).filter(kind=PARTITION).exists():
         raise act.refuse(wordings.CUT_ALREADY)
-    Fault.objects.create(cluster=act.cluster, kind=PARTITION, target=act.target, peer=act.peer, since=act.section.now)
+    Fault.objects.create(
+        cluster=act.cluster, kind=PARTITION, target=act.target, peer=act.peer, since=act.transaction.now
+    )
     return _with_quorum(act, noted("{target} was partitioned from {peer}", target=act.target, peer=act.peer))
 
 
 def split(act: Act) -> str:
     """Cut every link between the groups in the argument. Links that are already cut stay so."""
     if act.target == ETCD:
-        ends = [member.name for member in act.section.members]
+        ends = [member.name for member in act.transaction.members]
     else:
         ends = [*act.cluster.components.filter(kind="node").values_list("target", flat=True), APISERVER]
     groups, cut = parse_groups(act.target, act.peer, ends), Fault.cut_wires(act.cluster.pk)
@@ -35,7 +37,8 @@ def split(act: Act) -> str:
     if not new:
         raise act.refuse(noted("these groups are already partitioned from each other"))
     Fault.objects.bulk_create(
-        Fault(cluster=act.cluster, kind=PARTITION, target=one, peer=other, since=act.section.now) for one, other in new
+        Fault(cluster=act.cluster, kind=PARTITION, target=one, peer=other, since=act.transaction.now)
+        for one, other in new
     )
     return _with_quorum(
         act, noted("the network was partitioned into the groups {groups}", groups=describe_groups(groups))
@@ -49,7 +52,7 @@ def heal(act: Act) -> str:
     found = list(_active(act))
     if not found:
         raise act.refuse(wordings.NOT_CUT if act.peer else wordings.NOTHING_CUT)
-    _active(act).update(healed=act.section.now)
+    _active(act).update(healed=act.transaction.now)
     if all(fault.kind != PARTITION for fault in found):
         return _with_quorum(act, removed(act.target, found))
     if act.peer:
@@ -59,7 +62,7 @@ def heal(act: Act) -> str:
 
 def forget(act: Act) -> None:
     """End the partitions and impairments of a target that no longer exists."""
-    _active(Act(act.section, act.verb, act.target, "")).update(healed=act.section.now)
+    _active(Act(act.transaction, act.verb, act.target, "")).update(healed=act.transaction.now)
 
 
 def removed(target: str, faults: Sequence[Fault]) -> str:
@@ -96,7 +99,7 @@ def _active(act: Act) -> QuerySet[Fault]:
 
 
 def _with_quorum(act: Act, text: str) -> str:
-    act.section.wires.load()
-    if act.target != ETCD and act.section.member(act.target) is None:
+    act.transaction.wires.load()
+    if act.target != ETCD and act.transaction.member(act.target) is None:
         return text
-    return f"{text}: {wordings.members_left(act.section.verdict())}"
+    return f"{text}: {wordings.members_left(act.transaction.verdict())}"

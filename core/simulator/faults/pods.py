@@ -67,51 +67,51 @@ def start(cluster: Cluster, owner: str, faults: Sequence[PodFault], *, by: str =
     for fault in faults:
         _check(fault)
     label, read = owner_label(owner), cache(partial(_read, cluster))
-    with _transaction(cluster, now) as section:
+    with _transaction(cluster, now) as transaction:
         active = set(_owned(cluster.pk).filter(peer=label).values_list("kind", "target"))
         added = sum((fault.kind, PREFIX + fault.pod) not in active for fault in faults)
         if _owned(cluster.pk).count() + added > ACTIVE_MAX:
             raise NothingToDo(TOO_MANY.format(most=ACTIVE_MAX))
-        rows = [row for fault in faults if (row := _row_of(section, label, fault, read))]
+        rows = [row for fault in faults if (row := _row_of(transaction, label, fault, read))]
         new = [row for row in rows if (row.kind, row.target) not in active]
         Fault.objects.bulk_create(new)
-        _record(section, new, by, is_active=True)
+        _record(transaction, new, by, is_active=True)
     return list(dict.fromkeys(row.target.removeprefix(PREFIX) for row in rows))
 
 
 def end(cluster: Cluster, owner: str, *, by: str = "", now: Now) -> int:
     """End the faults of an owner, and return their number."""
-    with _transaction(cluster, now) as section:
+    with _transaction(cluster, now) as transaction:
         rows = list(_owned(cluster.pk).filter(peer=owner_label(owner)))
-        _end(section, rows, by)
+        _end(transaction, rows, by)
     return len(rows)
 
 
 def end_for_deleted_pods(cluster: Cluster, now: Now) -> None:
     """End the owned faults whose Pods no longer exist, so that a new Pod with the same name does not inherit them."""
-    with _transaction(cluster, now) as section:
-        _end(section, [row for row in _owned(cluster.pk) if _is_deleted(cluster, row)], "")
+    with _transaction(cluster, now) as transaction:
+        _end(transaction, [row for row in _owned(cluster.pk) if _is_deleted(cluster, row)], "")
 
 
 def kill_containers(cluster: Cluster, containers: Mapping[str, Iterable[str]], *, by: str = "", now: Now) -> None:
     """Ask the nodes to kill the named containers of each Pod. Without names, they kill all of its containers."""
-    with _transaction(cluster, now) as section:
+    with _transaction(cluster, now) as transaction:
         for pod, names in containers.items():
             if len(target := PREFIX + pod) <= ARGUMENT_MAX:
                 settings = Settings(containers=tuple(names)).to_row()
                 cluster.faults.create(
-                    kind=KILL_POD, target=target, peer=by[:ARGUMENT_MAX], settings=settings, since=section.now
+                    kind=KILL_POD, target=target, peer=by[:ARGUMENT_MAX], settings=settings, since=transaction.now
                 )
-        _notify_drivers(section)
+        _notify_drivers(transaction)
 
 
 @contextmanager
 def _transaction(cluster: Cluster, now: Now) -> Iterator[Transaction]:
-    with Group(cluster.pk, now).transaction() as section:
-        before = section.cluster.topology
-        yield section
+    with Group(cluster.pk, now).transaction() as transaction:
+        before = transaction.cluster.topology
+        yield transaction
         _delete_oldest(cluster)
-    announce(section, topology=section.cluster.topology != before)
+    announce(transaction, topology=transaction.cluster.topology != before)
 
 
 def _delete_oldest(cluster: Cluster) -> None:
@@ -121,9 +121,9 @@ def _delete_oldest(cluster: Cluster) -> None:
         ended.filter(pk__lte=last).delete()
 
 
-def _notify_drivers(section: Transaction) -> None:
-    section.cluster.topology += 1
-    Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)
+def _notify_drivers(transaction: Transaction) -> None:
+    transaction.cluster.topology += 1
+    Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
 
 
 def _owned(cluster_id: int) -> QuerySet[Fault]:
@@ -144,7 +144,7 @@ def _read(cluster: Cluster, resource: str, key: str) -> Obj | None:
     return orjson.loads(row.value) if row else None
 
 
-def _row_of(section: Transaction, owner: str, fault: PodFault, read: Reader) -> Fault | None:
+def _row_of(transaction: Transaction, owner: str, fault: PodFault, read: Reader) -> Fault | None:
     """Return None if the Pod is missing, or has no network namespace of its own for a network fault."""
     pod, target = read("pods", fault.pod), PREFIX + fault.pod
     if pod is None or len(target) > ARGUMENT_MAX or (IMPAIRMENTS[fault.kind].apply and pod["spec"].get("hostNetwork")):
@@ -154,13 +154,13 @@ def _row_of(section: Transaction, owner: str, fault: PodFault, read: Reader) -> 
         raise NothingToDo(INVALID_SETTINGS)
     settings = replace(fault.settings, peers=peers, uid=pod["metadata"]["uid"])
     return Fault(
-        cluster_id=section.cluster.pk,
+        cluster_id=transaction.cluster.pk,
         kind=fault.kind,
         target=target,
         peer=owner,
         amount=fault.amount,
         settings=settings.to_row(),
-        since=section.now,
+        since=transaction.now,
     )
 
 
@@ -189,20 +189,20 @@ def _is_deleted(cluster: Cluster, row: Fault) -> bool:
     return pod is None or pod["metadata"]["uid"] != Settings.from_row(row.settings).uid
 
 
-def _end(section: Transaction, rows: Sequence[Fault], by: str) -> None:
-    Fault.objects.filter(pk__in=[row.pk for row in rows]).update(healed=section.now)
-    _record(section, rows, by, is_active=False)
+def _end(transaction: Transaction, rows: Sequence[Fault], by: str) -> None:
+    Fault.objects.filter(pk__in=[row.pk for row in rows]).update(healed=transaction.now)
+    _record(transaction, rows, by, is_active=False)
 
 
-def _record(section: Transaction, rows: Sequence[Fault], by: str, *, is_active: bool) -> None:
+def _record(transaction: Transaction, rows: Sequence[Fault], by: str, *, is_active: bool) -> None:
     """Write one journal event for each kind and owner."""
     groups: dict[tuple[str, str], list[Fault]] = {}
     for row in rows:
         groups.setdefault((row.kind, row.peer), []).append(row)
     for group in groups.values():
-        section.record(_event(group, by, is_active))
+        transaction.record(_event(group, by, is_active))
     if rows:
-        _notify_drivers(section)
+        _notify_drivers(transaction)
 
 
 def _event(rows: Sequence[Fault], by: str, is_active: bool) -> Intervened:

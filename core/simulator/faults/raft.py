@@ -19,12 +19,12 @@ def release(act: Act) -> str:
     """End `hold`. The messages in flight arrive, and the members' timers run again."""
     if not Fault.open(act.cluster.pk).filter(kind=HOLD).exists():
         raise act.refuse(noted("the Raft messages are not held"))
-    return impairing.clear(Act(act.section, act.verb, ETCD, HOLD))
+    return impairing.clear(Act(act.transaction, act.verb, ETCD, HOLD))
 
 
 def deliver(act: Act) -> str:
     """Deliver the messages that the argument selects. Their responses are in flight afterward."""
-    messages = _handle(act, act.section.deliver)
+    messages = _handle(act, act.transaction.deliver)
     if len(messages) > 1:
         return noted_n("{count} message was delivered", "{count} messages were delivered", len(messages))
     return noted("{type} from {sender} was delivered to {receiver}", **messages[0])
@@ -32,7 +32,7 @@ def deliver(act: Act) -> str:
 
 def discard(act: Act) -> str:
     """Drop the messages that the argument selects."""
-    messages = _handle(act, act.section.drop)
+    messages = _handle(act, act.transaction.drop)
     if len(messages) > 1:
         return noted_n("{count} message was dropped", "{count} messages were dropped", len(messages))
     return noted("{type} from {sender} to {receiver} was dropped", **messages[0])
@@ -42,7 +42,7 @@ def campaign(act: Act) -> str:
     """Let the member's timer expire: a leader sends heartbeats, and any other member starts an election."""
     was_leader = act.member.leads
     with _refusals():
-        act.section.force_timeout(act.target)
+        act.transaction.force_timeout(act.target)
     if was_leader:
         return noted("{target} was made to send heartbeats", target=act.target)
     return noted("{target} was forced to time out", target=act.target)
@@ -51,7 +51,7 @@ def campaign(act: Act) -> str:
 def transfer(act: Act) -> str:
     """Have the leader hand over to the member."""
     with _refusals():
-        has_taken_over = act.section.transfer_leadership(act.target)
+        has_taken_over = act.transaction.transfer_leadership(act.target)
     if has_taken_over:
         return noted("leadership was transferred to {target}", target=act.target)
     return noted("the leader began to transfer its leadership to {target}", target=act.target)
@@ -60,7 +60,7 @@ def transfer(act: Act) -> str:
 def propose(act: Act) -> str:
     """Have a member that considers itself the leader append an empty entry."""
     with _refusals():
-        act.section.propose_empty(act.target)
+        act.transaction.propose_empty(act.target)
     return noted("{target} appended an empty entry to its log", target=act.target)
 
 
@@ -73,16 +73,16 @@ def switch_pre_vote(act: Act) -> str:
         raise act.refuse(
             noted("PreVote is already enabled") if act.peer == "on" else noted("PreVote is already disabled")
         )
-    if not disabled.update(healed=act.section.now):
-        Fault.objects.create(cluster=act.cluster, kind=NO_PREVOTE, target=ETCD, since=act.section.now)
-    act.section.wires.load()
+    if not disabled.update(healed=act.transaction.now):
+        Fault.objects.create(cluster=act.cluster, kind=NO_PREVOTE, target=ETCD, since=act.transaction.now)
+    act.transaction.wires.load()
     return noted("PreVote was enabled") if act.peer == "on" else noted("PreVote was disabled")
 
 
 def _handle(act: Act, action: Callable[[int], None]) -> list[dict[str, str]]:
     """Apply `action` to the selected messages, and return the type, sender and receiver of each."""
-    names = {member.id: member.name for member in act.section.members}
-    in_flight = sorted(latency.in_flight(act.section.wires.by_id), key=lambda envelope: envelope.id)
+    names = {member.id: member.name for member in act.transaction.members}
+    in_flight = sorted(latency.in_flight(act.transaction.wires.by_id), key=lambda envelope: envelope.id)
     if not in_flight:
         raise act.refuse(noted("no Raft message is in flight; use `hold etcd` to keep them waiting"))
     selected = [each for each in in_flight if act.peer in ("", ALL, str(each.id), ":".join(_ends(each, names)))]

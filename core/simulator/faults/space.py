@@ -14,7 +14,7 @@ def fill(act: Act) -> str:
     """Fill every member's database to its quota with simulated old revisions."""
     if space.alarms(act.cluster):
         raise act.refuse(noted("etcd has already raised the NOSPACE alarm"))
-    _ask_etcd(lambda: space.fill(act.section))
+    _ask_etcd(lambda: space.fill(act.transaction))
     return noted(
         "{filled}: etcd raised the NOSPACE alarm, and accepts only reads and deletions",
         filled=noted("etcd was filled to its quota with simulated old revisions"),
@@ -23,24 +23,24 @@ def fill(act: Act) -> str:
 
 def compact(act: Act) -> str:
     """Discard all revisions but the newest."""
-    _ask_etcd(lambda: space.compact(act.section))
+    _ask_etcd(lambda: space.compact(act.transaction))
     return noted("etcd was compacted; its database files keep their size until you defragment them")
 
 
 def defragment(act: Act) -> str:
     """Shrink the database file of a member, or of every running member."""
-    members = [member for member in act.section.members if member.runs] if act.target == ETCD else [act.member]
+    members = [member for member in act.transaction.members if member.runs] if act.target == ETCD else [act.member]
     if not any(member.runs for member in members):
         raise act.refuse(noted("{target} is not running, so it cannot be defragmented"))
     for member in members:
-        space.defragment(act.section, member)
+        space.defragment(act.transaction, member)
     return noted("{target} was defragmented", target=act.target)
 
 
 def disarm(act: Act) -> str:
     """Clear the alarm."""
     _check_alarm(act)
-    _ask_etcd(lambda: space.disarm(act.section))
+    _ask_etcd(lambda: space.disarm(act.transaction))
     return noted("the NOSPACE alarm was disarmed; the next write raises it again if a database is still too large")
 
 
@@ -48,9 +48,9 @@ def reclaim(act: Act) -> str:
     """Compact, defragment and disarm in one step."""
     _check_alarm(act)
     with suppress(Refused):  # it may be compacted already
-        space.compact(act.section)
-    defragment(Act(act.section, act.verb, ETCD, ""))
-    _ask_etcd(lambda: space.disarm(act.section))
+        space.compact(act.transaction)
+    defragment(Act(act.transaction, act.verb, ETCD, ""))
+    _ask_etcd(lambda: space.disarm(act.transaction))
     return noted("etcd was compacted and defragmented, and the NOSPACE alarm was disarmed")
 
 

@@ -42,10 +42,10 @@ def killed_on(machine: Component) -> list[str]:
     return [kind for kind in STATIC_PODS if isinstance(listed, list) and kind in listed]
 
 
-def mark_killed(section: Transaction, machine: Component, kind: str, *, is_killed: bool) -> None:
+def mark_killed(transaction: Transaction, machine: Component, kind: str, *, is_killed: bool) -> None:
     """Add a kind to `killed_on`, or remove it."""
     others = [each for each in killed_on(machine) if each != kind]
-    _update(section, machine, settings=machine.settings | {KILLED: [*others, kind] if is_killed else others})
+    _update(transaction, machine, settings=machine.settings | {KILLED: [*others, kind] if is_killed else others})
 
 
 # -- Faults -----------------------------------------------------------------------------------------------------------
@@ -61,7 +61,7 @@ def after(act: Act) -> str:
     node, kind, machine = node_of(act.target), kind_of(act.target), _running_machine(act)
     if act.verb != "kill":
         return ""
-    mark_killed(act.section, machine, kind, is_killed=True)
+    mark_killed(act.transaction, machine, kind, is_killed=True)
     return MOVED.format(node=node, path=moved_manifest(kind))
 
 
@@ -69,12 +69,12 @@ def restart(act: Act, state: str) -> str:
     """Let the kubelet start a stopped or paused component. Raises NothingToDo if that cannot work."""
     node, kind, machine = node_of(act.target), kind_of(act.target), _running_machine(act)
     if state == State.PAUSED:
-        stop(act.section, act.target, act.cluster.components.filter(target=act.target).first())
+        stop(act.transaction, act.target, act.cluster.components.filter(target=act.target).first())
         return RESTARTS.format(target=act.target, node=node)
     if kind not in killed_on(machine):
         path = f"/etc/kubernetes/manifests/{STATIC_PODS[kind]}.yaml"
         raise NothingToDo(NOT_SERVING.format(target=act.target, node=node, path=path))
-    mark_killed(act.section, machine, kind, is_killed=False)
+    mark_killed(act.transaction, machine, kind, is_killed=False)
     return MOVED_BACK.format(target=act.target, node=node)
 
 
@@ -90,9 +90,9 @@ def follow_machine(act: Act, node: str) -> bool:
     )
     targets = (target_on(kind, node) for kind in STATIC_PODS)
     rows = {target: act.cluster.components.filter(target=target).first() for target in targets}
-    affected = [target for target, row in rows.items() if _state(act.section, target, row) in sources]
+    affected = [target for target, row in rows.items() if _state(act.transaction, target, row) in sources]
     for target in affected:
-        _turn(act.section, target, rows[target], state)
+        _turn(act.transaction, target, rows[target], state)
     return bool(affected)
 
 
@@ -107,46 +107,48 @@ def _running_machine(act: Act) -> Component:
 # -- Rows. `row` is None for an etcd member ---------------------------------------------------------------------------
 
 
-def start(section: Transaction, target: str, row: Component | None, state: State, settings: Mapping[str, Any]) -> None:
+def start(
+    transaction: Transaction, target: str, row: Component | None, state: State, settings: Mapping[str, Any]
+) -> None:
     """Start a new process of a component, which is paused if `state` says so."""
     if row is not None:
-        _turn(section, target, row, state, starts=row.starts + 1, settings=dict(settings))
-    elif (member := section.member(target)) is not None:
+        _turn(transaction, target, row, state, starts=row.starts + 1, settings=dict(settings))
+    elif (member := transaction.member(target)) is not None:
         member.turn(State.STOPPED)
-        _turn(section, target, None, state)
+        _turn(transaction, target, None, state)
 
 
-def stop(section: Transaction, target: str, row: Component | None) -> bool:
+def stop(transaction: Transaction, target: str, row: Component | None) -> bool:
     """Stop a component. Return False if it was stopped already."""
-    if _state(section, target, row) == State.STOPPED:
+    if _state(transaction, target, row) == State.STOPPED:
         return False
-    _turn(section, target, row, State.STOPPED)
+    _turn(transaction, target, row, State.STOPPED)
     return True
 
 
-def configure(section: Transaction, row: Component | None, settings: Mapping[str, Any]) -> bool:
+def configure(transaction: Transaction, row: Component | None, settings: Mapping[str, Any]) -> bool:
     """Store the settings of a running component. Return whether they have changed."""
     if row is None or row.settings == settings:
         return False
-    _update(section, row, settings=dict(settings))
+    _update(transaction, row, settings=dict(settings))
     return True
 
 
-def _state(section: Transaction, target: str, row: Component | None) -> str:
-    found = row or section.member(target)
+def _state(transaction: Transaction, target: str, row: Component | None) -> str:
+    found = row or transaction.member(target)
     return State.STOPPED if found is None else found.state
 
 
-def _turn(section: Transaction, target: str, row: Component | None, state: State, **values: Any) -> None:
+def _turn(transaction: Transaction, target: str, row: Component | None, state: State, **values: Any) -> None:
     if row is not None:
-        _update(section, row, state=state, since=section.now, **values)
-    elif (member := section.member(target)) is not None:
+        _update(transaction, row, state=state, since=transaction.now, **values)
+    elif (member := transaction.member(target)) is not None:
         member.turn(state)
-    section.record(ComponentChanged(target, state))
+    transaction.record(ComponentChanged(target, state))
 
 
-def _update(section: Transaction, row: Component, **values: Any) -> None:
+def _update(transaction: Transaction, row: Component, **values: Any) -> None:
     before = {field.attname: getattr(row, field.attname) for field in Component._meta.concrete_fields}
-    section.record(Before("component", {row.target: before}))
+    transaction.record(Before("component", {row.target: before}))
     vars(row).update(values)
     row.save(update_fields=list(values))

@@ -78,8 +78,8 @@ def act(
     if target == APISERVER and peer and verb not in API_SERVER_LINKS:
         other, *rest = peer.split()
         target, peer = other, " ".join((target, *rest))  # a fault on a node's link is kept with the node
-    with Group(cluster.pk, now).transaction() as section:
-        kind = MACHINE if verb == ADD else kind_of(section.cluster, target)
+    with Group(cluster.pk, now).transaction() as transaction:
+        kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
         handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
         if handler is None:
             raise NothingToDo(
@@ -90,20 +90,20 @@ def act(
                     verbs=", ".join(TABLE[kind]),
                 )
             )
-        before, faults = rows_about(section.cluster, target), active_faults(section)
+        before, faults = rows_about(transaction.cluster, target), active_faults(transaction)
         try:
-            with stacked_etcd.following_nodes(wanted := Act(section, verb, target, peer, by)):
+            with stacked_etcd.following_nodes(wanted := Act(transaction, verb, target, peer, by)):
                 message = handler(wanted)
         except BadArgument as error:
             raise NothingToDo(str(error)) from None
-        if changed := differing(before, rows_about(section.cluster, target)):
-            section.record(Before("component", changed))
-        section.cluster.topology += 1
-        Cluster.objects.filter(pk=cluster.pk).update(topology=section.cluster.topology)
+        if changed := differing(before, rows_about(transaction.cluster, target)):
+            transaction.record(Before("component", changed))
+        transaction.cluster.topology += 1
+        Cluster.objects.filter(pk=cluster.pk).update(topology=transaction.cluster.topology)
         if handler is not kill_pod:
-            effects = effects_of(verb, target, peer, faults, active_faults(section))
-            section.record(Intervened(verb, target, peer, by, message, effects))
-    announce(section, topology=True)
+            effects = effects_of(verb, target, peer, faults, active_faults(transaction))
+            transaction.record(Intervened(verb, target, peer, by, message, effects))
+    announce(transaction, topology=True)
     cluster.refresh_from_db()
     return Done(message)
 
@@ -134,7 +134,7 @@ def turn_member(act: Act) -> str:
     if act.verb == "restart" and member.state == State.PAUSED:
         member.turn(State.STOPPED)
     member.turn(turn.result)
-    act.section.record(ComponentChanged(act.target, turn.result))
+    act.transaction.record(ComponentChanged(act.target, turn.result))
     if act.verb == "restart" and member.hard_state.blank:
         return f"{_said(act)}; {wordings.WIPED_RESTART}"
     if static_pods.is_static(act) and (note := static_pods.after(act)):
@@ -144,10 +144,10 @@ def turn_member(act: Act) -> str:
 
 def wipe_member(act: Act) -> str:
     """Take a stopped member's disk, unless the others could not make a majority without its copy."""
-    member, voters = act.member, belonging(act.section.members).voters
+    member, voters = act.member, belonging(act.transaction.members).voters
     if member.state != State.STOPPED:
         raise act.refuse(wordings.ALREADY["wipe"])
-    remember = [one for one in act.section.members if one.id in voters and not one.hard_state.blank]
+    remember = [one for one in act.transaction.members if one.id in voters and not one.hard_state.blank]
     if member in remember and len(remember) - 1 < needed(len(voters)):
         raise act.refuse(wordings.LAST_COPIES)
     member.wipe()
@@ -155,7 +155,7 @@ def wipe_member(act: Act) -> str:
 
 
 def _said(act: Act) -> str:
-    left = wordings.members_left(act.section.verdict())
+    left = wordings.members_left(act.transaction.verdict())
     return f"{wordings.PAST[act.verb].format(target=act.target)}: {left}"
 
 
@@ -173,7 +173,7 @@ def turn_component(act: Act) -> str:
     is_in_daemon_set = act.cluster.is_kubeadm and row.kind == controlplane.KUBE_PROXY
     if is_in_daemon_set and row.state == State.STOPPED:
         raise NothingToDo(static_pods.NO_PROXY_POD.format(target=act.target, node=row.node))
-    row.state, row.since = turn.result, act.section.now
+    row.state, row.since = turn.result, act.transaction.now
     if act.verb == "restart":
         row.starts += 1
         if row.kind == "node":  # a kernel begins without rules, whether or not a kube-proxy comes to write them
@@ -181,7 +181,7 @@ def turn_component(act: Act) -> str:
     if turn.result == State.STOPPED:
         forget(act, row)
     row.save(update_fields=["state", "since", "starts"])
-    act.section.record(ComponentChanged(act.target, turn.result))
+    act.transaction.record(ComponentChanged(act.target, turn.result))
     if row.kind == "node" and static_pods.follow_machine(act, row.node):
         return _said(act)
     message = wordings.PAST[act.verb].format(target=act.target)
@@ -198,7 +198,7 @@ def add_standby(act: Act) -> str:
     name = f"{first.kind}-2"
     if Component.objects.filter(cluster=act.cluster, target=name).exists():
         raise act.refuse(wordings.HAS_STANDBY.format(kind=first.kind, name=name))
-    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.section.now)
+    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.transaction.now)
     return wordings.STANDS_BY.format(name=name, kind=first.kind)
 
 
@@ -212,7 +212,7 @@ def terminate_machine(act: Act) -> str:
     for model in NODE_DISK:
         model._default_manager.filter(cluster=act.cluster, node=node).delete()
     components = Component.objects.filter(cluster=act.cluster, node=node)
-    Fault.open(act.cluster.pk).filter(target__in=components.values("target")).update(healed=act.section.now)
+    Fault.open(act.cluster.pk).filter(target__in=components.values("target")).update(healed=act.transaction.now)
     components.delete()
     return wordings.TERMINATED.format(target=act.target)
 
@@ -229,7 +229,7 @@ def kill_pod(act: Act) -> str:
     if Fault.objects.filter(cluster=act.cluster, kind=KILL_POD, target=act.target, healed=None).exists():
         raise act.refuse(wordings.ALREADY_KILLED)
     author = act.by[:ARGUMENT_MAX]
-    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, peer=author, since=act.section.now)
+    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, peer=author, since=act.transaction.now)
     return wordings.KILLS.format(pod=f"{namespace}/{name}")
 
 
@@ -242,9 +242,9 @@ def switch_mode(act: Act) -> str:
         raise act.refuse(wordings.MODE_ALREADY)
     row.mode = act.peer
     if row.state != State.STOPPED:
-        row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.section.now
+        row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.transaction.now
     row.save(update_fields=["mode", "starts", "state", "since"])
-    act.section.record(ComponentChanged(act.target, row.state))
+    act.transaction.record(ComponentChanged(act.target, row.state))
     return (wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES).format(
         target=act.target, peer=act.peer
     )

@@ -1,4 +1,4 @@
-"""Writers in threads share critical sections, and each gets its own answer."""
+"""Writers in threads share transactions, and each gets its own answer."""
 
 import threading
 import time

@@ -1,4 +1,4 @@
-"""Etcd has the last word on what the requests of one section come to."""
+"""Etcd has the last word on what the requests of one transaction come to."""
 
 import pytest
 

@@ -130,8 +130,8 @@ def test_continue_token_has_the_real_form(team):
 
 
 def compact(world):
-    with world.host.server.group.transaction() as section:
-        section.compact(section.revision)
+    with world.host.server.group.transaction() as transaction:
+        transaction.compact(transaction.revision)
 
 
 def test_token_of_a_compacted_revision_expires_and_offers_another(team, refused):

@@ -56,8 +56,8 @@ def test_a_cache_left_behind_by_compaction_reads_everything_anew(world, other):
     behind = other.cache.revision
     for number in range(5):
         world.patch("configmaps", "default", "kept", {"data": {"n": str(number)}})
-    with world.host.server.group.transaction() as section:
-        section.compact(section.revision)
+    with world.host.server.group.transaction() as transaction:
+        transaction.compact(transaction.revision)
     other.cache.catch_up()
     assert other.cache.get("configmaps", "default", "kept")["data"]["n"] == "4"
     with pytest.raises(Expired):

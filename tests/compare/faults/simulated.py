@@ -37,8 +37,8 @@ def with_one_api_server() -> World:
         act(world, "kill", target)
     world.create("configmaps", {"metadata": {"namespace": "default", "name": "marker"}})
     if group_status(world.cluster.pk)["leader"] != "etcd-1":
-        with world.host.server.group.transaction() as section:
-            assert section.transfer_leadership("etcd-1")
+        with world.host.server.group.transaction() as transaction:
+            assert transaction.transfer_leadership("etcd-1")
     world.run(20)
     return world
 

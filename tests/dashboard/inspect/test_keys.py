@@ -76,8 +76,8 @@ def test_key_can_be_read_as_it_was(world: World) -> None:
 
 
 def test_compaction_takes_what_was_replaced(world: World) -> None:
-    with world.host.server.group.transaction() as section:
-        section.compact(section.revision)
+    with world.host.server.group.transaction() as transaction:
+        transaction.compact(transaction.revision)
     world.cluster.refresh_from_db()
     panel = seen(world, "configmaps/default/a")
     assert len(panel.facts.versions) == 1

@@ -23,5 +23,5 @@ def record_shell(cluster: Cluster, by: str, target: str, now: Callable[[Cluster]
     if by == TEACHER and DrillEvent.objects.filter(run__cluster=cluster).exists():
         raise Forbidden(NOT_IN_DRILL)
     if by in (STUDENT, TEACHER) and LabRun.objects.filter(cluster=cluster, has_teacher_faults=True).exists():
-        with Group(cluster.pk, now).transaction() as section:
-            section.record(ShellUsed(target, by))
+        with Group(cluster.pk, now).transaction() as transaction:
+            transaction.record(ShellUsed(target, by))

@@ -1,6 +1,6 @@
 """ResourceQuota: rejects requests that would exceed a ResourceQuota of the namespace.
 
-The usage is charged to the quota's status in the same critical section as the object, so two requests cannot both take
+The usage is charged to the quota's status in the same transaction as the object, so two requests cannot both take
 the last of it; giving back is the quota controller's work, which counts anew. A quota not yet counted is counted here
 (the real server answers "status unknown" until its controller has done so).
 Reference: apiserver `pkg/admission/plugin/resourcequota`, pkg/quota/v1/evaluator/core.

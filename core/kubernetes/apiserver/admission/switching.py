@@ -59,32 +59,32 @@ def switch(cluster: Cluster, name: str, on: bool, *, by: str = "", now: Callable
     plugin = next((one for one in PLUGINS if one.name == name), None)
     if plugin is None:
         raise UnknownPlugin(name)
-    with Group(cluster.pk, now).transaction() as section:
-        row = section.cluster
+    with Group(cluster.pk, now).transaction() as transaction:
+        row = transaction.cluster
         if is_on(row, plugin) == on:
             raise NotSwitched(ALREADY[on].format(name=name))
         if plugin.is_built_in:
             raise NotSwitched(BUILT_IN.format(name=name))
         if row.is_kubeadm or plugin.needs_file:
             raise NotSwitched(BY_FLAG.format(flag=f"--{'enable' if on else 'disable'}-admission-plugins"))
-        _store(section, plugin, on, by)
-    announce(section)
+        _store(transaction, plugin, on, by)
+    announce(transaction)
     cluster.refresh_from_db()
     return SWITCHED[on].format(name=name)
 
 
-def follow_flags(section: Transaction, choices: Mapping[str, object]) -> None:
+def follow_flags(transaction: Transaction, choices: Mapping[str, object]) -> None:
     """Enable the plugins as an API server's flags say. Those that `choices` does not name get their default."""
     for plugin in PLUGINS:
         on = bool(choices.get(plugin.name, plugin.on_by_default))
-        if not plugin.is_built_in and on != is_on(section.cluster, plugin):
-            _store(section, plugin, on, "kube-apiserver")
+        if not plugin.is_built_in and on != is_on(transaction.cluster, plugin):
+            _store(transaction, plugin, on, "kube-apiserver")
 
 
-def _store(section: Transaction, plugin: type[Plugin], on: bool, by: str) -> None:
-    row = section.cluster
-    section.record(Before("cluster", {"admission": {"admission": row.admission}}))
+def _store(transaction: Transaction, plugin: type[Plugin], on: bool, by: str) -> None:
+    row = transaction.cluster
+    transaction.record(Before("cluster", {"admission": {"admission": row.admission}}))
     others = {known: choice for known, choice in row.admission.items() if known != plugin.name}
     row.admission = others if on == plugin.on_by_default else others | {plugin.name: on}
     Cluster.objects.filter(pk=row.pk).update(admission=row.admission)
-    section.record(AdmissionSwitched(plugin.name, on, by))
+    transaction.record(AdmissionSwitched(plugin.name, on, by))

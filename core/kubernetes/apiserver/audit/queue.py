@@ -6,7 +6,7 @@ from functools import partial
 from itertools import count
 from random import Random
 
-from django.db import transaction
+from django.db.transaction import on_commit
 
 from core.journal import announce
 from core.kubernetes.apiserver.access.attributes import Attributes, attributes_of
@@ -33,18 +33,18 @@ class AuditQueue:
         self._group, self._authorizer, self._configuration = group, authorizer, configuration
         self._serial = count()
 
-    def add_all(self, section: Transaction, answered: Sequence[tuple[Trace, Obj | ApiError]]) -> None:
+    def add_all(self, transaction: Transaction, answered: Sequence[tuple[Trace, Obj | ApiError]]) -> None:
         """Log the requests of a transaction."""
-        if rules := self._configuration.of(section.cluster).audit.get("rules"):
+        if rules := self._configuration.of(transaction.cluster).audit.get("rules"):
             selected = (self._select(rules, trace, answer) for trace, answer in answered)
-            self._store(section, list(filter(None, selected)))
+            self._store(transaction, list(filter(None, selected)))
 
     def add(self, trace: Trace, answer: Obj | ApiError, asked: Attributes | None = None) -> None:
         """Log a request that was answered without a transaction. `asked` is for a non-resource URL."""
         rules = self._configuration.current().audit.get("rules")
         if rules and (selected := self._select(rules, trace, answer, asked)):
-            with self._group.transaction() as section:
-                self._store(section, [selected])
+            with self._group.transaction() as transaction:
+                self._store(transaction, [selected])
 
     @contextmanager
     def of_url(self, request: Request, asked: Attributes) -> Iterator[None]:
@@ -63,14 +63,14 @@ class AuditQueue:
         rule = rule_for(rules, user.impersonator or user, asked)
         return AuditedRequest(trace, asked, answer, self._authorizer.decide(user, asked), rule) if rule else None
 
-    def _store(self, section: Transaction, selected: Sequence[AuditedRequest]) -> None:
+    def _store(self, transaction: Transaction, selected: Sequence[AuditedRequest]) -> None:
         if not selected:
             return
-        random = Random(f"{section.cluster.seed}:{section.revision}:{section.now}:{next(self._serial)}")
-        lines = "".join(line for each in selected for line in each.lines(uid(random), section.now))
+        random = Random(f"{transaction.cluster.seed}:{transaction.revision}:{transaction.now}:{next(self._serial)}")
+        lines = "".join(line for each in selected for line in each.lines(uid(random), transaction.now))
         from_client = not all(each.trace.request.is_component for each in selected)
-        AuditBatch.objects.create(cluster=section.cluster, lines=lines, from_client=from_client)
-        newest = AuditBatch.objects.filter(cluster=section.cluster).order_by("-pk")
+        AuditBatch.objects.create(cluster=transaction.cluster, lines=lines, from_client=from_client)
+        newest = AuditBatch.objects.filter(cluster=transaction.cluster).order_by("-pk")
         if surplus := list(newest.values_list("pk", flat=True)[BATCHES_MAX:]):
             newest.filter(pk__in=surplus).delete()
-        transaction.on_commit(partial(announce, section, also=frozenset({AUDIT_EVENTS} if from_client else ())))
+        on_commit(partial(announce, transaction, also=frozenset({AUDIT_EVENTS} if from_client else ())))

@@ -1,8 +1,8 @@
-"""The requests of one critical section while they are decided: staged objects lie over the watch cache.
+"""The requests of one transaction while they are decided: staged objects lie over the watch cache.
 
 Each request sees what the requests before it in the batch did, although nothing is proposed to etcd until all are
 decided: then all operations go at once, each with the revision it expects its key at. Revisions are predicted (the next
-one is the section's plus the operations so far); should etcd number them otherwise, the answers are put right afterwards.
+one is the transaction's plus the operations so far); should etcd number them otherwise, the answers are put right afterwards.
 Of a dry run nothing is staged: that is seen to here, and no handler has to think of it.
 """
 
@@ -53,7 +53,7 @@ class Batch:
     switched      the admission plugins that are not as by default
     """
 
-    section: Transaction
+    transaction: Transaction
     cache: WatchCache
     authorizer: Authorizer
     admitted: AdmissionCache
@@ -77,13 +77,13 @@ class Batch:
     _quota: Quota = field(init=False)
 
     def __post_init__(self) -> None:
-        self._quota = Quota(self.section)
-        self.switched = tuple(sorted(self.section.cluster.admission.items()))
+        self._quota = Quota(self.transaction)
+        self.switched = tuple(sorted(self.transaction.cluster.admission.items()))
 
     @property
     def now(self) -> float:
         """Virtual seconds since the Unix epoch; for a deferred request, the time of its first attempt."""
-        return self.section.now if self.work is None else self.work.now
+        return self.transaction.now if self.work is None else self.work.now
 
     @property
     def random(self) -> Random:
@@ -121,7 +121,7 @@ class Batch:
     @property
     def revision(self) -> int:
         """The newest revision, counting what is staged."""
-        return self.section.revision + len(self.ops)
+        return self.transaction.revision + len(self.ops)
 
     @property
     def registry(self) -> Registry:
@@ -163,7 +163,7 @@ class Batch:
 
     def apply_leniency(self, leniency: Leniency) -> bool:
         """Return whether the cluster has a leniency, and if so, send its notice as a warning."""
-        is_allowed = self.section.cluster.allows(leniency)
+        is_allowed = self.transaction.cluster.allows(leniency)
         if is_allowed and leniency.notice not in self.trace.request.warnings:
             self.trace.request.warnings.append(leniency.notice)
         return is_allowed
@@ -199,7 +199,7 @@ class Batch:
         if not self._quota.admits(len(value)):
             raise StoreFull
         key = Key(meta.get("namespace", ""), meta["name"])
-        cache, cluster = self.cache, self.section.cluster
+        cache, cluster = self.cache, self.transaction.cluster
         if row.name == EVENTS:
             self._event_bytes_put += len(value)
             if cache.event_bytes + self._event_bytes_put > cluster.limits.events:
@@ -260,7 +260,7 @@ class Batch:
         """Delete the oldest Events until `growth` more bytes of them fit."""
         writes = (op for op in self.ops if op.resource == EVENTS)
         growth += sum(len(op.value or b"") - self.cache.size(EVENTS, Key(op.namespace, op.name)) for op in writes)
-        excess = self.cache.event_bytes + growth - self.section.cluster.limits.events
+        excess = self.cache.event_bytes + growth - self.transaction.cluster.limits.events
         for oldest, stored in self.cache.objects.get(EVENTS, {}).items():
             if excess <= 0:
                 break
@@ -270,7 +270,11 @@ class Batch:
 
     def _check_pods(self, name: str) -> None:
         """Counts only what is staged, and only near the limit: the cache knows its own number."""
-        cluster, stored, staged = self.section.cluster, self.cache.objects.get("pods", {}), self.staged.get("pods", {})
+        cluster, stored, staged = (
+            self.transaction.cluster,
+            self.cache.objects.get("pods", {}),
+            self.staged.get("pods", {}),
+        )
         limit = cluster.limits.pods
         if len(stored) + len(staged) < limit:
             return
@@ -279,7 +283,7 @@ class Batch:
             raise Forbidden(message.format(resource="pods", name=name, most=limit, what="pods"))
 
     def _check_number(self, row: Resource, name: str) -> None:
-        limits = self.section.cluster.limits
+        limits = self.transaction.cluster.limits
         there = sum(map(len, self.cache.objects.values())) - self.cache.count(EVENTS)
         there += sum(op.resource != EVENTS for op in self.ops)
         if there >= limits.objects:

@@ -1,4 +1,4 @@
-"""Writers in many threads share critical sections: whoever finds the door free leads and takes the others along.
+"""Writers in many threads share transactions: whoever finds the door free leads and takes the others along.
 
 Taking the cluster's lock and committing costs the same for one request as for fifty. So a thread that submits a request
 puts it on a list; if nobody leads, it leads: it executes everything on the list as one batch, hands out the answers, and

@@ -1,4 +1,4 @@
-"""What the requests of one critical section come to: the pipeline decides each, then etcd has the last word.
+"""What the requests of one transaction come to: the pipeline decides each, then etcd has the last word.
 
 A request is decided on what the cache shows, each seeing what those before it staged. Etcd compares when it applies: it may
 hold something newer (an entry of before, confirmed only now), or find no majority, and then the answer is another one.

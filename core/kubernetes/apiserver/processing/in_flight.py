@@ -87,12 +87,13 @@ class InFlight(Awaited):
         self._proposals = proposals
         self._answer = decision.answer
 
-    def update(self, section: Transaction) -> bool:
+    def update(self, transaction: Transaction) -> bool:
         """Set the decision's answer: the real one, or this object while an outcome is open. Return whether it is final."""
-        outcomes = [section.outcome(each) if isinstance(each, Pending) else each for _, _, each in self._proposals]
+        outcomes = [transaction.outcome(each) if isinstance(each, Pending) else each for _, _, each in self._proposals]
         if any(isinstance(outcome, Pending) for outcome in outcomes):
             self.decision.answer = self
-            self.check_at, self.is_overdue = min(section.next_event, self.deadline), section.now >= self.deadline
+            self.check_at = min(transaction.next_event, self.deadline)
+            self.is_overdue = transaction.now >= self.deadline
             return False
         self.decision.answer = self._answer
         self.decision.trace.reopen()
@@ -115,7 +116,9 @@ def track(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcom
     start = 0
     for decision in decisions:
         if decision.writes:
-            InFlight(decision, proposals[start : start + decision.writes], batch.section.now).update(batch.section)
+            InFlight(decision, proposals[start : start + decision.writes], batch.transaction.now).update(
+                batch.transaction
+            )
         start += decision.writes
 
 

@@ -34,23 +34,23 @@ class Waits:
     def __init__(self) -> None:
         self._of_components: dict[Name, Waiting] = {}
 
-    def tell(self, section: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
+    def tell(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
         """Journal, for whoever watches, that a request was answered, or that it waits. Whether it was answered."""
         waiting = self._waiting(trace.request, answer)
         if waiting is None or not (reason := awaited(answer)):
             if waiting is not None and waiting.entry:
-                conclude(section, trace.told(), waiting)
+                conclude(transaction, trace.told(), waiting)
             elif trace.is_told:
-                section.record(trace.told())
+                transaction.record(trace.told())
             return True
         if waiting.began is None:
-            waiting.began = section.now
+            waiting.began = transaction.now
         if trace.is_told or waiting.entry:
             waiting.told = trace.told()
         if trace.is_told and not waiting.entry:
             seconds = waiting.seconds if isinstance(answer, StoreTimeout) else min(PREMATURE, waiting.seconds)
-            section.record(replace(waiting.told, waits=reason, patience=seconds, code=0, message="", refused=""))
-            waiting.entry = section.cluster.journal_seq
+            transaction.record(replace(waiting.told, waits=reason, patience=seconds, code=0, message="", refused=""))
+            waiting.entry = transaction.cluster.journal_seq
         return False
 
     def _waiting(self, request: Request, answer: Obj | ApiError) -> Waiting | None:
@@ -69,7 +69,7 @@ class Waits:
         return self._of_components.pop(name, None)
 
 
-def conclude(section: Transaction, told: RequestAnswered, waiting: Waiting) -> None:
+def conclude(transaction: Transaction, told: RequestAnswered, waiting: Waiting) -> None:
     """Journal the answer to a request that was told to wait."""
-    began = section.now if waiting.began is None else waiting.began
-    section.record(replace(told, of=waiting.entry, waited=round(section.now - began, 3)))
+    began = transaction.now if waiting.began is None else waiting.began
+    transaction.record(replace(told, of=waiting.entry, waited=round(transaction.now - began, 3)))

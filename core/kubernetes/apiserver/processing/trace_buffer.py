@@ -1,6 +1,6 @@
 """What happens without the cluster's lock: reads, new watches, logs, what the door refused, and whom watches told outside.
 
-A read must stay cheap and writes nothing. So these are remembered here, and journaled with the next critical section, or
+A read must stay cheap and writes nothing. So these are remembered here, and journaled with the next transaction, or
 with one of their own when somebody watches and nothing is written.
 """
 
@@ -11,11 +11,11 @@ from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.store.watchcache import Event
 from core.kubernetes.etcd import Transaction
 
-KEPT = 50  # between two sections; of more only the number is told
+KEPT = 50  # between two transactions; of more only the number is told
 
 
 class Asides:
-    """Those that no section has journaled yet."""
+    """Those that no transaction has journaled yet."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -39,7 +39,7 @@ class Asides:
         with self._lock:
             self._heard[client] = event
 
-    def journal(self, section: Transaction, *, watched: bool) -> None:
+    def journal(self, transaction: Transaction, *, watched: bool) -> None:
         """Have them journaled if somebody watches; they are nobody's news later."""
         with self._lock:
             traces, self._traces = self._traces, []
@@ -48,8 +48,8 @@ class Asides:
         if not watched:
             return
         for trace in traces:
-            section.record(trace.told())
+            transaction.record(trace.told())
         if more:
-            section.record(Dropped(RequestAnswered.kind, more))
+            transaction.record(Dropped(RequestAnswered.kind, more))
         for client, event in heard.items():
-            section.record(WatchDelivered(event.revision, event.resource, clients=(client,)))
+            transaction.record(WatchDelivered(event.revision, event.resource, clients=(client,)))

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 import orjson
-from django.db import transaction
+from django.db.transaction import atomic
 
 from core.journal import announce
 from core.kubernetes.apiserver.processing.host_delay import BUSY_WAIT, has_workers
@@ -66,15 +66,17 @@ class StoredDispatcher:
 
     def send(self, calls: Sequence[PendingCall]) -> None:
         """Store the calls, and wake the cluster's worker."""
-        with self._group.transaction() as section:
+        with self._group.transaction() as transaction:
             rows = [
-                WebhookCall(cluster_id=section.cluster.pk, time=section.now, post=orjson.dumps(tuple(call.post)))
+                WebhookCall(
+                    cluster_id=transaction.cluster.pk, time=transaction.now, post=orjson.dumps(tuple(call.post))
+                )
                 for call in calls
             ]
             WebhookCall.objects.bulk_create(rows)
         for call, row in zip(calls, rows, strict=True):
             call.row = row.pk
-        announce(section, also=frozenset({WEBHOOK_CALLS}))
+        announce(transaction, also=frozenset({WEBHOOK_CALLS}))
 
     def poll(self, calls: Sequence[PendingCall]) -> None:
         """Read the stored outcomes, and delete their rows."""
@@ -109,5 +111,5 @@ class StoredDispatcher:
 
 def _delete(rows: Sequence[int]) -> None:
     if rows:
-        with turn(), transaction.atomic():
+        with turn(), atomic():
             WebhookCall.objects.filter(pk__in=rows).delete()

@@ -1,6 +1,6 @@
 """The virtual addresses of Services: which there are (ServiceCIDRs), and which are taken (IPAddresses).
 
-An address belongs to the Service that its IPAddress names. The objects are written in the same critical section as the
+An address belongs to the Service that its IPAddress names. The objects are written in the same transaction as the
 Service, so that two can never have one. As in the real server, random addresses come from above a small band that is left
 for those who ask for a particular one. Reference: kubernetes `pkg/registry/core/service/ipallocator`, KEP-1880.
 """

@@ -44,7 +44,7 @@ class SecretStrategy(Strategy):
 
 def _token(secret: Obj, account: Obj, batch: Batch) -> str:
     return tokens.issue(
-        batch.section.cluster,
+        batch.transaction.cluster,
         account,
         audiences=[tokens.ISSUER],
         seconds=LIFETIME,

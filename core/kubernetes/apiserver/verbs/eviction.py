@@ -1,6 +1,6 @@
 """The subresource eviction: deleting a pod if its disruption budget lets it go (`kubectl drain`).
 
-The budget is charged and the pod deleted in one critical section, so that two drains cannot both use the last allowance.
+The budget is charged and the pod deleted in one transaction, so that two drains cannot both use the last allowance.
 Reference: pkg/registry/core/pod/storage/eviction.go.
 """
 

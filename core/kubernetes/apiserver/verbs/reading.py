@@ -26,7 +26,7 @@ from core.lib.kube.resources import Resource
 
 @dataclass(slots=True)
 class Glance:
-    """The cache as it is, for a read outside of any critical section."""
+    """The cache as it is, for a read outside of any transaction."""
 
     cache: WatchCache
     authorizer: Authorizer

@@ -316,9 +316,9 @@ def _warn(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | No
     """Warn an external client of fields that have no effect, and of more pods than the cluster may have."""
     if not request.is_component:
         request.warnings += effectless.said(row.name, new, old)
-        if row.name in WEBHOOK_CONFIGURATIONS and batch.section.cluster.allows(WEBHOOK_CERTIFICATES):
+        if row.name in WEBHOOK_CONFIGURATIONS and batch.transaction.cluster.allows(WEBHOOK_CERTIFICATES):
             request.warnings.append(WEBHOOK_CERTIFICATES.notice)
-        request.warnings += podlimit.warnings(row.name, new, batch.section.cluster.limits.pods)
+        request.warnings += podlimit.warnings(row.name, new, batch.transaction.cluster.limits.pods)
 
 
 def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | None) -> None:

@@ -44,12 +44,12 @@ def boot(cluster: Cluster, members: int, wall: Callable[[], float]) -> None:
 
 def start(cluster: Cluster, workers: int, aliases: Aliases = NO_ALIASES) -> None:
     """Add the machines of the workers, and start the clock."""
-    with Group(cluster.pk, lambda row: row.clock_base).transaction() as section:
-        row = section.cluster
+    with Group(cluster.pk, lambda row: row.clock_base).transaction() as transaction:
+        row = transaction.cluster
         Component.objects.bulk_create(worker_rows(row, workers, aliases))
         row.paused, row.clock_anchor, row.topology = False, WallClock().wall(), row.topology + 1
         row.save(update_fields=["paused", "clock_anchor", "topology"])
-    announce(section, topology=True)
+    announce(transaction, topology=True)
 
 
 def _mark(node: Obj) -> Request:

@@ -75,8 +75,8 @@ class PreparedState:
             for model, table in self._parts.items()
         }
         put_parts(parts, cluster)
-        with Group(cluster.pk, lambda row: row.started).transaction() as section:
-            outcomes = section.propose(ops)
+        with Group(cluster.pk, lambda row: row.started).transaction() as transaction:
+            outcomes = transaction.propose(ops)
             assert all(isinstance(outcome, Change) for outcome in outcomes), "a new etcd commits every write"
 
     def _values_for(self, cluster: Cluster) -> dict[str, str]:

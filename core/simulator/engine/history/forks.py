@@ -7,7 +7,8 @@ operations are safe while workers run, because taking or restoring a checkpoint 
 
 from functools import partial
 
-from django.db import IntegrityError, transaction
+from django.db import IntegrityError
+from django.db.transaction import on_commit
 
 from core.journal import announce
 from core.journal.events import Continued
@@ -99,11 +100,11 @@ def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) ->
     with turn():
         cluster.save(update_fields=["forked_from", "forked_at"])
     kubeconfigs.keep_quietly(cluster)
-    section = _record_continuation(cluster, how)
+    transaction = _record_continuation(cluster, how)
     try:
         checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN)
     finally:
-        _announce(section)  # last, because the workers then compete for the write lock
+        _announce(transaction)  # last, because the workers then compete for the write lock
 
 
 def restrict_older_forks() -> None:
@@ -149,12 +150,12 @@ def announce_continuation(cluster: Cluster, how: Continued) -> None:
 
 
 def _record_continuation(cluster: Cluster, how: Continued) -> Transaction:
-    with Group(cluster.pk, WallClock().now).transaction() as section:
-        section.record(how)
-        pacing.begin(section.cluster, WallClock().wall())
+    with Group(cluster.pk, WallClock().now).transaction() as transaction:
+        transaction.record(how)
+        pacing.begin(transaction.cluster, WallClock().wall())
     cluster.refresh_from_db()
-    return section
+    return transaction
 
 
-def _announce(section: Transaction) -> None:
-    transaction.on_commit(partial(announce, section, topology=True))
+def _announce(transaction: Transaction) -> None:
+    on_commit(partial(announce, transaction, topology=True))

@@ -66,8 +66,8 @@ def _unrecorded(server: ApiServer) -> Iterator[Request]:
 def run_retention(cluster: Cluster, server: ApiServer, now: float) -> None:
     """Run the retention tasks that are due for one cluster. This is cheap if none is due."""
     if cluster.revision - cluster.compacted > REVISIONS_KEPT * SLACK:
-        with Group(cluster.pk, server.now).transaction() as section:
-            section.compact(section.revision - REVISIONS_KEPT)
+        with Group(cluster.pk, server.now).transaction() as transaction:
+            transaction.compact(transaction.revision - REVISIONS_KEPT)
     forget_revisions(cluster, server, now)
     forget_entries(cluster, now)
     if stalled := definitions.stalled_cleanups(server.cache):
@@ -80,8 +80,8 @@ def forget_revisions(cluster: Cluster, server: ApiServer, now: float) -> None:
     last = max(revision_at(cluster, now - LOOK_BACK), cluster.revision - room)
     last = min(last, cluster.compacted, cluster.forgotten + FORGOTTEN_AT_ONCE)
     if last > cluster.forgotten:
-        with Group(cluster.pk, server.now).transaction() as section:
-            section.forget(last)
+        with Group(cluster.pk, server.now).transaction() as transaction:
+            transaction.forget(last)
         forget_before(cluster, earliest(cluster))
 
 

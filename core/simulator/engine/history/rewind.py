@@ -140,7 +140,7 @@ def row_of(found: Model) -> dict[str, Any]:
 
 
 def row_of_member(member: Member) -> dict[str, Any]:
-    """As its section would have written it."""
+    """As its transaction would have written it."""
     names = COLUMNS.replace('"', "").split(", ")
     return dict(zip(names, member.row(), strict=True)) | {"applied": member.log.commit}
 

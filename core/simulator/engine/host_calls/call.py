@@ -31,7 +31,7 @@ class Fence(Protocol):
     """Keeps a driver from writing after another has taken over (`core.simulator.engine.loop.fence`)."""
 
     def check(self) -> None:
-        """Call it inside a critical section. Raises Fenced."""
+        """Call it inside a transaction. Raises Fenced."""
 
 
 class Engine(Protocol):
@@ -54,8 +54,8 @@ class Engine(Protocol):
     def fence(self) -> Fence:
         """The fence of this driver."""
 
-    def save(self, section: Transaction) -> None:
-        """Write what waits, inside a critical section. Raises Fenced."""
+    def save(self, transaction: Transaction) -> None:
+        """Write what waits, inside a transaction. Raises Fenced."""
 
 
 @dataclass(frozen=True, slots=True)

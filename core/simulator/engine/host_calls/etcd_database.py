@@ -8,7 +8,7 @@ from core.linux.kernel.errors import HostCallError
 from core.models import Revision
 from core.simulator.engine.host_calls.call import Call
 from core.simulator.engine.host_calls.etcd_keys import encode_snapshot
-from core.simulator.engine.host_calls.etcd_operations import Response, Serving, transaction
+from core.simulator.engine.host_calls.etcd_operations import Response, Serving, open_transaction
 
 NOT_HERE = "the db file of a member can be read only by root on a control plane node, or in the Pod of etcd"
 GONE = "the simulator no longer has the keys of this db file; use a file from etcdctl snapshot save"
@@ -23,24 +23,24 @@ def read(call: Call, *, member: str = "", generation: int | None = None, copied:
     is_etcd = server is not None and server.container == call.task.id
     if not is_etcd and not (call.is_privileged and is_control_plane(call.node)):
         raise HostCallError(NOT_HERE)
-    with transaction(call) as section:
-        revision = _last_revision(section, call.node, member, generation)
+    with open_transaction(call) as transaction:
+        revision = _last_revision(transaction, call.node, member, generation)
         if copied is not None:
-            earlier = Revision.objects.filter(cluster=section.cluster, revision__lte=revision, time__lte=copied)
+            earlier = Revision.objects.filter(cluster=transaction.cluster, revision__lte=revision, time__lte=copied)
             revision = earlier.order_by("-revision").values_list("revision", flat=True).first() or -1
-        if revision < section.cluster.forgotten:
+        if revision < transaction.cluster.forgotten:
             raise HostCallError(GONE)
-        serving = Serving(section, section.members[0], call.node, "")
+        serving = Serving(transaction, transaction.members[0], call.node, "")
         return encode_snapshot(serving, revision) | {"revision": revision}
 
 
-def _last_revision(section: Transaction, node: str, id: str, generation: int | None) -> int:
+def _last_revision(transaction: Transaction, node: str, id: str, generation: int | None) -> int:
     """Return -1 for an unknown member. A file of an earlier release has no ID, and stands for the node's member."""
-    metadata = Metadata.parse(section.cluster.etcd)
+    metadata = Metadata.parse(transaction.cluster.etcd)
     if generation not in (None, metadata.generation):
         return next((each.revision for each in metadata.earlier if each.number == generation), -1)
-    by_id = {metadata.identity(each).id: each for each in section.members}
-    member = by_id.get(id) if id else section.member(target_on(ETCD, node))
+    by_id = {metadata.identity(each).id: each for each in transaction.members}
+    member = by_id.get(id) if id else transaction.member(target_on(ETCD, node))
     if member is None or member.hard_state.blank:
         return -1
-    return applied_revision(section.cluster, member, section.members)
+    return applied_revision(transaction.cluster, member, transaction.members)

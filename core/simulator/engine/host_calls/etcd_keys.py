@@ -44,7 +44,7 @@ def get(
     if not serializable:
         serving.need_quorum()
     newest = serving.revision
-    if revision > newest or 0 < revision < serving.section.cluster.compacted:
+    if revision > newest or 0 < revision < serving.transaction.cluster.compacted:
         raise Refused(FUTURE if revision > newest else COMPACTED)
     found = _live_at(serving, revision if revision > 0 else newest, start if end.startswith(start) else "")
     kvs = sorted((kv for kv in found if start <= kv["key"] < end), key=itemgetter(sort_by, "key"), reverse=descending)
@@ -60,7 +60,7 @@ def get(
 
 def watch(serving: Serving, *, start: str, end: str, revision: int, previous: bool) -> Response:
     """Return some changes from `revision` on, each with the previous value if asked for, and the `next` revision."""
-    header, cluster = serving.header(), serving.section.cluster
+    header, cluster = serving.header(), serving.transaction.cluster
     first = revision if revision > 0 else header["revision"] + 1
     if first < cluster.compacted:
         raise Refused(COMPACTED)
@@ -87,7 +87,7 @@ def snapshot(serving: Serving) -> Response:
         message = noted(
             "{member} sent a snapshot of revision {revision}", member=serving.member.name, revision=revision
         )
-        serving.section.record(EtcdChanged("snapshot save", message, serving.by))
+        serving.transaction.record(EtcdChanged("snapshot save", message, serving.by))
     return response
 
 
@@ -105,7 +105,7 @@ def encode_snapshot(serving: Serving, revision: int) -> Response:
 
 def _live_at(serving: Serving, revision: int, prefix: str) -> list[KeyValue]:
     """Return the keys at a revision, with the sizes of their values. Some may lack the prefix."""
-    rows = Revision.objects.filter(cluster=serving.section.cluster)
+    rows = Revision.objects.filter(cluster=serving.transaction.cluster)
     matching = rows.filter(key__startswith=prefix) if prefix.isascii() and prefix.isprintable() else rows
     newest = matching.filter(revision__lte=revision).values("key").annotate(newest=Max("revision")).values("newest")
     return _key_values(rows.filter(revision__in=newest, version__gt=0))
@@ -129,6 +129,6 @@ def _key_values(rows: QuerySet[Revision], *more: str) -> list[KeyValue]:
 
 def _add_values(serving: Serving, kvs: list[KeyValue]) -> None:
     revisions = [kv["mod_revision"] for kv in kvs]
-    values = {revision: value for _, revision, value in values_of(serving.section.cluster.pk, revisions)}
+    values = {revision: value for _, revision, value in values_of(serving.transaction.cluster.pk, revisions)}
     for kv in kvs:
         kv["value"] = values.get(kv["mod_revision"], b"").decode()

@@ -32,22 +32,22 @@ class WaitForQuorum(Exception):
 
 
 @contextmanager
-def transaction(call: Call) -> Iterator[Transaction]:
+def open_transaction(call: Call) -> Iterator[Transaction]:
     """Lock the cluster for a host call, and announce what has changed."""
-    with call.engine.server.group.transaction() as section:
+    with call.engine.server.group.transaction() as transaction:
         call.engine.fence.check()
-        topology = section.cluster.topology
-        yield section
-    if section.changes or section.minutes:
+        topology = transaction.cluster.topology
+        yield transaction
+    if transaction.changes or transaction.minutes:
         call.changed()
-        announce(section, topology=section.cluster.topology != topology)
+        announce(transaction, topology=transaction.cluster.topology != topology)
 
 
 @dataclass(frozen=True, slots=True)
 class Serving:
     """A request to `member` from a client on the node `by`."""
 
-    section: Transaction
+    transaction: Transaction
     member: Member
     by: str
     version: str
@@ -55,17 +55,17 @@ class Serving:
     @property
     def metadata(self) -> Metadata:
         """The metadata as it is now."""
-        return Metadata.parse(self.section.cluster.etcd)
+        return Metadata.parse(self.transaction.cluster.etcd)
 
     @property
     def is_learner(self) -> bool:
         """Whether the member has no vote."""
-        return self.member.id in belonging(self.section.members).learners
+        return self.member.id in belonging(self.transaction.members).learners
 
     @property
     def revision(self) -> int:
         """The newest revision that the member has applied."""
-        return applied_revision(self.section.cluster, self.member, self.section.members)
+        return applied_revision(self.transaction.cluster, self.member, self.transaction.members)
 
     def id_of(self, member: Member) -> int:
         """Return the ID that clients know a member by."""
@@ -73,7 +73,7 @@ class Serving:
 
     def find(self, id: int, error: str = NOT_FOUND) -> Member:
         """Return the member with this ID. Raises Refused."""
-        for member in self.section.members:
+        for member in self.transaction.members:
             if self.id_of(member) == id:
                 return member
         raise Refused(error)
@@ -85,46 +85,46 @@ class Serving:
 
     def need_quorum(self) -> None:
         """Raise WaitForQuorum unless the member reaches a leader that has a majority."""
-        section = self.section
-        problem = health.problems(section.members, section.wires.conditions)[self.member.name]
-        if problem.blocks_requests or not section.confirm_read():
+        transaction = self.transaction
+        problem = health.problems(transaction.members, transaction.wires.conditions)[self.member.name]
+        if problem.blocks_requests or not transaction.confirm_read():
             raise WaitForQuorum
 
     def record(self, operation: str, message: str) -> None:
         """Journal a change, and have the drivers and the dashboard read the members again."""
-        cluster = self.section.cluster
+        cluster = self.transaction.cluster
         cluster.topology += 1
         Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
-        self.section.record(EtcdChanged(operation, message, self.by))
+        self.transaction.record(EtcdChanged(operation, message, self.by))
 
 
 def list_members(serving: Serving, *, serializable: bool = True) -> Response:
     """Return the members in the order of their IDs."""
     if not serializable:
         serving.need_quorum()
-    members = [_describe(serving, member) for member in serving.section.members]
+    members = [_describe(serving, member) for member in serving.transaction.members]
     return {"header": serving.header(), "members": sorted(members, key=lambda each: each["ID"])}
 
 
 def add_member(serving: Serving, *, peer_url: str, learner: bool) -> Response:
     """Add the member of the control plane node at this URL. It takes part once etcd starts there."""
-    section, node = serving.section, node_at(split_url(peer_url)[0])
-    if not section.cluster.components.filter(target=f"node/{node}").exists():
+    transaction, node = serving.transaction, node_at(split_url(peer_url)[0])
+    if not transaction.cluster.components.filter(target=f"node/{node}").exists():
         return {"refusal": "a member whose peer URL is not the address of a control plane node"}
     serving.need_quorum()
     name = controlplane.target_on(controlplane.ETCD, node)
-    if len(section.members) >= MEMBERS_MAX and section.member(name) is None:
+    if len(transaction.members) >= MEMBERS_MAX and transaction.member(name) is None:
         return {"refusal": f"a cluster of more than {MEMBERS_MAX} members"}
-    membership.announce(section, name, peer_url, learner=learner)
+    membership.announce(transaction, name, peer_url, learner=learner)
     serving.record("member add", noted("{member} was added to etcd, and has not started yet", member=name))
-    return list_members(serving) | {"member": _describe(serving, section.members[-1])}
+    return list_members(serving) | {"member": _describe(serving, transaction.members[-1])}
 
 
 def remove_member(serving: Serving, *, id: int) -> Response:
     """Remove a member, which may be the one that serves the request."""
     serving.need_quorum()
     member, header = serving.find(id), serving.header()
-    membership.remove(serving.section, member)
+    membership.remove(serving.transaction, member)
     serving.record("member remove", noted("{member} was removed from etcd", member=member.name))
     return list_members(serving) | {"header": header}
 
@@ -133,20 +133,20 @@ def promote_member(serving: Serving, *, id: int) -> Response:
     """Give a learner its vote."""
     serving.need_quorum()
     member = serving.find(id)
-    membership.promote(serving.section, member)
+    membership.promote(serving.transaction, member)
     serving.record("member promote", noted("{member} was promoted to a voting member", member=member.name))
     return list_members(serving)
 
 
 def move_leader(serving: Serving, *, id: int) -> Response:
     """Start the transfer, and respond once the other member leads."""
-    section, successor = serving.section, serving.find(id, BAD_TRANSFEREE)
-    if successor.id not in belonging(section.members).voters:
+    transaction, successor = serving.transaction, serving.find(id, BAD_TRANSFEREE)
+    if successor.id not in belonging(transaction.members).voters:
         raise Refused(BAD_TRANSFEREE)
-    if successor is leader_of(section.members):
+    if successor is leader_of(transaction.members):
         return {}
     try:
-        has_moved = section.transfer_leadership(successor.name)
+        has_moved = transaction.transfer_leadership(successor.name)
     except ValueError:
         raise WaitForQuorum from None
     serving.record("move-leader", noted("the leader of etcd was asked to hand over to {member}", member=successor.name))
@@ -157,9 +157,9 @@ def move_leader(serving: Serving, *, id: int) -> Response:
 
 def status(serving: Serving) -> Response:
     """Return what the member knows about itself."""
-    section, member = serving.section, serving.member
-    size = space.sizes(section.cluster)[member.name]
-    leader = known_leader(member, section.members, section.wires.cut)
+    transaction, member = serving.transaction, serving.member
+    size = space.sizes(transaction.cluster)[member.name]
+    leader = known_leader(member, transaction.members, transaction.wires.cut)
     alarms = [f"memberID:{id} alarm:NOSPACE " for id in _alarms(serving)]
     return {
         "header": serving.header(),
@@ -180,7 +180,7 @@ def status(serving: Serving) -> Response:
 def list_alarms(serving: Serving) -> Response:
     """Return the IDs of the members that have raised the NOSPACE alarm, and the `seconds` that a commit takes."""
     serving.need_quorum()
-    seconds = health.commit_seconds(serving.member, serving.section.members, serving.section.wires.conditions)
+    seconds = health.commit_seconds(serving.member, serving.transaction.members, serving.transaction.wires.conditions)
     return {"header": serving.header(), "alarms": _alarms(serving), "seconds": seconds}
 
 
@@ -188,7 +188,7 @@ def disarm(serving: Serving) -> Response:
     """Clear the alarms, and return them."""
     response = list_alarms(serving)
     if response["alarms"]:
-        space.disarm(serving.section)
+        space.disarm(serving.transaction)
         serving.record("alarm disarm", noted("the alarms of etcd were disarmed"))
     return response
 
@@ -196,21 +196,21 @@ def disarm(serving: Serving) -> Response:
 def compact(serving: Serving, *, revision: int) -> Response:
     """Discard the revisions before `revision`."""
     serving.need_quorum()
-    space.compact(serving.section, revision)
+    space.compact(serving.transaction, revision)
     serving.record("compaction", noted("etcd was compacted up to revision {revision}", revision=revision))
     return {}
 
 
 def defragment(serving: Serving) -> Response:
     """Shrink the member's database file."""
-    space.defragment(serving.section, serving.member)
+    space.defragment(serving.transaction, serving.member)
     serving.record("defrag", noted("the database of {member} was defragmented", member=serving.member.name))
     return {}
 
 
 def _alarms(serving: Serving) -> list[int]:
     raised = serving.metadata.alarms
-    return [serving.id_of(member) for member in serving.section.members if key_of(member) in raised]
+    return [serving.id_of(member) for member in serving.transaction.members if key_of(member) in raised]
 
 
 def _describe(serving: Serving, member: Member) -> Response:
@@ -220,5 +220,5 @@ def _describe(serving: Serving, member: Member) -> Response:
         "name": identity.name,
         "peerURLs": [identity.peer_url],
         "clientURLs": identity.client_urls,
-        "isLearner": member.id in belonging(serving.section.members).learners,
+        "isLearner": member.id in belonging(serving.transaction.members).learners,
     }

@@ -14,7 +14,7 @@ from core.lib.kubeadm import pki
 from core.linux.programs.servers.web import split_url
 from core.simulator.engine.host_calls import etcd_keys, etcd_operations
 from core.simulator.engine.host_calls.call import Call
-from core.simulator.engine.host_calls.etcd_operations import Response, Serving, WaitForQuorum, transaction
+from core.simulator.engine.host_calls.etcd_operations import Response, Serving, WaitForQuorum, open_transaction
 
 METHODS: dict[str, Callable[..., Response]] = {
     "alarm disarm": etcd_operations.disarm,
@@ -60,11 +60,11 @@ def request(
         return {"retry": problem}
     version = str(call.engine.tasks.kernel.tasks[server.container].spec.application.get("version"))
     try:
-        with transaction(call) as section:
-            member = section.member(controlplane.target_on(controlplane.ETCD, node))
+        with open_transaction(call) as transaction:
+            member = transaction.member(controlplane.target_on(controlplane.ETCD, node))
             if member is None or not member.runs:
                 return {"retry": ""}
-            serving = Serving(section, member, call.node, version)
+            serving = Serving(transaction, member, call.node, version)
             if serving.is_learner and method != "status" and not (method == "get" and parameters["serializable"]):
                 raise Refused(FOR_LEARNER)
             try:

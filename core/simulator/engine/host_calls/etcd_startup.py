@@ -33,7 +33,7 @@ from core.linux.programs.etcdctl import snapshot_file
 from core.linux.programs.servers.web import split_url
 from core.simulator.engine.history.clusterfile.consistency import can_be_stored
 from core.simulator.engine.host_calls.call import Call
-from core.simulator.engine.host_calls.etcd_operations import transaction
+from core.simulator.engine.host_calls.etcd_operations import open_transaction
 
 REMOVED = "the member has been permanently removed from the cluster: data-dir used by this member must be removed"
 NOT_ADDED = "error validating peerURLs: member count is unequal"
@@ -60,7 +60,7 @@ class StartRefused(Refused):
 class Start:
     """One start of etcd on the node that holds the member `target`. `others` are the nodes on which etcd runs."""
 
-    section: Transaction
+    transaction: Transaction
     target: str
     container: str
     others: list[str]
@@ -68,12 +68,12 @@ class Start:
     @property
     def member(self) -> Member | None:
         """The node's member of the current cluster."""
-        return self.section.member(self.target)
+        return self.transaction.member(self.target)
 
     @property
     def metadata(self) -> Metadata:
         """The metadata as it is now."""
-        return Metadata.parse(self.section.cluster.etcd)
+        return Metadata.parse(self.transaction.cluster.etcd)
 
     @property
     def is_first(self) -> bool:
@@ -110,8 +110,8 @@ def start(
     others = sorted(node for node in nodes if engine.control_plane.server(node, ETCD) is not None)
     result: dict[str, Any] = {}
     try:
-        with transaction(call) as section:
-            starting = Start(section, controlplane.target_on(ETCD, call.node), call.task.id, others)
+        with open_transaction(call) as transaction:
+            starting = Start(transaction, controlplane.target_on(ETCD, call.node), call.task.id, others)
             if log is not None and "peers" in log:
                 notice = _from_snapshot(starting, log, to_bytes(database))
             elif log is not None and not _is_wiped(starting, log):
@@ -121,7 +121,7 @@ def start(
                 notice = _from_nothing(starting, peer_url, initial_cluster, joins=joins)
             if notice and any(engine.control_plane.server(node, APISERVER) for node in nodes):
                 notice = f"{notice} {API_SERVER_RUNS}"
-            if is_forced and log is not None and len(section.members) > 1:
+            if is_forced and log is not None and len(transaction.members) > 1:
                 notice = _force_new_cluster(starting)
             result["log"] = _publish(starting, name, client_urls, quota)
     except StartRefused as refusal:
@@ -135,7 +135,7 @@ def _is_wiped(starting: Start, log: dict[str, Any]) -> bool:
 
 
 def _from_own_data(starting: Start, log: dict[str, Any]) -> str:
-    cluster, member, metadata = starting.section.cluster, starting.member, starting.metadata
+    cluster, member, metadata = starting.transaction.cluster, starting.member, starting.metadata
     if log["generation"] == metadata.generation:
         if member is None or metadata.identity(member).id != log["member"]:
             raise StartRefused(REMOVED)
@@ -156,24 +156,24 @@ def _from_own_data(starting: Start, log: dict[str, Any]) -> str:
 
 def _force_new_cluster(starting: Start) -> str:
     """The member keeps its IDs, its alarm and the keys that it has applied. What only the others had is lost."""
-    section, member, old = starting.section, starting.member, starting.metadata
+    transaction, member, old = starting.transaction, starting.member, starting.metadata
     assert member is not None
-    revision = applied_revision(section.cluster, member, section.members)
+    revision = applied_revision(transaction.cluster, member, transaction.members)
     message = noted(
         "etcd was forced to start a new cluster with {member} as its only member, at revision {revision}",
         member=member.name,
         revision=revision,
     )
-    values, new = restore.values_at(section.cluster, revision), Metadata(old.cluster_id, old.generation)
+    values, new = restore.values_at(transaction.cluster, revision), Metadata(old.cluster_id, old.generation)
     notice = _replace(starting, values, {starting.target: old.identity(member)}, new, message)
     if old.alarms:
-        new.alarms = [key_of(section.members[0])]
-        new.save(section)
+        new.alarms = [key_of(transaction.members[0])]
+        new.save(transaction)
     return f"{notice} {OTHERS_RUN}" if starting.others else notice
 
 
 def _from_nothing(starting: Start, peer_url: str, initial_cluster: list[str], *, joins: bool) -> str:
-    section, member, metadata = starting.section, starting.member, starting.metadata
+    transaction, member, metadata = starting.transaction, starting.member, starting.metadata
     if member is None:
         raise StartRefused(NOT_ADDED) if joins else StartRefused(MISMATCH, f"{ONE_CLUSTER}; use etcdctl member add")
     identity = metadata.identity(member)
@@ -182,16 +182,16 @@ def _from_nothing(starting: Start, peer_url: str, initial_cluster: list[str], *,
             _check_join(starting, initial_cluster, joins=joins)
         return ""
     if joins:
-        raise StartRefused(LOG_LOST.format(commit=max(each.log.commit for each in section.members)))
-    if len(section.members) > 1 or len(initial_cluster) > 1:
+        raise StartRefused(LOG_LOST.format(commit=max(each.log.commit for each in transaction.members)))
+    if len(transaction.members) > 1 or len(initial_cluster) > 1:
         raise StartRefused(BOOTSTRAPPED.format(id=identity.id))
     bootstrap = {
         REGISTRY[request.resource].storage_key(request.namespace, request.body["metadata"]["name"])
         for request in mending(lambda *_: None)
     }
-    values = {key: value for key, value in restore.current_values(section.cluster).items() if key in bootstrap}
+    values = {key: value for key, value in restore.current_values(transaction.cluster).items() if key in bootstrap}
     founder = Identity(member_id(peer_url), peer_url)
-    new = Metadata(cluster_id([founder.id]), section.cluster.topology + 1)
+    new = Metadata(cluster_id([founder.id]), transaction.cluster.topology + 1)
     message = noted("etcd started with an empty data directory: only the API server's default objects exist")
     return _replace(starting, values, {starting.target: founder}, new, message)
 
@@ -199,13 +199,13 @@ def _from_nothing(starting: Start, peer_url: str, initial_cluster: list[str], *,
 def _check_join(starting: Start, initial_cluster: list[str], *, joins: bool) -> None:
     if not joins:
         raise StartRefused(MISMATCH, f"{ONE_CLUSTER}; start it with --initial-cluster-state=existing")
-    peers = [starting.metadata.identity(member).peer_url for member in starting.section.members]
+    peers = [starting.metadata.identity(member).peer_url for member in starting.transaction.members]
     if sorted(peers) != sorted(initial_cluster):
         raise StartRefused(NOT_ADDED if len(peers) != len(initial_cluster) else UNMATCHED)
 
 
 def _from_snapshot(starting: Start, log: dict[str, Any], database: bytes) -> str:
-    cluster, member, metadata = starting.section.cluster, starting.member, starting.metadata
+    cluster, member, metadata = starting.transaction.cluster, starting.member, starting.metadata
     checksum = f"{zlib.crc32(database):x}"
     is_current = (metadata.snapshot, metadata.cluster_id) == (checksum, log["cluster"])
     if is_current and member is not None and starting.is_first and metadata.identity(member).id == log["member"]:
@@ -226,7 +226,7 @@ def _from_snapshot(starting: Start, log: dict[str, Any], database: bytes) -> str
 
 def _validated(starting: Start, database: bytes) -> tuple[int, dict[str, bytes]]:
     """A user can write any file, so every object that differs from the stored one is checked."""
-    cluster, invalid = starting.section.cluster, f"failed to open database: {snapshot_file.INVALID}"
+    cluster, invalid = starting.transaction.cluster, f"failed to open database: {snapshot_file.INVALID}"
     try:
         snapshot = snapshot_file.decode(database)
     except snapshot_file.SnapshotError:
@@ -249,22 +249,23 @@ def _check_alone(starting: Start) -> None:
 def _replace(
     starting: Start, values: Mapping[str, bytes], members: Mapping[str, Identity], new: Metadata, message: str
 ) -> str:
-    section = starting.section
-    restore.restore(section, values, members, new)
-    section.record(EtcdChanged("restore", message, controlplane.node_of(starting.target)))
-    return f"{message}. Revisions never decrease in the simulator, so the cluster continues at revision {section.revision}."
+    transaction = starting.transaction
+    restore.restore(transaction, values, members, new)
+    transaction.record(EtcdChanged("restore", message, controlplane.node_of(starting.target)))
+    revision = transaction.revision
+    return f"{message}. Revisions never decrease in the simulator, so the cluster continues at revision {revision}."
 
 
 def _publish(starting: Start, name: str, client_urls: list[str], quota: int) -> dict[str, Any]:
     """Record the member's name, URLs and quota, and return the log that ties its data directory to it."""
-    section, member, metadata = starting.section, starting.member, starting.metadata
+    transaction, member, metadata = starting.transaction, starting.member, starting.metadata
     assert member is not None
     key, identity = key_of(member), metadata.identity(member)
-    metadata.cluster_id = metadata.cluster_id or cluster_id(metadata.identity(each).id for each in section.members)
+    metadata.cluster_id = metadata.cluster_id or cluster_id(metadata.identity(each).id for each in transaction.members)
     metadata.members[key] = Identity(
         identity.id, identity.peer_url, name, client_urls, identity.container or starting.container
     )
     if quota or key in metadata.quotas:
         metadata.quotas[key] = NO_QUOTA if quota < 0 else quota or space.DEFAULT_QUOTA
-    metadata.save(section)
+    metadata.save(transaction)
     return {"cluster": metadata.cluster_id, "member": identity.id, "generation": metadata.generation}

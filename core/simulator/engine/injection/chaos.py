@@ -232,11 +232,11 @@ def _save(row: Programme, *fields: str) -> None:
 
 def _publish(cluster: Cluster, event: ExperimentChanged, now: Now) -> None:
     """Write the event to the journal, and notify the dashboards and the cluster's drivers."""
-    with Group(cluster.pk, now).transaction() as section:
-        section.cluster.topology += 1
-        Cluster.objects.filter(pk=cluster.pk).update(topology=section.cluster.topology)
-        section.record(event)
-    announce(section, topology=True)
+    with Group(cluster.pk, now).transaction() as transaction:
+        transaction.cluster.topology += 1
+        Cluster.objects.filter(pk=cluster.pk).update(topology=transaction.cluster.topology)
+        transaction.record(event)
+    announce(transaction, topology=True)
 
 
 # The names in earlier releases.

@@ -85,13 +85,13 @@ class DroppedEvents:
         self._look()
         return found
 
-    def save(self, section: Transaction) -> None:
-        """Write what has turned, inside a critical section. What is healed changes who uses which informers."""
+    def save(self, transaction: Transaction) -> None:
+        """Write what has turned, inside a transaction. What is healed changes who uses which informers."""
         for pk, kind in self._turned.items():
-            Fault.objects.filter(pk=pk).update(**({"healed": section.now} if kind == HEALED else {"kind": kind}))
+            Fault.objects.filter(pk=pk).update(**({"healed": transaction.now} if kind == HEALED else {"kind": kind}))
         if HEALED in self._turned.values():
-            section.cluster.topology += 1
-            Cluster.objects.filter(pk=self.cluster_id).update(topology=section.cluster.topology)
+            transaction.cluster.topology += 1
+            Cluster.objects.filter(pk=self.cluster_id).update(topology=transaction.cluster.topology)
         self._turned.clear()
 
     def _look(self) -> None:

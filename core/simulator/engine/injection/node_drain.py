@@ -195,9 +195,9 @@ def held_up(node: str, stays: Mapping[str, str], by: str = "") -> DrainChanged:
 def _tell(server: ApiServer, *turned: DrainChanged) -> None:
     """Have it journaled."""
 
-    def record(section: Transaction) -> None:
+    def record(transaction: Transaction) -> None:
         for happening in turned:
-            section.record(happening)
+            transaction.record(happening)
 
     server.execute((), record)
 

@@ -90,16 +90,16 @@ def idle_timeout(cluster: Cluster) -> float:
 def _turn(cluster: Cluster, is_wanted: Callable[[Cluster], bool], *, falls: bool) -> None:
     """Have it fall asleep or wake, if `is_wanted` still holds when its row is ours."""
     wall = WallClock().wall()
-    with Group(cluster.pk, WallClock().now).transaction() as section:
-        row = section.cluster
+    with Group(cluster.pk, WallClock().now).transaction() as transaction:
+        row = transaction.cluster
         if is_turned := is_wanted(row):
             row.anchor(wall)
             row.asleep = wall if falls else None
             row.topology += 1
             row.save(update_fields=["asleep", "topology", *CLOCK_FIELDS])
-            section.record(ClockSet(row.paused, row.speed, asleep=falls))
+            transaction.record(ClockSet(row.paused, row.speed, asleep=falls))
     if is_turned:
-        announce(section, topology=True)
+        announce(transaction, topology=True)
     cluster.refresh_from_db()
 
 

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from django.db import transaction
+from django.db.transaction import on_commit
 
 from core.journal import announce
 from core.kubernetes.apiserver.admission.switching import follow_flags
@@ -110,22 +110,23 @@ class ControlPlane:
                 if server is not None and server.is_started and state == State.STOPPED:
                     self._end(machine.node, server, is_killed=kind in killed)
 
-    def save(self, section: Transaction, topology: int) -> None:
+    def save(self, transaction: Transaction, topology: int) -> None:
         """Start and stop the rows, unless they have changed since `follow` saw the number `topology`."""
-        if not self.is_due or section.cluster.topology != topology:
+        if not self.is_due or transaction.cluster.topology != topology:
             return
         rows = {
-            row.target: row for row in section.cluster.components.filter(kind__in=("node", KUBE_PROXY, *STATIC_PODS))
+            row.target: row
+            for row in transaction.cluster.components.filter(kind__in=("node", KUBE_PROXY, *STATIC_PODS))
         }
-        changes = [self._save_one(section, rows, node, kind) for node, kind in self._slots()]
+        changes = [self._save_one(transaction, rows, node, kind) for node, kind in self._slots()]
         servers = (self.server(node, kind) for node, kind in self._slots())
         self._serving, self._is_stale = [each.container for each in servers if each is not None], False
         if any(changes):
-            if isinstance(choices := (serving_settings(section.cluster) or {}).get(ADMISSION), dict):
-                follow_flags(section, choices)
-            section.cluster.topology += 1
-            Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)
-            transaction.on_commit(partial(announce, section, topology=True))
+            if isinstance(choices := (serving_settings(transaction.cluster) or {}).get(ADMISSION), dict):
+                follow_flags(transaction, choices)
+            transaction.cluster.topology += 1
+            Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
+            on_commit(partial(announce, transaction, topology=True))
             self.on_change()
             self._warn_of_differences()
 
@@ -136,19 +137,19 @@ class ControlPlane:
             for each in servers:
                 self.tasks.kernel.warn(self.tasks.kernel.tasks[each.container], SERVERS_DIFFER)
 
-    def _save_one(self, section: Transaction, rows: Mapping[str, Component], node: str, kind: str) -> bool:
+    def _save_one(self, transaction: Transaction, rows: Mapping[str, Component], node: str, kind: str) -> bool:
         """Return whether a row has changed."""
         machine, target, server = rows[f"node/{node}"], target_on(kind, node), self.server(node, kind)
         if server is None or not server.is_serving:
-            is_changed = static_pods.configure(section, rows.get(target), server.settings if server else {})
-            return static_pods.stop(section, target, rows.get(target)) or is_changed
+            is_changed = static_pods.configure(transaction, rows.get(target), server.settings if server else {})
+            return static_pods.stop(transaction, target, rows.get(target)) or is_changed
         if server.is_started:
-            return static_pods.configure(section, rows.get(target), server.settings)
+            return static_pods.configure(transaction, rows.get(target), server.settings)
         self._put(node, kind, replace(server, is_started=True))
         if kind in (moved := self._note(node).moved):  # a user has put the manifest back by hand
-            static_pods.mark_killed(section, machine, kind, is_killed=False)
+            static_pods.mark_killed(transaction, machine, kind, is_killed=False)
             self.disks[node].notes.put(replace(self._note(node), moved=[each for each in moved if each != kind]))
-        static_pods.start(section, target, rows.get(target), State(machine.state), server.settings)
+        static_pods.start(transaction, target, rows.get(target), State(machine.state), server.settings)
         return True
 
     def _move_manifests(self, node: str, killed: list[str]) -> None:

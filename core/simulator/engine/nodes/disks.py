@@ -86,7 +86,7 @@ class Disks(dict[str, Disk]):
         return any(disk.changed for disk in self.values())
 
     def save(self) -> None:
-        """Write what changed; called inside the critical section of the batch it belongs to."""
+        """Write what changed; called inside the transaction of the batch it belongs to."""
         _save(self.cluster_id, [disk for disk in self.values() if disk.changed])
 
 

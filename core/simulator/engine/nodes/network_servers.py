@@ -92,7 +92,7 @@ class ApiForPods:
     def write(self, request: Request) -> Obj | ApiError:
         """Execute a request that changes something."""
         self.has_written = True
-        return self.server.execute([request], lambda section: self.check())[0]
+        return self.server.execute([request], lambda transaction: self.check())[0]
 
     def _serve_again(self, data: str) -> bool:
         """Have the kernel pass the request in `data` to the API server again. Return whether a client still waits for it."""

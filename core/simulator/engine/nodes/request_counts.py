@@ -78,7 +78,7 @@ class RequestCounts:
         """Return whether there are counts to write at the virtual time `now`."""
         return bool(self._paths) and (now >= self._next_write or not self.speed())
 
-    def save(self, section: Transaction, now: float) -> None:
+    def save(self, transaction: Transaction, now: float) -> None:
         """Write the counts if they are due."""
         if not self.is_due(now):
             return
@@ -87,12 +87,12 @@ class RequestCounts:
         )
         paths = sorted((PathCount(*key, n) for key, n in self._paths.items()), key=_failures_first)
         edges = tuple(merged_edges(self._grouped_edges(now))[:EDGES_MAX])
-        section.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
+        transaction.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
         for pending in (self._requests, self._millis, self._paths, self._edges):
             pending.clear()
         self._start, self._end = inf, -inf
         speed = self.speed()
-        self._examples.save(section, now, speed)
+        self._examples.save(transaction, now, speed)
         pause = max(1.0, speed / ENTRIES_PER_SECOND)
         self._next_write = max(self._next_write, now - (BURST - 1) * pause) + pause if speed else -inf
 

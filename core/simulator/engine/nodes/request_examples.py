@@ -44,11 +44,11 @@ class RequestExamples:
         if seconds > SLOWER * mean and seconds >= candidates.get((service, Example.SLOWEST), exchange).seconds:
             candidates[service, Example.SLOWEST] = exchange
 
-    def save(self, section: Transaction, now: float, speed: float) -> None:
+    def save(self, transaction: Transaction, now: float, speed: float) -> None:
         """Write the candidates that are due. The first one after a quiet period is due at once."""
         expired = now - max(PERIOD, WALL_PERIOD * speed)
         for key in [key for key in self._candidates if self._written.get(key, -inf) <= expired][:AT_ONCE]:
-            section.record(_event(self._candidates.pop(key), key[1]))
+            transaction.record(_event(self._candidates.pop(key), key[1]))
             self._written[key] = now
             requests, total = self._sums.get(key[0], (0.0, 0.0))
             self._sums[key[0]] = requests / 2, total / 2  # so that the mean follows a change

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 
-from django.db import transaction
+from django.db.transaction import on_commit
 
 from core.journal import announce
 from core.journal.events import Before, ComponentChanged
@@ -168,19 +168,19 @@ class Systemd:
                 for unit in UNITS:
                     UnitJournal(disk, unit).end_repeats(machine.since)
 
-    def save(self, section: Transaction) -> None:
+    def save(self, transaction: Transaction) -> None:
         """Write the changed rows. One that a button has changed in the meantime stays, and its unit follows it."""
         for target, (state, starts) in self.unsaved.items():
             row = self._rows[target]
             stored = Component.objects.filter(pk=row.pk, state=state, starts=starts)
             if (before := stored.values().first()) is not None:
                 stored.update(state=row.state, starts=row.starts, since=row.since)
-                section.record(Before("component", {target: dict(before)}))
-                section.record(ComponentChanged(target, row.state))
+                transaction.record(Before("component", {target: dict(before)}))
+                transaction.record(ComponentChanged(target, row.state))
         self.unsaved.clear()
-        section.cluster.topology += 1
-        Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)
-        transaction.on_commit(partial(announce, section, topology=True))
+        transaction.cluster.topology += 1
+        Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
+        on_commit(partial(announce, transaction, topology=True))
 
     def _start_new_node(self, machine: Component, first_starts: dict[tuple[object, ...], list[Note]]) -> None:
         """New nodes with unchanged files all start alike. So read the files of one, and copy its records to the others."""

@@ -47,21 +47,21 @@ class UsageSamples:
         self._sampled_at: float | None = None
         self._active_at = -inf
 
-    def save(self, section: Transaction, now: float, *, is_active: bool) -> None:
+    def save(self, transaction: Transaction, now: float, *, is_active: bool) -> None:
         """Take a sample if one is due. `is_active` says that something on a node has changed."""
         if is_active or self._turns or self._recorded.keys() - self._tasks.disks.keys():
             self._active_at = now
         if self._sampled_at is None:
-            entries = usage_between(section.cluster.pk, NEVER, NEVER)
+            entries = usage_between(transaction.cluster.pk, NEVER, NEVER)
             self._recorded = {entry.event.node: entry.event for entry in entries if entry.event.cpu}
             self._sampled_at = self._active_at = now
         period = PERIOD if now - self._active_at < QUIET_AFTER else QUIET_PERIOD
         per_second = OVERLOADED_PER_SECOND if self._tasks.kernel.load.is_overloaded else 1
         if now >= next_multiple(self._sampled_at, max(period, self._speed() / per_second)):
             self._sampled_at = now
-            self._sample_next_nodes(section, now)
+            self._sample_next_nodes(transaction, now)
 
-    def _sample_next_nodes(self, section: Transaction, now: float) -> None:
+    def _sample_next_nodes(self, transaction: Transaction, now: float) -> None:
         disks = self._tasks.disks
         if not self._turns:
             self._turns.extend(sorted({*self._recorded, *(node for node in disks if len(disks[node].containers))}))
@@ -70,14 +70,14 @@ class UsageSamples:
             node = self._turns.popleft()
             budget -= NODE_COST
             if node not in disks:  # it has no power
-                section.record(UsageSampled(node))
+                transaction.record(UsageSampled(node))
                 self._recorded.pop(node, None)
                 self._counters.pop(node, None)
                 continue
             budget -= len(disks[node].containers)
             sample = self._sample(node, now)
             if node not in self._recorded or has_changed(self._recorded[node], sample):
-                section.record(sample)
+                transaction.record(sample)
                 self._recorded[node], self._active_at = sample, now
 
     def _sample(self, node: str, now: float) -> UsageSampled:

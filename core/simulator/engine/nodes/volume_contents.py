@@ -62,7 +62,7 @@ class Contents:
             self.changed[key] = None
 
     def save(self) -> None:
-        """Write what changed; called inside the critical section of the batch it belongs to."""
+        """Write what changed; called inside the transaction of the batch it belongs to."""
         changes = self.changed.items()
         rows = [(self.cluster_id, key, record.node, dump_json(record)) for key, record in changes if record is not None]
         deleted = [(self.cluster_id, key) for key, record in changes if record is None]

@@ -25,7 +25,7 @@ STALE_AFTER = 3600.0  # virtual seconds after which a row is deleted, because it
 class WebhookClient:
     """Implements `Dispatcher`. A call ends at once unless the webhook or the network takes virtual time.
 
-    save     runs in each critical section;  budget  wall seconds that the processes may run at once
+    save     runs in each transaction;  budget  wall seconds that the processes may run at once
     """
 
     def __init__(
@@ -125,10 +125,10 @@ class WebhookClient:
         if not ended:
             return
         rows = WebhookCall.objects.filter(cluster_id=self._server.cluster_id)
-        with self._server.group.transaction() as section:
-            self._save(section)
+        with self._server.group.transaction() as transaction:
+            self._save(transaction)
             for row, outcome in ended.items():
                 rows.filter(pk=row).update(outcome=orjson.dumps(tuple(outcome)))
                 del self._stored[row]
-            rows.filter(time__lt=section.now - STALE_AFTER).delete()
-        announce(section, also=frozenset({WEBHOOK_CALLS}))
+            rows.filter(time__lt=transaction.now - STALE_AFTER).delete()
+        announce(transaction, also=frozenset({WEBHOOK_CALLS}))

@@ -48,15 +48,15 @@ class Server:
     def __init__(self, heard: Callable[[Change], None], allows: Allows = allows_nothing) -> None:
         switched = {ServiceAccount.name: False}  # there is nobody to make accounts
         cluster = SimpleNamespace(admission=switched, etcd={}, limits=ALONE, guest=False, allows=allows)
-        self._section = SimpleNamespace(cluster=cluster, now=START, revision=0)
+        self._transaction = SimpleNamespace(cluster=cluster, now=START, revision=0)
         cache = _Nothing(0)
-        self._batch = _Unlocked(cast("Any", self._section), cache, Authorizer(cache), AdmissionCache(cache), seed=1)
+        self._batch = _Unlocked(cast("Any", self._transaction), cache, Authorizer(cache), AdmissionCache(cache), seed=1)
         self._heard = heard
         self.execute(Request("create", "namespaces", body={"metadata": {"name": NAMESPACE}}))
 
     def at(self, time: float) -> None:
         """So many seconds have passed since the world began."""
-        self._section.now = START + time
+        self._transaction.now = START + time
 
     @property
     def registry(self) -> Registry:

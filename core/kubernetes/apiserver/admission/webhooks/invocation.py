@@ -64,7 +64,7 @@ class Invocation:
         request = admission_request(self.attempt, batch, self.row)
         uid = review.uid_of(batch.now, self.verdicts.plugin, self.configuration, self.name, round_number, request)
         post = review.post_for(self.webhook, request, uid)
-        if batch.section.cluster.allows(WEBHOOK_CERTIFICATES):
+        if batch.transaction.cluster.allows(WEBHOOK_CERTIFICATES):
             self.verdicts.note(self.name, WEBHOOK_CERTIFICATES.description)
         elif self.verifies_certificate:
             return post, uid
