@@ -12,5 +12,5 @@ def watch(server: ApiServer) -> None:
 
 def answers(server: ApiServer) -> list[RequestAnswered]:
     """How each request was answered since somebody looks, oldest first."""
-    server.tell_asides()
+    server.flush_traces()
     return [entry.event for entry in reversed(newest(server.cluster_id, [RequestAnswered], 10_000))]

@@ -13,7 +13,7 @@ from core.journal.events import ClockSet, Continued, ShellUsed
 from core.kubernetes.apiserver.access.kubeconfig import issue_token
 from core.kubernetes.apiserver.access.shells import record_shell
 from core.kubernetes.apiserver.http.incoming import Incoming
-from core.kubernetes.apiserver.http.router import Door
+from core.kubernetes.apiserver.http.router import Router
 from core.lib.kube.errors import Forbidden
 from core.lib.kube.requests import BY_INSTRUCTOR, PatchType, Request
 from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry, LabRun, Revision
@@ -218,7 +218,7 @@ def test_only_an_authorized_exec_is_a_command(desk, groups, commands):
     path = f"/clusters/{cluster.name}/api/v1/namespaces/default/pods/{pod}/exec"
     headers = [(b"authorization", f"Bearer {token}".encode()), (b"upgrade", b"websocket")]
     request = Incoming("GET", path.encode(), b"command=true&stdout=true", headers, is_websocket=True)
-    Door(lambda _: desk.on.host.server, lambda: 0.0, None).answer(request)
+    Router(lambda _: desk.on.host.server, lambda: 0.0, None).answer(request)
     assert JournalEntry.objects.filter(kind=ShellUsed.kind).count() == commands
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from core.kubernetes.etcd import Group, Op, group_status
-from core.kubernetes.etcd.members import founders
+from core.kubernetes.etcd.members import initial_members
 from core.kubernetes.etcd.mvcc import Change, Outcome
 from core.models import Cluster, EtcdMember
 from core.simulator.faults import Done, act
@@ -25,7 +25,7 @@ class Store:
     def __init__(self, members: int = 3) -> None:
         self.now = START
         self.cluster = Cluster.objects.create(name="test", seed=7, clock_base=START, clock_anchor=START)
-        EtcdMember.objects.bulk_create(founders(self.cluster, members))
+        EtcdMember.objects.bulk_create(initial_members(self.cluster, members))
         self.group = Group(self.cluster.pk, lambda cluster: self.now)
         self.wait(0)
 

@@ -127,8 +127,8 @@ UNSAFE = [
     Mutant(
         "heeds messages of older terms",
         "step",
-        "            self._older_term(message)\n            return\n",
-        "            self._older_term(message)\n",
+        "            self._handle_older_term(message)\n            return\n",
+        "            self._handle_older_term(message)\n",
     ),
     Mutant(
         "reads without a majority",
@@ -139,7 +139,7 @@ UNSAFE = [
     Mutant(
         "reads before its term is opened",
         "node",
-        "if self.role is not Role.LEADER or not self._knows_commit():",
+        "if self.role is not Role.LEADER or not self._has_committed_in_term():",
         "if self.role is not Role.LEADER:",
     ),
     Mutant("reads by an older round", "step", "            if context <= message.context:\n", "            if True:\n"),
@@ -166,8 +166,8 @@ UNSAFE = [
     Mutant(
         "leads on though nobody answers",
         "node",
-        "if not self._has_quorum():",
-        "if not self._has_quorum() and not self.progress:",
+        "if not self._check_quorum():",
+        "if not self._check_quorum() and not self.progress:",
     ),
     Mutant(
         "leads on in a newer term",
@@ -198,7 +198,7 @@ UNSAFE = [
     Mutant(
         "changes before its term is opened",
         "node",
-        "self.log.is_changing or not self._knows_commit()",
+        "self.log.is_changing or not self._has_committed_in_term()",
         "self.log.is_changing",
     ),
     Mutant(
@@ -229,7 +229,7 @@ STUCK = [
     Mutant(
         "waits for a lost snapshot",
         "step",
-        "            progress.become_probe()  # the snapshot or its answer may have been lost\n",
+        "            progress.become_probe()  # the snapshot or its response may have been lost\n",
         "            pass\n",
     ),
     Mutant(
@@ -241,10 +241,10 @@ STUCK = [
     Mutant(
         "probes no further back",
         "progress",
-        "self.next = max(min(index, meet + 1), self.match + 1)",
+        "self.next = max(min(index, match_hint + 1), self.match + 1)",
         "self.next = max(index + 1, self.match + 1)",
     ),
-    Mutant("opens no term", "node", "        self.append(1)\n        self.spread()\n", ""),
-    Mutant("tells a stale member nothing", "step", "            self._older_term(message)\n", ""),
+    Mutant("opens no term", "node", "        self.append(1)\n        self.replicate()\n", ""),
+    Mutant("tells a stale member nothing", "step", "            self._handle_older_term(message)\n", ""),
     Mutant("never fills a replaced disk", "step", "    raft.blank = False\n", ""),
 ]

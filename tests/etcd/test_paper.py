@@ -53,7 +53,7 @@ def test_5_2_timeouts_are_spread() -> None:
     drawn = set()
     raft = member()
     for _ in range(200):
-        raft.draw_timeout()
+        raft.reset_election_timeout()
         drawn.add(raft.timeout)
     assert drawn == set(range(ELECTION_TICKS, 2 * ELECTION_TICKS))
 

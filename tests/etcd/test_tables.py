@@ -3,8 +3,8 @@
 import pytest
 
 from core.kubernetes.etcd.quorum_state import sizes
-from core.kubernetes.etcd.raft import Log, Progress, Run, Sending, needed, quorum
-from core.kubernetes.etcd.raft.quorum import Vote, Voter, can_elect
+from core.kubernetes.etcd.raft import Log, Progress, ProgressState, Run, needed, quorum
+from core.kubernetes.etcd.raft.quorum import Voter, VoteResult, can_elect
 
 
 @pytest.mark.parametrize(("members", "majority"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4)])
@@ -17,21 +17,21 @@ def test_a_majority_is_more_than_half(members: int, majority: int) -> None:
     [([5], 5), ([5, 3], 3), ([5, 5, 0], 5), ([5, 3, 0], 3), ([9, 7, 5, 3], 5), ([9, 9, 4, 2, 1], 4)],
 )
 def test_committed_is_what_a_majority_holds(matches: list[int], index: int) -> None:
-    assert quorum.committed(matches) == index
+    assert quorum.committed_index(matches) == index
 
 
 @pytest.mark.parametrize(
     ("votes", "result"),
     [
-        pytest.param({}, Vote.PENDING, id="nobody answered"),
-        pytest.param({1: True}, Vote.PENDING, id="one of three"),
-        pytest.param({1: True, 2: True}, Vote.WON, id="a majority"),
-        pytest.param({1: True, 2: False}, Vote.PENDING, id="the third decides"),
-        pytest.param({1: False, 2: False}, Vote.LOST, id="yes can no longer win"),
-        pytest.param({1: True, 9: True}, Vote.PENDING, id="a stranger does not count"),
+        pytest.param({}, VoteResult.PENDING, id="nobody answered"),
+        pytest.param({1: True}, VoteResult.PENDING, id="one of three"),
+        pytest.param({1: True, 2: True}, VoteResult.WON, id="a majority"),
+        pytest.param({1: True, 2: False}, VoteResult.PENDING, id="the third decides"),
+        pytest.param({1: False, 2: False}, VoteResult.LOST, id="yes can no longer win"),
+        pytest.param({1: True, 9: True}, VoteResult.PENDING, id="a stranger does not count"),
     ],
 )
-def test_votes_decide(votes: dict[int, bool], result: Vote) -> None:
+def test_votes_decide(votes: dict[int, bool], result: VoteResult) -> None:
     assert quorum.vote_result([1, 2, 3], votes) is result
 
 
@@ -104,7 +104,7 @@ def test_what_is_committed_is_never_replaced() -> None:
     ],
 )
 def test_the_next_place_to_probe(index: int, term: int, meet: int) -> None:
-    assert Log(LONG).last_possible_match(index, term) == meet
+    assert Log(LONG).find_conflict_by_term(index, term) == meet
 
 
 def test_compaction_keeps_the_term_at_its_edge() -> None:
@@ -116,20 +116,20 @@ def test_compaction_keeps_the_term_at_its_edge() -> None:
 
 def test_a_probe_waits_for_its_answer() -> None:
     progress = Progress(match=0, next=5)
-    progress.sent(9)
+    progress.sent_entries(9)
     assert progress.is_paused()
-    assert progress.rejected(4, meet=2)
+    assert progress.maybe_decrease_to(4, match_hint=2)
     assert (progress.next, progress.is_paused()) == (3, False)
-    assert not progress.rejected(4, meet=1), "a second answer to the same probe is stale"
+    assert not progress.maybe_decrease_to(4, match_hint=1), "a second answer to the same probe is stale"
 
 
 def test_replication_is_optimistic() -> None:
     progress = Progress(match=2, next=3)
     progress.become_replicate()
-    progress.sent(9)
+    progress.sent_entries(9)
     assert (progress.next, progress.match, progress.is_paused()) == (10, 2, False)
-    assert progress.accepted(9)
-    assert not progress.accepted(7), "a late answer is no news"
+    assert progress.maybe_update(9)
+    assert not progress.maybe_update(7), "a late answer is no news"
     assert (progress.match, progress.next) == (9, 10)
 
 
@@ -138,7 +138,7 @@ def test_a_snapshot_holds_appends_back() -> None:
     progress.become_snapshot(7)
     assert progress.is_paused()
     progress.become_probe()
-    assert (progress.state, progress.next) == (Sending.PROBE, 8)
+    assert (progress.state, progress.next) == (ProgressState.PROBE, 8)
 
 
 def test_members_quorum_and_failures_survived() -> None:

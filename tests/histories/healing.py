@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.journal.effects import undo_of
 from core.kubernetes.etcd import Group
-from core.kubernetes.etcd.connectivity import belonging
+from core.kubernetes.etcd.connectivity import committed_configuration
 from core.lib.kube.controlplane import member_on
 from core.lib.kube.errors import ApiError
 from core.models import Cluster
@@ -29,7 +29,7 @@ def replacements(cluster: Cluster) -> Iterator[Command]:
     if not cluster.is_kubeadm:
         return
     with Group(cluster.pk, WallClock().now).transaction() as transaction:
-        learners = belonging(transaction.members).learners
+        learners = committed_configuration(transaction.members).learners
     for name in filter(None, map(member_on, nodes)):
         member = transaction.member(name)
         if member is None:

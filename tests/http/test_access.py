@@ -37,7 +37,7 @@ def test_bad_token_is_unauthorized_and_not_anonymous(application: KubernetesAppl
 def test_the_first_stage_tells_how_who_asks_was_known(
     application: KubernetesApplication, api: Client, anonymous: Client
 ) -> None:
-    server = application.door.directory.find("test").server
+    server = application.router.directory.find("test").server
     watch(server)
     api.get(PODS)
     anonymous.get(PODS)

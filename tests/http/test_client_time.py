@@ -69,7 +69,7 @@ class Api:
         headers = [(name.encode(), value.encode()) for name, value in sent.items()]
         path, query = (part.encode() for part in urlsplit(f"/clusters/{self.world.cluster.name}{url}")[2:4])
         data = b"" if body is None else orjson.dumps(body)
-        return self.application.door.answer(Incoming(method, path, query, headers, data))
+        return self.application.router.answer(Incoming(method, path, query, headers, data))
 
     def ok(self, *args: Any, **options: Any) -> Any:
         response = self.send(*args, **options)

@@ -49,7 +49,7 @@ WAY = [
 
 
 def test_door_and_trace_tell_the_same(api: Client, application: KubernetesApplication, cluster: Cluster) -> None:
-    server = application.door.directory.find("test").server
+    server = application.router.directory.find("test").server
     watch(server)
     for method, path, body, headers, code, changes in WAY:
         cluster.refresh_from_db()

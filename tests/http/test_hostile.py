@@ -122,7 +122,7 @@ def test_any_request_is_answered_with_less_than_500(
     for prefix in (b"/clusters/test/", b"/clusters/test/api/v1/namespaces/default/configmaps/", b""):
         ascii_query = bytes(byte for byte in query if byte < 128)
         incoming = Incoming(method, prefix + path, ascii_query, headers, body)
-        answer = application.writers.submit(application.door.answer, incoming).result()
+        answer = application.writers.submit(application.router.answer, incoming).result()
         assert not isinstance(answer, Response) or answer.code < 500, (method, path, answer.body)
 
 

@@ -46,7 +46,7 @@ async def ask(client: Client) -> Reply:
 
 
 def test_neighbour_is_served_while_the_refusals_of_a_flood_wait(application, student, neighbour, monkeypatch):
-    application.door.rates = Rates(lambda: 0.0)
+    application.router.rates = Rates(lambda: 0.0)
     delays, delay_has_passed = [], asyncio.Event()
 
     async def sleep(seconds):
@@ -74,7 +74,7 @@ def test_neighbour_is_served_while_the_refusals_of_a_flood_wait(application, stu
 
 
 def test_cluster_that_was_not_looked_up_yet_cannot_take_every_place(application: KubernetesApplication) -> None:
-    assert application.door.directory.places("not-seen") <= INFLIGHT_MAX / 2
+    assert application.router.directory.places("not-seen") <= INFLIGHT_MAX / 2
 
 
 def test_who_waits_for_a_quorum_holds_up_no_neighbour(

@@ -33,7 +33,7 @@ def change(api: Client, cluster: Cluster) -> Callable[..., None]:
     """Requests that go past the application, as another client's would."""
     from core.lib.kube.requests import PatchType, Request
 
-    entry = api.application.door.directory
+    entry = api.application.router.directory
 
     def run(*requests: tuple) -> None:
         server = entry.find("test").server
@@ -158,7 +158,7 @@ def test_metadata_only_is_sent_when_asked_for(api: Client, change: Callable[...,
 
 def test_revision_that_is_not_remembered_is_one_error_event(api: Client) -> None:
     api.post(MAPS, config_map("there"))
-    server = api.application.door.directory.find("test").server
+    server = api.application.router.directory.find("test").server
     server.cache.window_start = server.cache.revision
     lines = api.get(f"{MAPS}?watch=1&resourceVersion=1&timeoutSeconds=5").lines
     assert [line["type"] for line in lines] == ["ERROR"]
@@ -180,7 +180,7 @@ def test_watch_ends_when_its_cluster_is_deleted(api: Client, cluster: Cluster) -
 
 
 def test_who_looks_is_told_whom_a_watch_told(api: Client, change: Callable[..., None]) -> None:
-    server = api.application.door.directory.find("test").server
+    server = api.application.router.directory.find("test").server
     told.watch(server)
     opened: list[set[Watch]] = []
 
@@ -191,7 +191,7 @@ def test_who_looks_is_told_whom_a_watch_told(api: Client, change: Callable[..., 
     (*_, newest) = api.request(
         "GET", f"{MAPS}?watch=1&resourceVersion={start(api)}&timeoutSeconds=1", meanwhile=meanwhile
     ).lines
-    server.tell_asides()
+    server.flush_traces()
     (entry,) = reading.newest(server.cluster_id, [WatchDelivered], 10)
     revision = int(newest["object"]["metadata"]["resourceVersion"])
     assert entry.event == WatchDelivered(revision, "configmaps", clients=("kubernetes-admin",))
@@ -204,7 +204,7 @@ def test_too_many_watches_are_told_to_come_back(api: Client, monkeypatch: pytest
     answers = []
 
     def second() -> None:
-        incoming = api.application.door
+        incoming = api.application.router
         from core.kubernetes.apiserver.http.incoming import Incoming
 
         header = (b"authorization", f"Bearer {api.token}".encode())

@@ -29,7 +29,7 @@ def test_one_transaction_answers_good_and_bad_writes_in_order(api, application, 
     bodies = [named("one"), b"{", named("one"), named("Not valid"), named("two")]
     commits = []
     stop = on_commit(commits.append)
-    answers = threads.submit(application.door.answer_all, [post(api, body) for body in bodies]).result()
+    answers = threads.submit(application.router.answer_all, [post(api, body) for body in bodies]).result()
     stop()
     assert [answer.code for answer in answers] == [201, 400, 409, 422, 201]
     assert len(commits) == 1
@@ -38,7 +38,9 @@ def test_one_transaction_answers_good_and_bad_writes_in_order(api, application, 
 
 def test_a_write_without_a_leader_does_not_wait_in_the_batch(api, application, threads, cluster, clock):
     threads.submit(act, cluster, "kill", "etcd-0", now=clock.now).result()
-    waiting, refused = threads.submit(application.door.answer_all, [post(api, named("one")), post(api, b"{")]).result()
+    waiting, refused = threads.submit(
+        application.router.answer_all, [post(api, named("one")), post(api, b"{")]
+    ).result()
     assert isinstance(waiting, Continuation)
     assert refused.code == 400
     threads.submit(act, cluster, "restart", "etcd-0", now=clock.now).result()

@@ -94,17 +94,17 @@ def test_a_read_is_a_request_told_with_the_next_write() -> None:
 def test_reads_are_told_when_nobody_writes() -> None:
     world = watched(workers=0)
     server = world.host.server
-    for _ in range(trace_buffer.KEPT + 7):
+    for _ in range(trace_buffer.TRACES_MAX + 7):
         server.read(Request("list", "pods", user=ADMIN))
-    server.tell_asides()
-    assert requests_of(world) == [("list", "pods", 200)] * trace_buffer.KEPT
+    server.flush_traces()
+    assert requests_of(world) == [("list", "pods", 200)] * trace_buffer.TRACES_MAX
     assert told(world, Dropped) == [Dropped("request", 7)]
 
 
 def test_reads_are_counted_also_when_nobody_watches() -> None:
     world = World(workers=0)
     world.host.server.read(Request("list", "pods", user=ADMIN))
-    world.host.server.tell_asides()
+    world.host.server.flush_traces()
     assert requests_of(world) == []
     assert world.host.server.counts.own["LIST", "pods", "", "", "cluster", False, 200] == 1
 

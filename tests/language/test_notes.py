@@ -10,7 +10,7 @@ from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.sentences import sentence
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
-from core.kubernetes.apiserver.processing.trace import standing
+from core.kubernetes.apiserver.processing.trace import zero_stopwatch
 from core.lib.language import retold, speaking
 from core.models import Cluster, JournalEntry, Revision
 from core.simulator.engine.injection import chaos, dispatch
@@ -63,7 +63,7 @@ def played() -> tuple[Cluster, list[str]]:
     world = World(workers=1)
     cluster = world.cluster
     Cluster.objects.update(paused=True, clock_base=START, watched_until=time.time() + 3600)
-    server_of(cluster.pk).stopwatch = standing
+    server_of(cluster.pk).stopwatch = zero_stopwatch
     world.create("deployments.apps", WEB)
     for _ in range(12):
         control.step(cluster)

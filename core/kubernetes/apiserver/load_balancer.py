@@ -64,7 +64,7 @@ class LoadBalancer:
         self._is_healthy = False
         if not self._servers:  # only the simulator itself sends requests, such as those that create the cluster
             return Problem.NONE
-        conditions = transaction.wires.conditions
+        conditions = transaction.transport.conditions
         problems = health.problems(transaction.members, conditions)
         server = select(self._servers, problems)
         problem = etcd_problem(server, problems)

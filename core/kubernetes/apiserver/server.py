@@ -26,19 +26,25 @@ from core.kubernetes.apiserver.processing import pipeline
 from core.kubernetes.apiserver.processing.admission_cache import AdmissionCache
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.processing.conversion_webhooks import convert_with
-from core.kubernetes.apiserver.processing.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
+from core.kubernetes.apiserver.processing.decisions import (
+    Decision,
+    apply_outcomes,
+    decide_all,
+    fail_consistent_reads,
+    has_consistent_read,
+)
 from core.kubernetes.apiserver.processing.deferred import BATCH_STEPS
 from core.kubernetes.apiserver.processing.evaluation import Evaluation
 from core.kubernetes.apiserver.processing.in_flight import Awaited, EvaluationWait, InFlight, WebhookWait, track
-from core.kubernetes.apiserver.processing.request_journal import Waits, conclude
-from core.kubernetes.apiserver.processing.trace import Stage, Stopwatch, Trace, standing
-from core.kubernetes.apiserver.processing.trace_buffer import Asides
+from core.kubernetes.apiserver.processing.request_journal import RequestJournal, record_end_of_wait
+from core.kubernetes.apiserver.processing.trace import Stage, Stopwatch, Trace, zero_stopwatch
+from core.kubernetes.apiserver.processing.trace_buffer import TraceBuffer
 from core.kubernetes.apiserver.processing.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
 from core.kubernetes.apiserver.processing.write_filter import WriteFilter
 from core.kubernetes.apiserver.store.kubelets import Kubelets
 from core.kubernetes.apiserver.store.watch import Watch
 from core.kubernetes.apiserver.store.watchcache import WINDOW, WINDOW_BYTES, WatchCache
-from core.kubernetes.apiserver.verbs.reading import Glance
+from core.kubernetes.apiserver.verbs.reading import CacheReader
 from core.kubernetes.etcd import Group, Transaction
 from core.kubernetes.etcd.group import unwatched
 from core.lib.apimachinery.customversions import NeedsWebhook, converting, uses_webhook
@@ -95,7 +101,7 @@ class ApiServer:
         now: Callable[[Cluster], float],
         *,
         offset: Callable[[Cluster], int] = lambda cluster: 0,
-        stopwatch: Stopwatch = standing,
+        stopwatch: Stopwatch = zero_stopwatch,
         watched: Callable[[Cluster], bool] = unwatched,
         kubelets: Kubelets | None = None,
         followed: Callable[[], None] = lambda: None,
@@ -110,9 +116,9 @@ class ApiServer:
         self.watched = watched
         self.has_deferred = False  # whether a request has needed work outside its transaction
         self.counts = RequestCounts()
-        self.waits = Waits()
+        self.request_journal = RequestJournal()
         self.load_balancer = LoadBalancer()
-        self.asides = Asides()
+        self.trace_buffer = TraceBuffer()
         self.watches: set[Watch] = set()
         self.converting_watch = asyncio.Lock()  # so that a hanging conversion webhook blocks only one thread
         self.authorizer = Authorizer(self.cache)
@@ -227,8 +233,8 @@ class ApiServer:
             lost = [write for write in ended if write.decision.is_outdated and transaction.now < write.deadline]
             self._finish(transaction, [write.decision for write in ended], [write.decision for write in lost])
         self._publish(transaction)
-        anew = self.execute([write.decision.request for write in lost], also) if lost else []
-        for write, answer in zip(lost, anew, strict=True):
+        retried = self.execute([write.decision.request for write in lost], also) if lost else []
+        for write, answer in zip(lost, retried, strict=True):
             write.decision.answer = answer
             if isinstance(answer, InFlight):
                 answer.deadline = write.deadline
@@ -244,35 +250,35 @@ class ApiServer:
         self.cache.catch_up(newest)
         configuration = self.configuration.current()
         with self.cache.lock:
-            glance = Glance(
+            reader = CacheReader(
                 self.cache, self.authorizer, trace, self.cache.revision, self.kubelets, configuration=configuration
             )
             try:
-                answer = pipeline.decide(request, glance)
+                answer = pipeline.decide(request, reader)
             except NeedsWebhook as error:
                 return error
             except ApiError as error:
                 answer = error
-        self._answered_aside(trace, answer)
+        self._buffer_trace(trace, answer)
         return answer
 
-    def tell(self, request: Request, answer: Obj | ApiError, at: Stage) -> None:
+    def record_response(self, request: Request, answer: Obj | ApiError, at: Stage) -> None:
         """Count and tell a request that the door answered by itself, or refused at the stage `at`."""
         trace = Trace(request, self.stopwatch, at=at)
-        self._answered_aside(trace, answer)
+        self._buffer_trace(trace, answer)
 
-    def tell_asides(self) -> None:
+    def flush_traces(self) -> None:
         """Journal what was answered without a transaction, for whoever watches and would hear of it only with the next write."""
-        if self.asides:
+        if self.trace_buffer:
             with self.group.transaction() as transaction:
-                self.asides.journal(transaction, watched=self.watched(transaction.cluster))
+                self.trace_buffer.flush(transaction, watched=self.watched(transaction.cluster))
             self._publish(transaction)
 
-    def _answered_aside(self, trace: Trace, answer: Obj | ApiError) -> None:
+    def _buffer_trace(self, trace: Trace, answer: Obj | ApiError) -> None:
         trace.conclude(answer)
         self.audit.add(trace, answer)
         self.counts.add(trace.request, answer)
-        self.asides.add(trace)
+        self.trace_buffer.add(trace)
 
     def _newest_if_healthy(self) -> int | None:
         """Return the cluster's revision, or None if it `is_broken` or gone."""
@@ -298,7 +304,7 @@ class ApiServer:
         if not self.is_broken():
             return True
         with self.group.transaction() as transaction:
-            passes = transaction.verdict().quorum and not self.load_balancer.route(transaction)
+            passes = transaction.quorum_state().quorum and not self.load_balancer.route(transaction)
         self._publish(transaction)
         return passes
 
@@ -312,13 +318,13 @@ class ApiServer:
         """Open a watch (verb `watch`). Raises ApiError."""
         self.cache.catch_up()
         trace = Trace(request, self.stopwatch)
-        glance = Glance(self.cache, self.authorizer, trace, self.cache.revision, self.kubelets)
+        reader = CacheReader(self.cache, self.authorizer, trace, self.cache.revision, self.kubelets)
         try:
-            opened = Watch(pipeline.admit(request, glance), request, self.cache)
+            opened = Watch(pipeline.authorize_request(request, reader), request, self.cache)
         except ApiError as error:
-            self._answered_aside(trace, error)
+            self._buffer_trace(trace, error)
             raise
-        self._answered_aside(trace, {})
+        self._buffer_trace(trace, {})
         return opened
 
     def poll(self, watch: Watch, room: int) -> list[dict[str, Any]]:
@@ -326,7 +332,7 @@ class ApiServer:
         with converting(partial(convert_with, self._call_now)) if uses_webhook(watch.row) else nullcontext():
             before, found = watch.woken, watch.poll(room)
         if watch.woken is not None and watch.woken is not before:
-            self.asides.hear(watch.request.user.name, watch.woken)
+            self.trace_buffer.add_watch_event(watch.request.user.name, watch.woken)
         return found
 
     def _call_now(self, posts: Sequence[Post]) -> list[Outcome]:
@@ -407,15 +413,15 @@ class ApiServer:
             self.load_balancer.route(transaction, is_external=also is None and not must_hurry)
             with transaction.without_delays() if must_hurry else nullcontext():
                 decisions, stored = self._propose(transaction, requests, attempt, can_wait=not must_hurry)
-            if not stored and want_newest(decisions) and self.is_broken() and not transaction.confirm_read():
-                withdraw_reads(decisions)
+            if not stored and has_consistent_read(decisions) and self.is_broken() and not transaction.confirm_read():
+                fail_consistent_reads(decisions)
             outdated = [decision for decision in decisions if decision.is_outdated and attempt < RETRIES]
             self._finish(transaction, decisions, outdated)
         self._publish(transaction, stored)
         self.has_deferred |= len(decisions) < len(requests)
         if outdated:
-            anew = self._answer([decision.request for decision in outdated], also, attempt + 1)
-            for decision, answer in zip(outdated, anew, strict=True):
+            retried = self._answer([decision.request for decision in outdated], also, attempt + 1)
+            for decision, answer in zip(outdated, retried, strict=True):
                 decision.answer = answer
         return [decision.answer for decision in decisions]
 
@@ -424,7 +430,7 @@ class ApiServer:
     ) -> tuple[list[Decision], dict[int, Obj]]:
         """Decide the requests and propose their writes. Return the decisions, and the stored objects by revision."""
         self.cache.catch_up(transaction.revision)
-        is_timed, is_told = transaction.is_timed, self.watched(transaction.cluster)
+        is_timed, is_recorded = transaction.is_timed, self.watched(transaction.cluster)
         # Transactions with writes in flight share a revision, and must not draw the same names and UIDs.
         seed = f"{transaction.cluster.seed}:{transaction.revision}:{attempt}{transaction.log_end if is_timed else ''}"
         batch = Batch(transaction, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
@@ -432,13 +438,13 @@ class ApiServer:
         batch.write_filter = self.write_filter
         for request in requests:
             request.received = request.received or transaction.now
-        traces = [Trace(request, self.stopwatch, is_told) for request in requests]
+        traces = [Trace(request, self.stopwatch, is_recorded) for request in requests]
         decisions = decide_all(traces, batch, isolated=is_timed and can_wait)
         outcomes = transaction.propose(batch.ops)
         if is_timed and can_wait:
             track(decisions, batch, outcomes)
             return decisions, {}
-        return decisions, settle(decisions, batch, outcomes)
+        return decisions, apply_outcomes(decisions, batch, outcomes)
 
     def overwrite(self, writes: Iterable[tuple[str, Obj | None, Obj | None]]) -> bool:
         """Store objects without admission, validation or finalizers, and return whether etcd committed all of them.
@@ -471,7 +477,7 @@ class ApiServer:
     def _publish(self, transaction: Transaction, stored: dict[int, Obj] | None = None) -> None:
         """Put what was committed into the cache, and tell the world if anything happened."""
         self.cache.apply(transaction.changes, stored)
-        if transaction.changes or transaction.minutes:
+        if transaction.changes or transaction.journal:
             announce(transaction)
 
     def conclude(self, request: Request, answer: ApiError) -> None:
@@ -482,19 +488,19 @@ class ApiServer:
         if waiting is None or not waiting.entry:
             return
         with self.group.transaction() as transaction:
-            conclude(transaction, waiting.told, waiting)
+            record_end_of_wait(transaction, waiting.told, waiting)
         self._publish(transaction)
 
     def _finish(self, transaction: Transaction, decisions: Sequence[Decision], again: Sequence[Decision]) -> None:
         """Complete the traces with what was answered, count that, and journal it while somebody watches; but not those of
         `again`, which are decided anew."""
-        self.asides.journal(transaction, watched=self.watched(transaction.cluster))
+        self.trace_buffer.flush(transaction, watched=self.watched(transaction.cluster))
         answered = []
         for decision in decisions:
             if decision in again:
                 continue
             decision.trace.conclude(decision.answer)
-            if self.waits.tell(transaction, decision.trace, decision.answer):
+            if self.request_journal.record(transaction, decision.trace, decision.answer):
                 answered.append((decision.trace, decision.answer))
         self.audit.add_all(transaction, answered)
         for trace, answer in answered:

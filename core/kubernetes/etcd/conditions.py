@@ -11,7 +11,7 @@ from core.lib.impairments import Link, Links
 from core.models import HOLD, NO_PREVOTE, SLOW_DISK, Fault
 from core.models.prepared import prepared
 
-Wire = tuple[int, int]
+Direction = tuple[int, int]
 """One direction of a link: the IDs of the sender and the receiver."""
 
 HEALTHY_LINK = Link()
@@ -26,8 +26,8 @@ class Conditions:
     is_held    messages wait until a user delivers them, and the members' timers stand still
     """
 
-    cut: frozenset[Wire] = frozenset()
-    impaired: Mapping[Wire, Link] = field(default_factory=dict)
+    cut: frozenset[Direction] = frozenset()
+    impaired: Mapping[Direction, Link] = field(default_factory=dict)
     fsync: Mapping[int, float] = field(default_factory=dict)
     is_held: bool = False
     pre_vote: bool = True
@@ -64,11 +64,13 @@ def conditions_of(members: Sequence[Member], faults: Iterable[Fault]) -> Conditi
         return Conditions()
     links, ids = Links(faults), {member.name: member.id for member in members}
     found = {(ids[one], ids[other]): links.between(one, other) for one in ids for other in ids if one != other}
-    cut = frozenset(wire for wire, link in found.items() if link.is_cut or link.loss >= 1)
+    cut = frozenset(direction for direction, link in found.items() if link.is_cut or link.loss >= 1)
     kinds = {fault.kind for fault in faults}
     return Conditions(
         cut=cut,
-        impaired={wire: link for wire, link in found.items() if wire not in cut and link != HEALTHY_LINK},
+        impaired={
+            direction: link for direction, link in found.items() if direction not in cut and link != HEALTHY_LINK
+        },
         fsync={ids[fault.target]: fault.amount for fault in faults if fault.kind == SLOW_DISK and fault.target in ids},
         is_held=HOLD in kinds,
         pre_vote=NO_PREVOTE not in kinds,

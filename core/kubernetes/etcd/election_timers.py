@@ -7,8 +7,8 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from core.journal.events import Elected, Waited
-from core.kubernetes.etcd.conditions import Wire
-from core.kubernetes.etcd.connectivity import TICK, are_joined
+from core.kubernetes.etcd.conditions import Direction
+from core.kubernetes.etcd.connectivity import TICK, are_connected
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import ELECTION_TICKS
 
@@ -16,24 +16,24 @@ Timer = dict[str, float]
 """`of` so many virtual seconds. Either it `ends` at a moment unless a leader is heard, or it stands with so many `left`."""
 
 
-def timer_of(member: Member, *, is_led: bool, passes: bool) -> Timer | None:
+def timer_of(member: Member, *, is_led: bool, is_ticking: bool) -> Timer | None:
     """The time-out of a member that runs and may stand; of a leader, after which it counts who still answers.
 
     is_led   whether it hears its leader, whose heartbeats begin the time-out anew at each tick, or leads a majority
     passes   whether time passes for the group
     """
     raft = member.raft
-    if raft is None or not member.runs or raft.patience is None or (member.leads and is_led):
+    if raft is None or not member.runs or raft.ticks_until_timeout is None or (member.leads and is_led):
         return None
-    whole = seconds(ELECTION_TICKS if member.leads else raft.timeout)
+    timeout = seconds(ELECTION_TICKS if member.leads else raft.timeout)
     if is_led:
-        return {"of": whole, "left": whole}
-    if member.ticked is None or not passes:
-        return {"of": whole, "left": seconds(raft.patience)}
-    return {"of": whole, "ends": round(member.ticked + raft.patience * TICK, 2)}
+        return {"of": timeout, "left": timeout}
+    if member.ticked is None or not is_ticking:
+        return {"of": timeout, "left": seconds(raft.ticks_until_timeout)}
+    return {"of": timeout, "ends": round(member.ticked + raft.ticks_until_timeout * TICK, 2)}
 
 
-def hears_leader(member: Member, members: Sequence[Member], cut: Collection[Wire]) -> bool:
+def hears_leader(member: Member, members: Sequence[Member], cut: Collection[Direction]) -> bool:
     """Whether heartbeats of the leader that it follows arrive."""
     leader = next(
         (one for one in members if member.raft is not None and one.id == member.raft.leader != member.id), None
@@ -48,27 +48,31 @@ def seconds(ticks: int) -> float:
     return round(ticks * TICK, 1)
 
 
-class Patience(NamedTuple):
+class ElectionTimer(NamedTuple):
     """Of one member: its whole time-out and what is left of it, in ticks; for how many seconds it has heard no leader."""
 
-    whole: int
+    timeout: int
     left: int
     silence: float
 
 
-def patience(members: Sequence[Member], now: float) -> dict[int, Patience]:
+def election_timers(members: Sequence[Member], now: float) -> dict[int, ElectionTimer]:
     """Of all that may stand, by id."""
     return {
-        member.id: Patience(
-            member.raft.timeout, member.raft.patience, 0.0 if member.heard is None else now - member.heard
+        member.id: ElectionTimer(
+            member.raft.timeout, member.raft.ticks_until_timeout, 0.0 if member.heard is None else now - member.heard
         )
         for member in members
-        if member.runs and not member.leads and member.raft is not None and member.raft.patience is not None
+        if member.runs and not member.leads and member.raft is not None and member.raft.ticks_until_timeout is not None
     }
 
 
 def elected(
-    winner: Member, members: Mapping[int, Member], before: Mapping[int, Patience], cut: Collection[Wire], now: float
+    winner: Member,
+    members: Mapping[int, Member],
+    before: Mapping[int, ElectionTimer],
+    cut: Collection[Direction],
+    now: float,
 ) -> Elected:
     """Describe the election that `winner` just won. `before` has the timers before the tick in which it stood. It is empty
     if the election took time, or no timeout started it."""
@@ -78,9 +82,9 @@ def elected(
     if (own := before.get(winner.id)) is None:
         silence = 0.0 if winner.heard is None else round(now - winner.heard, 1)
         return Elected(winner.name, raft.term, total=len(raft.voters), voters=voters, silence=silence)
-    heard = {members[id].name: one for id, one in before.items() if are_joined(winner, members[id], cut)}
-    alike = [(name, one) for name, one in heard.items() if one.whole - one.left == own.whole - own.left]
-    waits = [Waited(name, seconds(one.whole)) for name, one in alike]  # who stood in vain meanwhile waits anew
+    heard = {members[id].name: one for id, one in before.items() if are_connected(winner, members[id], cut)}
+    alike = [(name, one) for name, one in heard.items() if one.timeout - one.left == own.timeout - own.left]
+    waits = [Waited(name, seconds(one.timeout)) for name, one in alike]  # who stood in vain meanwhile waits anew
     return Elected(
         winner.name,
         raft.term,

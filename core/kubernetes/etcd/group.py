@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from core.kubernetes.etcd.key_index import KeyIndex
-from core.kubernetes.etcd.member_store import Roster
+from core.kubernetes.etcd.member_store import MemberStore
 from core.kubernetes.etcd.transaction import Transaction
 from core.models import Cluster
 from core.models.store import store
@@ -28,7 +28,9 @@ class Group:
         self.cluster_id = cluster_id
         self._now = now
         self._watched = watched
-        self._roster: Roster | None = None  # None during a transaction, so that a rollback leaves nothing behind
+        self._member_store: MemberStore | None = (
+            None  # None during a transaction, so that a rollback leaves nothing behind
+        )
         self._index = KeyIndex()
 
     @contextmanager
@@ -38,20 +40,20 @@ class Group:
         index = self._index if can_cache and store.in_slice else None
         try:
             with store.transaction(self.cluster_id) as cluster:
-                roster, self._roster = self._roster or Roster(self.cluster_id), None
+                member_store, self._member_store = self._member_store or MemberStore(self.cluster_id), None
                 transaction = Transaction(
-                    cluster, self._now(cluster), roster, watched=self._watched(cluster), index=index
+                    cluster, self._now(cluster), member_store, watched=self._watched(cluster), index=index
                 )
                 yield transaction
                 transaction.save()
                 if can_cache:
-                    roster.keep(cluster)
-                self._roster = roster
+                    member_store.mark_current(cluster)
+                self._member_store = member_store
         except BaseException:
             self.clear_caches()
             raise
 
     def clear_caches(self) -> None:
         """Make the next transaction read the members and the keys from the database."""
-        self._roster = None
+        self._member_store = None
         self._index = KeyIndex()

@@ -6,7 +6,7 @@ It follows from the same majority as the quorum gauge, so an election alone make
 from collections.abc import Sequence
 
 from core.kubernetes.etcd.conditions import Conditions
-from core.kubernetes.etcd.connectivity import belonging, leader_of, standings
+from core.kubernetes.etcd.connectivity import committed_configuration, leader_of, voter_states
 from core.kubernetes.etcd.impact import slowdown
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.quorum_state import in_quorum
@@ -16,7 +16,7 @@ from core.models import State
 
 def problems(members: Sequence[Member], conditions: Conditions) -> dict[str, Problem]:
     """Return, by name, why each member cannot serve a linearizable read."""
-    quorum, learners = in_quorum(standings(members, conditions)), belonging(members).learners
+    quorum, learners = in_quorum(voter_states(members, conditions)), committed_configuration(members).learners
 
     def problem_of(member: Member) -> Problem:
         if not member.runs:

@@ -19,7 +19,7 @@ from core.models.prepared import prepared_cursor
 from core.models.store import store
 from core.models.write_buffer import Table
 
-Name = tuple[int, int]
+EntryId = tuple[int, int]
 """An entry's (term, index)."""
 
 COLUMNS = (
@@ -33,9 +33,9 @@ WRITE = (
     " version = excluded.version, time = excluded.time"
 )
 REVISIONS = Table("core_revision", WRITE, key=itemgetter(0, 1, 2, 3))
-SEEN = "revision, key, value, prev_revision, create_revision, version, actor, cause, time"
+CHANGE_COLUMNS = "revision, key, value, prev_revision, create_revision, version, actor, cause, time"
 """The columns of a `Change`."""
-AT_ONCE = 500  # revisions in one statement
+CHUNK = 500  # revisions in one statement
 
 
 # -- Writing ------------------------------------------------------------------------------------------------------------
@@ -52,12 +52,12 @@ def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> N
     )
 
 
-def write_open(cluster_id: int, entries: Iterable[Entry], now: float) -> None:
+def write_uncommitted(cluster_id: int, entries: Iterable[Entry], now: float) -> None:
     """Write what was appended to some log and is not confirmed yet."""
     store.write(REVISIONS, [_row(cluster_id, entry, None, 0, 0, 0, now) for entry in entries])
 
 
-def write_empty(cluster_id: int, names: Iterable[Name], now: float) -> None:
+def write_empty(cluster_id: int, names: Iterable[EntryId], now: float) -> None:
     """Write the entries without an operation, by which leaders open their terms."""
     store.write(
         REVISIONS,
@@ -65,7 +65,7 @@ def write_empty(cluster_id: int, names: Iterable[Name], now: float) -> None:
     )
 
 
-def forget_lost(cluster_id: int, applied: int) -> None:
+def delete_unapplied(cluster_id: int, applied: int) -> None:
     """Delete what was appended up to the index `applied`, and lost there to another entry or failed to compare."""
     with connection.cursor() as cursor:
         cursor.execute(
@@ -82,7 +82,7 @@ def compact(cluster: Cluster, revision: int) -> None:
     Cluster.objects.filter(pk=cluster.pk).update(compacted=revision)
 
 
-def forget(cluster: Cluster, revision: int) -> None:
+def purge(cluster: Cluster, revision: int) -> None:
     """Delete the versions that no look back to `revision` or later can find; only what is compacted."""
     assert cluster.forgotten < revision <= cluster.compacted
     with connection.cursor() as cursor:
@@ -111,7 +111,7 @@ def _row(
 # -- Reading ------------------------------------------------------------------------------------------------------------
 
 
-def open_ops(cluster_id: int, after: int, last: int) -> dict[Name, Op]:
+def uncommitted_ops(cluster_id: int, after: int, last: int) -> dict[EntryId, Op]:
     """The operations of earlier transactions that nobody could confirm then, among the entries after `after` up to `last`."""
     with connection.cursor() as cursor:
         cursor.execute(
@@ -122,11 +122,11 @@ def open_ops(cluster_id: int, after: int, last: int) -> dict[Name, Op]:
         return {(term, index): _stored_op(*row) for term, index, *row in cursor.fetchall()}
 
 
-def applied_entry(cluster_id: int, name: Name) -> Change | None:
+def applied_entry(cluster_id: int, name: EntryId) -> Change | None:
     """Return the change that an entry made, or None if it has made none."""
     with connection.cursor() as cursor:
         cursor.execute(
-            f'SELECT {SEEN} FROM core_revision WHERE cluster_id = %s AND term = %s AND "index" = %s'
+            f'SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND term = %s AND "index" = %s'
             " AND revision IS NOT NULL",
             [cluster_id, *name],
         )
@@ -138,7 +138,7 @@ def changes_since(cluster_id: int, revision: int, limit: int = 100_000) -> list[
     """Applied changes after `revision`, oldest first; of what is compacted nothing, though it is kept to look back at."""
     with prepared_cursor() as cursor:
         cursor.execute(
-            f"SELECT {SEEN} FROM core_revision WHERE cluster_id = %s AND revision > %s AND revision >="
+            f"SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND revision > %s AND revision >="
             " (SELECT compacted FROM core_cluster WHERE id = %s) ORDER BY revision LIMIT %s",
             [cluster_id, revision, cluster_id, limit],
         )
@@ -149,7 +149,7 @@ def kept_since(cluster_id: int, revision: int, limit: int) -> list[Change]:
     """As `changes_since`, but for people who look back: what is compacted too."""
     with connection.cursor() as cursor:
         cursor.execute(
-            f"SELECT {SEEN} FROM core_revision WHERE cluster_id = %s AND revision > %s ORDER BY revision LIMIT %s",
+            f"SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND revision > %s ORDER BY revision LIMIT %s",
             [cluster_id, revision, limit],
         )
         return [_change(row) for row in cursor.fetchall()]
@@ -170,8 +170,8 @@ def newest_versions(cluster_id: int, revision: int) -> list[tuple[str, int]]:
 def values_of(cluster_id: int, revisions: Sequence[int]) -> Iterator[tuple[str, int, bytes]]:
     """Key, revision and value of what was written at `revisions`, but for deletions."""
     with connection.cursor() as cursor:
-        for start in range(0, len(revisions), AT_ONCE):
-            some = revisions[start : start + AT_ONCE]
+        for start in range(0, len(revisions), CHUNK):
+            some = revisions[start : start + CHUNK]
             cursor.execute(
                 "SELECT key, revision, value FROM core_revision WHERE cluster_id = %s AND value IS NOT NULL"
                 f" AND revision IN ({', '.join(['%s'] * len(some))})",
@@ -203,7 +203,7 @@ def range_at(
         " AND r.key = n.key WHERE r.cluster_id = %s AND r.value IS NOT NULL"
     )
     given: list[int | str] = [cluster.pk, at, low, high, after, cluster.pk]
-    columns = ", ".join(f"r.{column}" for column in SEEN.split(", "))
+    columns = ", ".join(f"r.{column}" for column in CHANGE_COLUMNS.split(", "))
     with connection.cursor() as cursor:
         cursor.execute(f"SELECT {columns}{where} ORDER BY r.key" + (f" LIMIT {int(limit)}" if limit else ""), given)
         found = [_change(row) for row in cursor.fetchall()]

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from core.kubernetes.etcd.conditions import Conditions
-from core.kubernetes.etcd.connectivity import leader_of, standings
+from core.kubernetes.etcd.connectivity import leader_of, voter_states
 from core.kubernetes.etcd.members import Member
-from core.kubernetes.etcd.quorum_state import QuorumState, verdict
+from core.kubernetes.etcd.quorum_state import QuorumState, quorum_state_of
 from core.kubernetes.etcd.raft.quorum import can_elect, followers, needed
 from core.lib.language import noted
 
@@ -33,13 +33,13 @@ def slowdown(members: Sequence[Member], conditions: Conditions) -> Slowdown | No
     """Return how the impaired links and disks affect writes, or None if the leader has a majority without them."""
     if not (conditions.impaired or conditions.fsync):
         return None
-    standing, leader = standings(members, conditions), leader_of(members)
-    if leader is None or leader.id not in standing or not (heard := followers(leader.id, standing)):
-        if can_elect(standing) or not can_elect(standings(members, Conditions(cut=conditions.cut))):
+    voters, leader = voter_states(members, conditions), leader_of(members)
+    if leader is None or leader.id not in voters or not (heard := followers(leader.id, voters)):
+        if can_elect(voters) or not can_elect(voter_states(members, Conditions(cut=conditions.cut))):
             return None
         return Slowdown(seconds=0.0, members=[], is_unreliable=False, is_too_slow=True)
     costs = {id: _cost(leader.id, id, conditions) for id in heard - {leader.id}}
-    fastest = sorted(costs, key=lambda id: (costs[id], id))[: needed(len(standing)) - 1]
+    fastest = sorted(costs, key=lambda id: (costs[id], id))[: needed(len(voters)) - 1]
     seconds = conditions.fsync.get(leader.id, 0.0) + max((costs[id][0] for id in fastest), default=0.0)
     is_unreliable = any(costs[id][1] for id in fastest)
     if not seconds and not is_unreliable:
@@ -48,9 +48,9 @@ def slowdown(members: Sequence[Member], conditions: Conditions) -> Slowdown | No
     return Slowdown(seconds=round(seconds, 3), members=names, is_unreliable=is_unreliable, is_too_slow=False)
 
 
-def judge(members: Sequence[Member], conditions: Conditions) -> QuorumState:
+def quorum_with_caveat(members: Sequence[Member], conditions: Conditions) -> QuorumState:
     """Return the verdict on the quorum, with its caveat."""
-    found = verdict(standings(members, conditions))
+    found = quorum_state_of(voter_states(members, conditions))
     if conditions.is_held:
         return found._replace(caveat=HELD)
     slow = slowdown(members, conditions)

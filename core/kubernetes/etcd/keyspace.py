@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from operator import itemgetter
 
 from core.kubernetes.etcd import history, mvcc
-from core.kubernetes.etcd.history import Name
+from core.kubernetes.etcd.history import EntryId
 from core.kubernetes.etcd.key_index import KeyIndex, read_versions
 from core.kubernetes.etcd.mvcc import Change, Entry, Failure, Op, Outcome
 from core.kubernetes.etcd.raft import Log, Run
@@ -37,37 +37,39 @@ class KeySpace:
         self.applied = applied
         self._index = index
         self.changes: list[Change] = []
-        self._proposed: dict[Name, Op] = {}  # and not applied yet
-        self._outcomes: dict[Name, Outcome] = {}
+        self._proposed: dict[EntryId, Op] = {}  # and not applied yet
+        self._outcomes: dict[EntryId, Outcome] = {}
 
-    def expect(self, run: Run, ops: Sequence[Op]) -> None:
+    def add_proposals(self, run: Run, ops: Sequence[Op]) -> None:
         """The leader has appended `ops` as the entries of `run`."""
-        self._proposed.update(zip(_names(run), ops, strict=True))
+        self._proposed.update(zip(_entry_ids(run), ops, strict=True))
 
     def outcomes(self, run: Run) -> list[Outcome]:
         """What became of the entries of `run`; TIMEOUT: no majority has confirmed it."""
-        return [self._outcomes.get(name, Failure.TIMEOUT) for name in _names(run)]
+        return [self._outcomes.get(id, Failure.TIMEOUT) for id in _entry_ids(run)]
 
     def apply(self, log: Log, logs: Sequence[Log]) -> None:
         """Apply what is committed in `log` and was not applied yet. A lost entry is kept while one of `logs` may show it."""
-        names = [name for run in log.slice(self.applied + 1, log.commit) for name in _names(run)]
-        late: dict[Name, Op] = {}
-        if not all(map(self._proposed.__contains__, names)):
-            late = history.open_ops(self.cluster.pk, self.applied, log.commit)
+        ids = [id for run in log.slice(self.applied + 1, log.commit) for id in _entry_ids(run)]
+        late: dict[EntryId, Op] = {}
+        if not all(map(self._proposed.__contains__, ids)):
+            late = history.uncommitted_ops(self.cluster.pk, self.applied, log.commit)
         self.applied = log.commit
         # A no-op, by which a leader opened its term, is nobody's operation.
-        self._decide([Entry(*name, op) for name in names if (op := self._proposed.pop(name, None) or late.get(name))])
+        self._apply_entries([Entry(*id, op) for id in ids if (op := self._proposed.pop(id, None) or late.get(id))])
         if late:
             undecided = (each.commit for each in logs if each.last_index > each.commit)
-            history.forget_lost(self.cluster.pk, min(undecided, default=self.applied))
+            history.delete_unapplied(self.cluster.pk, min(undecided, default=self.applied))
 
-    def _decide(self, entries: list[Entry]) -> None:
+    def _apply_entries(self, entries: list[Entry]) -> None:
         cluster = self.cluster
         versions = read_versions if self._index is None else self._index.versions
         current = versions(cluster, list({entry.op.key: None for entry in entries}))
         applied: list[tuple[Entry, Change]] = []
         newest: dict[str, tuple[Op, Change]] = {}
-        for entry, outcome in zip(entries, mvcc.decide(entries, cluster.revision, current, self.now), strict=True):
+        for entry, outcome in zip(
+            entries, mvcc.apply_entries(entries, cluster.revision, current, self.now), strict=True
+        ):
             self._outcomes[entry.term, entry.index] = outcome
             if isinstance(outcome, Change):
                 self.changes.append(outcome)
@@ -83,10 +85,10 @@ class KeySpace:
     def save(self) -> None:
         """Keep what was proposed and not confirmed: a majority may still be found for it."""
         if self._proposed:
-            history.write_open(self.cluster.pk, (Entry(*name, op) for name, op in self._proposed.items()), self.now)
+            history.write_uncommitted(self.cluster.pk, (Entry(*id, op) for id, op in self._proposed.items()), self.now)
 
 
-def _names(run: Run) -> list[Name]:
+def _entry_ids(run: Run) -> list[EntryId]:
     term, first, last = run
     return [(term, index) for index in range(first, last + 1)]
 

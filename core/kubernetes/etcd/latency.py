@@ -19,7 +19,7 @@ def start_fsync(member: Member, seconds: float, time: float) -> None:
         member.synced = max(member.synced, time) + seconds
 
 
-def address(message: Message, members: Mapping[int, Member], conditions: Conditions, time: float) -> Envelope | None:
+def schedule(message: Message, members: Mapping[int, Member], conditions: Conditions, time: float) -> Envelope | None:
     """Number a message that is sent at `time`, and decide when it arrives. Return None if it is lost."""
     sender, receiver = members[message.sender], members[message.receiver]
     if len(receiver.inbox) >= INBOX_MAX:

@@ -13,7 +13,7 @@ from django.db import connection
 
 from core.kubernetes.etcd.conditions import Conditions
 from core.kubernetes.etcd.member_history import has_only_grown
-from core.kubernetes.etcd.members import COLUMNS, COMMIT, NODE_ID, PK, STATE, Member, Row, text
+from core.kubernetes.etcd.members import COLUMNS, COMMIT, NODE_ID, PK, STATE, Member, Row, canonical_json
 from core.models import Cluster, EtcdMember
 from core.models.prepared import prepared_cursor
 from core.models.store import store
@@ -27,7 +27,7 @@ WRITE = (
 MEMBERS = Table("core_etcdmember", WRITE, key=itemgetter(-1))
 
 
-class Roster:
+class MemberStore:
     """`conditions` are as of the cluster's topology number `conditions_at`. `is_settled`: whether the members were settled
     when they were saved, and nothing has changed since."""
 
@@ -50,7 +50,7 @@ class Roster:
         self.seed, self.is_settled = cluster.seed, False
         if has_only_grown(self.rows, rows):
             self.members = [
-                member if row == before or member.grow(before, row) else Member(row, member.seed)
+                member if row == before or member.refresh_log(before, row) else Member(row, member.seed)
                 for member, before, row in zip(self.members, self.rows, rows, strict=True)
             ]
         else:
@@ -58,11 +58,11 @@ class Roster:
         self.rows = rows
         return self.members
 
-    def keep(self, cluster: Cluster) -> None:
+    def mark_current(self, cluster: Cluster) -> None:
         """Trust the saved members for as long as the cluster's numbers stay as they are now."""
         self._saved_at = cluster.position
 
-    def admit(self, name: str, id: int) -> Member:
+    def add_member(self, name: str, id: int) -> Member:
         """Start a member on an empty disk; the group does not know of it yet. Ids only grow, so it is the last."""
         EtcdMember.objects.create(cluster_id=self.cluster_id, name=name, node_id=id)
         self.rows = read_rows(self.cluster_id)
@@ -70,7 +70,7 @@ class Roster:
         self.members.append(member)
         return member
 
-    def dismiss(self, member: Member) -> None:
+    def remove_member(self, member: Member) -> None:
         """Its machine is given back, and all that was on it."""
         position = self.members.index(member)
         del self.members[position], self.rows[position]
@@ -103,4 +103,4 @@ def members_of(rows: list[Row], seed: int) -> list[Member]:
 
 def _json(value: Any) -> str:
     """PostgreSQL gives JSON back in its own spelling."""
-    return text(orjson.loads(value) if isinstance(value, str) else value)
+    return canonical_json(orjson.loads(value) if isinstance(value, str) else value)

@@ -14,14 +14,14 @@ from core.kubernetes.etcd.envelopes import Envelope
 from core.kubernetes.etcd.fsyncs import NO_FSYNCS, Fsyncs
 from core.kubernetes.etcd.raft import (
     Configuration,
+    ConfigurationEntry,
     HardState,
     Log,
     Memory,
-    Placed,
     Progress,
+    ProgressState,
     Raft,
     Role,
-    Sending,
     Timers,
 )
 from core.models import Cluster, EtcdMember, State
@@ -37,7 +37,7 @@ PK, NODE_ID, STATE, COMMIT, RUNS, MEMORY = map(
 MEMBERS_MAX = 7  # each more makes every write slower
 CONFIGURATIONS_CACHED = 64  # most clusters never change their members, and share one
 SNAPSHOT_COUNT = 10_000  # entries after which a member compacts its log
-SNAPSHOT_KEEP = 5_000  # entries kept for slow followers; both are etcd's defaults
+SNAPSHOT_CATCH_UP_ENTRIES = 5_000  # entries kept for slow followers; both are etcd's defaults
 
 
 class Member:
@@ -75,7 +75,7 @@ class Member:
         self.fsyncs = NO_FSYNCS
         if self.state != State.STOPPED:
             stored = orjson.loads(memory)
-            self.start(_recalled(stored) if stored else None)
+            self.start(_decode_memory(stored) if stored else None)
             self.ticked, self.heard = stored.get("ticked"), stored.get("heard")
             self.inbox = [Envelope.restored(stored) for stored in stored.get("inbox", ())]
             self.synced, self.numbered = stored.get("synced", 0.0), stored.get("numbered", 0)
@@ -103,7 +103,7 @@ class Member:
         """Whether it heard a leader within this tick, or is one."""
         return self.raft is not None and (self.leads or (self.raft.leader != 0 and self.raft.election_elapsed == 0))
 
-    def turn(self, state: State) -> None:
+    def set_state(self, state: State) -> None:
         """Kill, start, pause or resume it."""
         if state == State.STOPPED:
             self.kill()
@@ -134,7 +134,7 @@ class Member:
         self.log = log
         self._disk = HardState(log.last_term, 0, log.commit, False)
 
-    def grow(self, before: Row, row: Row) -> bool:
+    def refresh_log(self, before: Row, row: Row) -> bool:
         """Take in the entries that another process stored, where only commit, runs and memory can differ between the rows.
 
         Return False if its memory differs, as a leader's does: then it has to be rebuilt.
@@ -149,7 +149,7 @@ class Member:
     def take_snapshot(self) -> None:
         """Compact a log that has grown long; what a slow follower may still ask for is kept."""
         if self.log.commit - self.log.snapshot_index > SNAPSHOT_COUNT:
-            self.log.compact(self.log.commit - SNAPSHOT_KEEP)
+            self.log.compact(self.log.commit - SNAPSHOT_CATCH_UP_ENTRIES)
 
     def row(self) -> Row:
         """What belongs into the database now, in the order of COLUMNS."""
@@ -157,8 +157,8 @@ class Member:
         term, vote, commit, blank = self._disk if raft is None else (raft.term, raft.vote, log.commit, raft.blank)
         return (
             self.pk, self.name, self.id, self.state, term, vote, commit, log.snapshot_index, log.snapshot_term,
-            text(log.runs), _configurations_text(*log.configurations), blank,
-            "{}" if raft is None else text(self._stored_memory(raft.memory)),
+            canonical_json(log.runs), _configurations_text(*log.configurations), blank,
+            "{}" if raft is None else canonical_json(self._stored_memory(raft.memory)),
         )  # fmt: skip
 
     def _stored_memory(self, memory: Memory) -> dict[str, Any]:
@@ -186,39 +186,39 @@ class Member:
         return stored
 
 
-def founders(cluster: Cluster, count: int) -> list[EtcdMember]:
+def initial_members(cluster: Cluster, count: int) -> list[EtcdMember]:
     """The rows of the members that a new group begins with."""
     ids = list(range(1, count + 1))
     return [EtcdMember(cluster=cluster, name=f"etcd-{id - 1}", node_id=id, configurations=[[0, ids, []]]) for id in ids]
 
 
-def placed(stored: Iterable[tuple[int, list[int], list[int]]]) -> list[Placed]:
+def decode_configurations(stored: Iterable[tuple[int, list[int], list[int]]]) -> list[ConfigurationEntry]:
     """Configurations as a row has them."""
     return [(index, Configuration(tuple(voters), tuple(learners))) for index, voters, learners in stored]
 
 
-def text(value: Any) -> str:
+def canonical_json(value: Any) -> str:
     """JSON in the one spelling in which rows are compared."""
     return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
 
 
 @lru_cache(CONFIGURATIONS_CACHED)
-def _parse_configurations(stored: str) -> tuple[Placed, ...]:
-    return tuple(placed(orjson.loads(stored)))
+def _parse_configurations(stored: str) -> tuple[ConfigurationEntry, ...]:
+    return tuple(decode_configurations(orjson.loads(stored)))
 
 
 @lru_cache(CONFIGURATIONS_CACHED)
-def _configurations_text(*configurations: Placed) -> str:
-    return text([(index, *held) for index, held in configurations])
+def _configurations_text(*configurations: ConfigurationEntry) -> str:
+    return canonical_json([(index, *held) for index, held in configurations])
 
 
-def _recalled(stored: dict[str, Any]) -> Memory:
+def _decode_memory(stored: dict[str, Any]) -> Memory:
     return Memory(
         role=Role(stored["role"]),
         leader=stored["leader"],
         votes={int(voter): granted for voter, granted in stored["votes"].items()},
         progress={
-            int(voter): Progress(match, following, Sending(state), waiting, pending, active)
+            int(voter): Progress(match, following, ProgressState(state), waiting, pending, active)
             for voter, (match, following, state, waiting, pending, active) in stored["progress"].items()
         },
         timers=Timers(*stored["timers"]),

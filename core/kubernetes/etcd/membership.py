@@ -10,7 +10,7 @@ from collections.abc import Collection
 
 from django.db.models import Q
 
-from core.kubernetes.etcd.connectivity import are_joined, leader_of
+from core.kubernetes.etcd.connectivity import are_connected, leader_of
 from core.kubernetes.etcd.members import MEMBERS_MAX, Member
 from core.kubernetes.etcd.metadata import Identity, Metadata
 from core.kubernetes.etcd.raft import Configuration, Raft, needed
@@ -19,7 +19,7 @@ from core.lib.kube.etcd import member_id
 from core.models import Cluster, Fault, State
 
 LEARNERS_MAX = 1  # --max-learners
-IN_SYNC = 0.9  # of the leader's log; readyPercentThreshold
+READY_THRESHOLD = 0.9  # of the leader's log; readyPercentThreshold
 
 TIMED_OUT = "etcdserver: request timed out"
 UNHEALTHY = "etcdserver: unhealthy cluster"
@@ -36,23 +36,23 @@ class Refused(ValueError):
 
 def add(transaction: Transaction, name: str, id: int) -> None:
     """Start a member called `name` and take it in as a learner. `id` is one that no member ever had. Raises Refused."""
-    raft, heard = _asked(transaction)
+    raft, connected = _leader_and_peers(transaction)
     if len(raft.configuration.learners) >= LEARNERS_MAX:
         raise Refused(TOO_MANY_LEARNERS)
-    if not heard.issuperset(raft.voters):
+    if not connected.issuperset(raft.voters):
         raise Refused(UNHEALTHY)
-    transaction.admit(name, id)
-    _change(transaction, raft, raft.configuration.with_learner(id))
+    transaction.add_member(name, id)
+    _reconfigure(transaction, raft, raft.configuration.with_learner(id))
 
 
-def announce(transaction: Transaction, name: str, peer_url: str, *, learner: bool = False) -> Identity:
+def add_unstarted(transaction: Transaction, name: str, peer_url: str, *, learner: bool = False) -> Identity:
     """Add a member that has not started yet, as `etcdctl member add` does, and return its identity. Raises Refused.
 
     A voter counts toward the quorum at once, so a group of one stops until the second member starts.
     """
-    raft, heard = _asked(transaction)
+    raft, connected = _leader_and_peers(transaction)
     cluster, metadata = transaction.cluster, Metadata.parse(transaction.cluster.etcd)
-    if not heard.issuperset(raft.voters):
+    if not connected.issuperset(raft.voters):
         raise Refused(UNHEALTHY)
     if any(member.name == name or metadata.identity(member).peer_url == peer_url for member in transaction.members):
         raise Refused(PEER_URL_EXISTS)
@@ -61,9 +61,11 @@ def announce(transaction: Transaction, name: str, peer_url: str, *, learner: boo
     id = MEMBERS_MAX + 1 + cluster.topology
     cluster.topology += 1
     Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
-    transaction.admit(name, id)
-    transaction.members[-1].turn(State.STOPPED)
-    _change(transaction, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id))
+    transaction.add_member(name, id)
+    transaction.members[-1].set_state(State.STOPPED)
+    _reconfigure(
+        transaction, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id)
+    )
     identity = metadata.members[str(id)] = Identity(member_id(peer_url, f"{id}"), peer_url)
     metadata.save(transaction)
     return identity
@@ -71,21 +73,21 @@ def announce(transaction: Transaction, name: str, peer_url: str, *, learner: boo
 
 def promote(transaction: Transaction, member: Member) -> None:
     """Give a learner its vote. Raises Refused."""
-    raft, _ = _asked(transaction)
+    raft, _ = _leader_and_peers(transaction)
     if member.id not in raft.configuration.learners:
         raise Refused(NO_LEARNER)
-    if raft.progress[member.id].match < IN_SYNC * raft.log.last_index:
+    if raft.progress[member.id].match < READY_THRESHOLD * raft.log.last_index:
         raise Refused(NOT_IN_SYNC)
-    _change(transaction, raft, raft.configuration.with_voter(member.id))
+    _reconfigure(transaction, raft, raft.configuration.with_voter(member.id))
 
 
 def remove(transaction: Transaction, member: Member) -> None:
     """Take a member out of the group, and give its machine back. Raises Refused."""
-    raft, heard = _asked(transaction)
+    raft, connected = _leader_and_peers(transaction)
     if member.id in raft.voters:
-        may_go(member.id, raft.voters, heard)
-    _change(transaction, raft, raft.configuration.without(member.id))
-    transaction.dismiss(member)
+        check_removal(member.id, raft.voters, connected)
+    _reconfigure(transaction, raft, raft.configuration.without(member.id))
+    transaction.remove_member(member)
     heal_faults(transaction, [member.name])
     Metadata.parse(transaction.cluster.etcd).save(transaction)
 
@@ -97,26 +99,26 @@ def heal_faults(transaction: Transaction, removed: Collection[str]) -> None:
     )
 
 
-def may_go(id: int, voters: Collection[int], heard: Collection[int]) -> None:
+def check_removal(id: int, voters: Collection[int], connected: Collection[int]) -> None:
     """Whether those who stay would be a majority of themselves, as far as they are `heard`. Raises Refused.
 
     Who does not answer anyway may always go: without it the others need fewer."""
     staying = [voter for voter in voters if voter != id]
     if not staying:
         raise Refused(TOO_FEW)
-    if id in heard and sum(voter in heard for voter in staying) < needed(len(staying)):
+    if id in connected and sum(voter in connected for voter in staying) < needed(len(staying)):
         raise Refused(UNHEALTHY)
 
 
-def _asked(transaction: Transaction) -> tuple[Raft, frozenset[int]]:
+def _leader_and_peers(transaction: Transaction) -> tuple[Raft, frozenset[int]]:
     """The leader, and the ids of those it hears, itself included."""
     leader = leader_of(transaction.members)
     if leader is None or leader.raft is None:
         raise Refused(TIMED_OUT)
-    cut = transaction.wires.cut
-    return leader.raft, frozenset(member.id for member in transaction.members if are_joined(leader, member, cut))
+    cut = transaction.transport.cut
+    return leader.raft, frozenset(member.id for member in transaction.members if are_connected(leader, member, cut))
 
 
-def _change(transaction: Transaction, raft: Raft, wanted: Configuration) -> None:
-    if not transaction.reconfigure(raft, wanted):
+def _reconfigure(transaction: Transaction, raft: Raft, configuration: Configuration) -> None:
+    if not transaction.reconfigure(raft, configuration):
         raise Refused(TIMED_OUT)

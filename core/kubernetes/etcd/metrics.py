@@ -2,7 +2,7 @@
 
 from core.kubernetes.etcd import fsyncs, space
 from core.kubernetes.etcd.conditions import conditions_now
-from core.kubernetes.etcd.connectivity import belonging, known_leader
+from core.kubernetes.etcd.connectivity import committed_configuration, known_leader
 from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.metadata import Metadata
 from core.kubernetes.etcd.status import applied_revision
@@ -41,7 +41,11 @@ def member_metrics(cluster: Cluster, name: str) -> str:
         single("etcd_server_has_leader", "Whether the member knows of a leader.", leader is not None),
         Family("etcd_server_id", "The member's ID, in hexadecimal.", [({"server_id": identity.id}, 1)]),
         single("etcd_server_is_leader", "Whether the member is a leader.", member.leads),
-        single("etcd_server_is_learner", "Whether the member is a learner.", member.id in belonging(members).learners),
+        single(
+            "etcd_server_is_learner",
+            "Whether the member is a learner.",
+            member.id in committed_configuration(members).learners,
+        ),
         single(
             "etcd_server_leader_changes_seen_total",
             "How often the member has seen a new leader since it started.",

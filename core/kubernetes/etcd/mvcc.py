@@ -95,7 +95,7 @@ class Entry:
     op: Op
 
 
-def decide(entries: Sequence[Entry], revision: int, current: dict[str, Version], now: float) -> list[Outcome]:
+def apply_entries(entries: Sequence[Entry], revision: int, current: dict[str, Version], now: float) -> list[Outcome]:
     """Apply `entries` in order on a store at `revision`, whose touched keys are at `current` (brought up to date)."""
     outcomes: list[Outcome] = []
     for entry in entries:

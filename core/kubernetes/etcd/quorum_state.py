@@ -13,7 +13,7 @@ from typing import NamedTuple
 from core.kubernetes.etcd.raft.quorum import Voter, can_elect, followers, needed
 from core.lib.language import noted, noted_n
 
-NOBODY: frozenset[int] = frozenset()
+NO_MEMBERS: frozenset[int] = frozenset()
 
 
 class QuorumState(NamedTuple):
@@ -47,18 +47,18 @@ class QuorumState(NamedTuple):
         return "wait" if has_lost_tolerance or self.caveat else "ok"
 
     @property
-    def but(self) -> str:
+    def exclusions(self) -> str:
         """Those that run and do not count: `, 1 cut off, 1 without a vote`, or nothing."""
         counts = ((self.cut_off, noted("{count} partitioned")), (self.voteless, noted("{count} without a vote")))
         return "".join(f", {words.format(count=count)}" for count, words in counts if count)
 
     @property
-    def say(self) -> str:
+    def summary(self) -> str:
         """`2 of 3 alive: one more failure stops all writes`"""
         alive = noted("{alive:d} of {total:d} running", alive=self.alive, total=self.total)
-        return f"{alive}{self.but}: {self._next()}" + (f"; {self.caveat}" if self.caveat else "")
+        return f"{alive}{self.exclusions}: {self._tolerance()}" + (f"; {self.caveat}" if self.caveat else "")
 
-    def _next(self) -> str:
+    def _tolerance(self) -> str:
         if not self.quorum:
             return noted("no writes, quorum needs {count}", count=self.needed)
         if self.spare:
@@ -72,12 +72,12 @@ class QuorumState(NamedTuple):
         )
 
 
-def verdict(members: Mapping[int, Voter]) -> QuorumState:
+def quorum_state_of(members: Mapping[int, Voter]) -> QuorumState:
     """The verdict on a whole group, by member id."""
     running = [id for id, one in members.items() if one.hears]
     quorum = can_elect(members)
-    side = _side(members, running)
-    spare, fatal = _bears(_ranked(members)) if quorum else (0, True)
+    side = _main_partition(members, running)
+    spare, fatal = _failure_tolerance(_ranked(members)) if quorum else (0, True)
     return QuorumState(
         total=len(members),
         alive=len(running),
@@ -94,16 +94,16 @@ def verdict(members: Mapping[int, Voter]) -> QuorumState:
 def in_quorum(members: Mapping[int, Voter]) -> frozenset[int]:
     """Return the members that follow a leader with a majority, or that will after an election."""
     running = [id for id, one in members.items() if one.hears]
-    return _side(members, running) if can_elect(members) else NOBODY
+    return _main_partition(members, running) if can_elect(members) else NO_MEMBERS
 
 
-def _side(members: Mapping[int, Voter], running: list[int]) -> frozenset[int]:
+def _main_partition(members: Mapping[int, Voter], running: list[int]) -> frozenset[int]:
     """Those that count as being there: the leader's followers, or a possible leader's, or whoever still meets."""
     sides = [(members[id].leads, members[id].term, followers(id, members)) for id in running]
     able = [(leads, term, len(side), sorted(side)) for leads, term, side in sides if side]
     if able:
         return frozenset(max(able)[3])
-    return max((members[id].hears for id in running), key=len, default=NOBODY)
+    return max((members[id].hears for id in running), key=len, default=NO_MEMBERS)
 
 
 def _ranked(members: Mapping[int, Voter]) -> tuple[tuple[int, Voter], ...]:
@@ -116,7 +116,7 @@ def _ranked(members: Mapping[int, Voter]) -> tuple[tuple[int, Voter], ...]:
 
 
 @lru_cache(512)
-def _bears(ranked: tuple[tuple[int, Voter], ...]) -> tuple[int, bool]:
+def _failure_tolerance(ranked: tuple[tuple[int, Voter], ...]) -> tuple[int, bool]:
     """How many of those that run may fail, whichever they are, and whether every single failure is fatal."""
     members = dict(ranked)
     running = [id for id, one in ranked if one.hears]
@@ -131,7 +131,7 @@ def _bears(ranked: tuple[tuple[int, Voter], ...]) -> tuple[int, bool]:
 
 def _without(members: Mapping[int, Voter], lost: set[int]) -> dict[int, Voter]:
     return {
-        id: one._replace(hears=NOBODY if id in lost else one.hears - lost, leads=one.leads and id not in lost)
+        id: one._replace(hears=NO_MEMBERS if id in lost else one.hears - lost, leads=one.leads and id not in lost)
         for id, one in members.items()
     }
 
@@ -150,6 +150,6 @@ def sizes(most: int) -> tuple[Size, ...]:
     found = []
     for members in range(1, most + 1):
         ids = frozenset(range(members))
-        whole = verdict({id: Voter(hears=ids, leads=id == 0) for id in ids})
+        whole = quorum_state_of({id: Voter(hears=ids, leads=id == 0) for id in ids})
         found.append(Size(members, whole.needed, whole.spare))
     return tuple(found)

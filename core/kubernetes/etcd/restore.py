@@ -72,11 +72,11 @@ def _write_differences(transaction: Transaction, values: Mapping[str, bytes]) ->
     written = Revision.objects.filter(cluster=cluster).aggregate(index=Max("index"), term=Max("term"))
     index = max(written["index"] or 0, *(member.log.last_index for member in transaction.members))
     term = 1 + max(written["term"] or 0, *(member.hard_state.term for member in transaction.members))
-    history.forget_lost(cluster.pk, index)
+    history.delete_unapplied(cluster.pk, index)
     log = Log(snapshot_index=index, snapshot_term=term)
     if ops:
         keyspace = KeySpace(cluster, transaction.now, index)
-        keyspace.expect(log.append(term, len(ops)), ops)
+        keyspace.add_proposals(log.append(term, len(ops)), ops)
         log.commit = log.last_index
         keyspace.apply(log, [log])
     return log
@@ -91,14 +91,14 @@ def _replace_members(transaction: Transaction, names: list[str], log: Log) -> No
     cluster = transaction.cluster
     heal_faults(transaction, [member.name for member in transaction.members if member.name not in names])
     for member in list(transaction.members):
-        transaction.dismiss(member)
+        transaction.remove_member(member)
     ids = tuple(range(MEMBERS_MAX + 1 + cluster.topology, MEMBERS_MAX + 1 + cluster.topology + len(names)))
     voters = [(log.last_index, Configuration(ids))]
     for name, id in zip(names, ids, strict=True):
-        transaction.admit(name, id)
+        transaction.add_member(name, id)
         member = transaction.members[-1]
-        member.turn(State.STOPPED)
+        member.set_state(State.STOPPED)
         member.restore(Log(snapshot_index=log.last_index, snapshot_term=log.last_term, configurations=voters))
     cluster.topology += len(names)
     Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
-    transaction.wires.load()
+    transaction.transport.load()

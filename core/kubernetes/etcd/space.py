@@ -131,7 +131,7 @@ def disarm(transaction: Transaction) -> None:
 
 
 def _check_quorum(transaction: Transaction) -> None:
-    if not transaction.verdict().quorum:
+    if not transaction.quorum_state().quorum:
         raise Refused(TIMED_OUT)
 
 

@@ -8,10 +8,10 @@ from django.db.models import QuerySet
 from core.journal.reading import rows_as_of
 from core.kubernetes.etcd import member_history
 from core.kubernetes.etcd.conditions import Conditions, conditions_now, conditions_of
-from core.kubernetes.etcd.connectivity import are_joined, belonging, leader_of, standings
+from core.kubernetes.etcd.connectivity import are_connected, committed_configuration, leader_of, voter_states
 from core.kubernetes.etcd.election_timers import hears_leader, timer_of
 from core.kubernetes.etcd.envelopes import Envelope
-from core.kubernetes.etcd.impact import judge, slowdown
+from core.kubernetes.etcd.impact import quorum_with_caveat, slowdown
 from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Configuration, Log
@@ -40,12 +40,10 @@ def group_status(cluster_id: int) -> dict[str, Any]:
 def group_status_then(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]) -> dict[str, Any]:
     """The same at the journal's entry `seq`, when the group's log ended with the entry `last` (None: it is as long now), and
     these `faults` were active."""
-    return status_of(cluster_id, *members_then(cluster_id, seq, last, faults))
+    return status_of(cluster_id, *members_at(cluster_id, seq, last, faults))
 
 
-def members_then(
-    cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]
-) -> tuple[list[Member], Conditions]:
+def members_at(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]) -> tuple[list[Member], Conditions]:
     """The members themselves, and the faults that affected them."""
     present = read_rows(cluster_id)  # first: what changes meanwhile is in the notes
     notes = rows_as_of(cluster_id, seq, member_history.MEMBERS, notes=1)
@@ -54,7 +52,7 @@ def members_then(
     )
     conditions = conditions_of(members, faults)
     if last is not None:
-        member_history.cut_off(members, last, conditions)
+        member_history.truncate_logs(members, last, conditions)
     return members, conditions
 
 
@@ -63,11 +61,11 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
     names = {member.id: member.name for member in members}
     keys = _keys(cluster_id, members)
     cut = conditions.cut
-    standing, learners = standings(members, conditions), belonging(members).learners
-    leading = [id for id, one in standing.items() if one.leads and followers(id, standing)]
-    leader = max(leading, key=lambda id: standing[id].term, default=None)
-    found = judge(members, conditions)
-    passes = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticking`
+    voters, learners = voter_states(members, conditions), committed_configuration(members).learners
+    leading = [id for id, one in voters.items() if one.leads and followers(id, voters)]
+    leader = max(leading, key=lambda id: voters[id].term, default=None)
+    found = quorum_with_caveat(members, conditions)
+    is_ticking = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticking`
     led = {member.id for member in members if member.id in leading or hears_leader(member, members, cut)}
     return {
         "quorum": found.quorum,
@@ -75,7 +73,7 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
         "needed": found.needed,
         "alive": found.alive,
         "together": found.together,
-        "say": found.say,
+        "say": found.summary,
         "tone": found.tone,
         "leader": names[leader] if leader is not None else None,
         "held": conditions.is_held,
@@ -90,8 +88,8 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
         "members": [
             _member(member, names, keys, votes=member.id not in learners)
             | {
-                "hears": [other.name for other in members if are_joined(member, other, cut)],
-                "timer": timer_of(member, is_led=member.id in led, passes=passes),
+                "hears": [other.name for other in members if are_connected(member, other, cut)],
+                "timer": timer_of(member, is_led=member.id in led, is_ticking=is_ticking),
                 "fsync": conditions.fsync.get(member.id, 0.0),
             }
             for member in members

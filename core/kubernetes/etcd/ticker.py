@@ -11,33 +11,37 @@ from collections.abc import Callable
 from core.kubernetes.etcd import latency
 from core.kubernetes.etcd.connectivity import TICK, has_messages, has_quorum, is_in_sync, is_settled, leader_of
 from core.kubernetes.etcd.journal_writer import JournalWriter
-from core.kubernetes.etcd.transport import HEARTBEATS, Wires
+from core.kubernetes.etcd.transport import HEARTBEATS, Transport
 
 CATCH_UP_MAX = 100  # ticks in one transaction; an election needs about twenty
 FIRST_ELECTION_MAX = 200  # ticks
-STRIDE = 1.0  # virtual seconds between two transactions of a group that only exchanges heartbeats or fails to elect
-SOON = 0.001  # virtual seconds
+IDLE_INTERVAL = (
+    1.0  # virtual seconds between two transactions of a group that only exchanges heartbeats or fails to elect
+)
+MIN_INTERVAL = 0.001  # virtual seconds
 
 
-class Ticking:
+class Ticker:
     """`move` carries what the members have to say, and applies what they commit."""
 
-    def __init__(self, wires: Wires, minutes: JournalWriter, now: float, move: Callable[[], None]) -> None:
-        self.wires = wires
-        self.members = wires.members
-        self.minutes = minutes
+    def __init__(
+        self, transport: Transport, journal: JournalWriter, now: float, process_ready: Callable[[], None]
+    ) -> None:
+        self.transport = transport
+        self.members = transport.members
+        self.journal = journal
         self.now = now
-        self._move = move
+        self._process_ready = process_ready
 
     @property
     def is_settled(self) -> bool:
         """Whether time would change nothing, because all is well."""
-        return is_settled(self.members, self.wires.conditions)
+        return is_settled(self.members, self.transport.conditions)
 
     @property
-    def is_parked(self) -> bool:
+    def is_stalled(self) -> bool:
         """Whether only healing changes anything: no majority can meet, and no leader believes otherwise."""
-        conditions = self.wires.conditions
+        conditions = self.transport.conditions
         if conditions.needs_heartbeats or not conditions.pre_vote or has_messages(self.members):
             return not any(member.runs for member in self.members)
         return not has_quorum(self.members, conditions) and leader_of(self.members) is None
@@ -45,38 +49,38 @@ class Ticking:
     @property
     def wait(self) -> float | None:
         """Virtual seconds after which a transaction should let time pass. None: only a fault or a user changes anything."""
-        conditions = self.wires.conditions
-        if conditions.is_held or self.is_settled or self.is_parked:
+        conditions = self.transport.conditions
+        if conditions.is_held or self.is_settled or self.is_stalled:
             return None
         if conditions.pre_vote and not conditions.needs_heartbeats:
             return TICK
         leader = leader_of(self.members)
         is_idle = leader is not None and leader.log.commit == leader.log.last_index and not self._next_arrivals()
         if is_idle and (conditions.is_timed or is_in_sync(self.members, conditions.cut)):
-            return STRIDE
-        return TICK if leader is not None or has_quorum(self.members, conditions) else STRIDE
+            return IDLE_INTERVAL
+        return TICK if leader is not None or has_quorum(self.members, conditions) else IDLE_INTERVAL
 
     @property
     def next_event(self) -> float:
         """The earliest virtual time at which an uncommitted entry can make progress without a user."""
-        latest = self.now + (STRIDE if self.wires.conditions.is_held else TICK)
-        return max(min([latest, *self._next_arrivals()]), self.now + SOON)
+        latest = self.now + (IDLE_INTERVAL if self.transport.conditions.is_held else TICK)
+        return max(min([latest, *self._next_arrivals()]), self.now + MIN_INTERVAL)
 
     def catch_up(self) -> None:
         """Let the ticks pass that are due since an unsettled group was last looked at; a new one gets a leader."""
-        if self.wires.conditions.is_held:
+        if self.transport.conditions.is_held:
             return
         if self.members and all(member.hard_state.term == 0 and member.raft for member in self.members):
-            self._pass([self.now] * FIRST_ELECTION_MAX, self.now)
+            self._run_ticks([self.now] * FIRST_ELECTION_MAX, self.now)
             return
         since = max((member.ticked for member in self.members if member.ticked is not None), default=self.now)
         due = int((self.now - since) / TICK + 1e-6)
-        self._pass([min(self.now, since + (step + 1) * TICK) for step in range(min(due, CATCH_UP_MAX))], since)
-        self._note(self.now if due > CATCH_UP_MAX else since + due * TICK)
+        self._run_ticks([min(self.now, since + (step + 1) * TICK) for step in range(min(due, CATCH_UP_MAX))], since)
+        self._set_ticked(self.now if due > CATCH_UP_MAX else since + due * TICK)
 
     def save(self, *, is_settled: bool) -> None:
         """Leave with the members from when on ticks are due; in a settled group none are."""
-        if is_settled or self.wires.conditions.is_held:
+        if is_settled or self.transport.conditions.is_held:
             for member in self.members:
                 member.ticked = member.heard = None
             return
@@ -84,41 +88,41 @@ class Ticking:
             if member.raft is not None and member.ticked is None:  # it was unsettled, or started, in this transaction
                 member.ticked = member.heard = self.now
 
-    def _pass(self, times: list[float], since: float) -> None:
+    def _run_ticks(self, times: list[float], since: float) -> None:
         """A tick at each of `times`, as long as one changes anything, and the arrivals between them."""
-        self.minutes.time = min(since, self.now)
+        self.journal.time = min(since, self.now)
         for time in times:
             self._deliver(time)
-            if self.is_settled or self.is_parked:
+            if self.is_settled or self.is_stalled:
                 break
-            self.minutes.time = time
-            self.wires.tick(time)
-            self._move()
-            self._note_heard()
+            self.journal.time = time
+            self.transport.tick(time)
+            self._process_ready()
+            self._record_leader_contact()
         self._deliver(self.now)
-        self.minutes.time = self.now
+        self.journal.time = self.now
 
     def _deliver(self, until: float) -> None:
         """Deliver the messages that are due by `until`, and those that they cause, in the order of their arrival."""
-        while due := [envelope for envelope in latency.in_flight(self.wires.by_id) if envelope.due <= until]:
+        while due := [envelope for envelope in latency.in_flight(self.transport.by_id) if envelope.due <= until]:
             envelope = min(due, key=lambda envelope: (envelope.due, envelope.id))
-            self.minutes.time = max(self.minutes.time, envelope.due)
-            self.wires.deliver(envelope)
-            self._move()
-            self._note_heard()
+            self.journal.time = max(self.journal.time, envelope.due)
+            self.transport.deliver(envelope)
+            self._process_ready()
+            self._record_leader_contact()
 
     def _next_arrivals(self) -> list[float]:
         """When the messages other than heartbeats arrive. Held messages have no time."""
-        if self.wires.conditions.is_held:
+        if self.transport.conditions.is_held:
             return []
-        return [one.due for one in latency.in_flight(self.wires.by_id) if one.message.type not in HEARTBEATS]
+        return [one.due for one in latency.in_flight(self.transport.by_id) if one.message.type not in HEARTBEATS]
 
-    def _note_heard(self) -> None:
+    def _record_leader_contact(self) -> None:
         for member in self.members:
             if member.is_led:
-                member.heard = self.minutes.time
+                member.heard = self.journal.time
 
-    def _note(self, time: float) -> None:
+    def _set_ticked(self, time: float) -> None:
         for member in self.members:
             if member.raft is not None:
                 member.ticked = time

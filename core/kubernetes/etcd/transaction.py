@@ -14,17 +14,17 @@ from core.journal.events import Before, QuorumChanged
 from core.journal.events.base import JournalEvent
 from core.kubernetes.etcd import health, history, latency, manual, member_history
 from core.kubernetes.etcd.connectivity import has_messages, has_quorum, leader_of, working_leader
-from core.kubernetes.etcd.impact import judge
+from core.kubernetes.etcd.impact import quorum_with_caveat
 from core.kubernetes.etcd.journal_writer import JournalWriter
 from core.kubernetes.etcd.key_index import KeyIndex
 from core.kubernetes.etcd.keyspace import KeySpace
-from core.kubernetes.etcd.member_store import Roster
+from core.kubernetes.etcd.member_store import MemberStore
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.mvcc import Change, Failure, Op, Outcome, Pending
 from core.kubernetes.etcd.quorum_state import QuorumState
 from core.kubernetes.etcd.raft import Configuration, Raft
-from core.kubernetes.etcd.ticker import Ticking
-from core.kubernetes.etcd.transport import Wires
+from core.kubernetes.etcd.ticker import Ticker
+from core.kubernetes.etcd.transport import Transport
 from core.models import Cluster
 from core.models.store import store
 
@@ -44,24 +44,30 @@ class Transaction:
     is_unreachable = False
 
     def __init__(
-        self, cluster: Cluster, now: float, roster: Roster, *, watched: bool = False, index: KeyIndex | None = None
+        self,
+        cluster: Cluster,
+        now: float,
+        member_store: MemberStore,
+        *,
+        watched: bool = False,
+        index: KeyIndex | None = None,
     ) -> None:
         self.cluster = cluster
         self.now = now
-        self.members = roster.load(cluster)
-        self.minutes = JournalWriter(cluster, now)
-        self.wires = Wires(roster, cluster, self.minutes, watched=watched)
-        self._roster = roster
+        self.members = member_store.load(cluster)
+        self.journal = JournalWriter(cluster, now)
+        self.transport = Transport(member_store, cluster, self.journal, watched=watched)
+        self._member_store = member_store
         self._keyspace = KeySpace(cluster, now, max(map(attrgetter("log.commit"), self.members), default=0), index)
         # Not a method: `Ticking` would then keep the transaction alive until the next garbage collection.
-        self._move = partial(_move, self.wires, self._keyspace)
-        self._ticking = Ticking(self.wires, self.minutes, now, self._move)
+        self._process_ready = partial(_process_ready, self.transport, self._keyspace)
+        self._ticker = Ticker(self.transport, self.journal, now, self._process_ready)
         self._reads = 0
-        self._found = tuple(roster.rows)
-        self._was_settled = is_settled = roster.is_settled or self._ticking.is_settled
-        self._had_quorum = is_settled or has_quorum(self.members, self.wires.conditions)
+        self._initial_rows = tuple(member_store.rows)
+        self._was_settled = is_settled = member_store.is_settled or self._ticker.is_settled
+        self._had_quorum = is_settled or has_quorum(self.members, self.transport.conditions)
         if not is_settled:
-            self._ticking.catch_up()
+            self._ticker.catch_up()
 
     @property
     def revision(self) -> int:
@@ -76,7 +82,7 @@ class Transaction:
     @property
     def is_timed(self) -> bool:
         """Whether a write can take virtual time to commit."""
-        return self.wires.conditions.is_timed or has_messages(self.members)
+        return self.transport.conditions.is_timed or has_messages(self.members)
 
     @property
     def log_end(self) -> tuple[int, int]:
@@ -91,13 +97,13 @@ class Transaction:
         is_full = is_timed and leader.log.last_index - leader.log.commit >= UNCOMMITTED_MAX
         if is_full or (run := leader.raft.propose(len(ops))) is None:
             return [Failure.NO_LEADER] * len(ops)
-        self._keyspace.expect(run, ops)
-        self._move()
+        self._keyspace.add_proposals(run, ops)
+        self._process_ready()
         if not is_timed:
             return self._keyspace.outcomes(run)
         term, first, _ = run
         # A single member commits without a message, so only its response can wait for the disk.
-        synced = leader.synced if len(leader.raft.voters) == 1 and leader.id in self.wires.conditions.fsync else 0.0
+        synced = leader.synced if len(leader.raft.voters) == 1 and leader.id in self.transport.conditions.fsync else 0.0
         return [
             Pending(term, index, op.key, synced, self.endpoint)
             if outcome is Failure.TIMEOUT or synced > self.now or self._awaits(self.endpoint, index)
@@ -127,71 +133,71 @@ class Transaction:
         if self.is_unreachable:
             return False
         if self.is_timed:
-            return working_leader(self.members, self.wires.conditions) is not None
+            return working_leader(self.members, self.transport.conditions) is not None
         leader = leader_of(self.members)
         self._reads += 1
         if leader is None or leader.raft is None or not leader.raft.read_index(self._reads):
             return False
-        self._move()
-        return any(read.context == self._reads for read in self.wires.confirmed)
+        self._process_ready()
+        return any(read.context == self._reads for read in self.transport.confirmed)
 
     @contextmanager
     def without_delays(self) -> Iterator[None]:
         """Commit what is pending, and then each write at once, for a caller that cannot wait. Without a working leader, or
         while messages are held, this changes nothing."""
-        leader = working_leader(self.members, self.wires.conditions)
-        if leader is None or leader.raft is None or self.wires.conditions.is_held:
+        leader = working_leader(self.members, self.transport.conditions)
+        if leader is None or leader.raft is None or self.transport.conditions.is_held:
             yield
             return
-        with self.wires.undelayed():
-            leader.raft.beat()
-            self._move()
+        with self.transport.undelayed():
+            leader.raft.broadcast_heartbeat()
+            self._process_ready()
             yield
 
     def deliver(self, id: int) -> None:
         """Deliver a message in flight now. Raises ValueError."""
-        self.wires.deliver(manual.find_message(self.wires, id))
-        self._move()
+        self.transport.deliver(manual.find_message(self.transport, id))
+        self._process_ready()
 
     def drop(self, id: int) -> None:
         """Lose a message in flight. Raises ValueError."""
-        self.wires.drop(manual.find_message(self.wires, id))
+        self.transport.drop(manual.find_message(self.transport, id))
 
     def force_timeout(self, name: str) -> None:
         """Let a member's timer expire: a leader sends heartbeats, and any other starts an election. Raises ValueError."""
-        manual.force_timeout(self.wires, name)
-        self._move()
+        manual.force_timeout(self.transport, name)
+        self._process_ready()
 
     def propose_empty(self, name: str) -> None:
         """Have a member that considers itself the leader append an entry without a change. Raises ValueError."""
-        manual.propose_empty(self.wires, name)
-        self._move()
+        manual.propose_empty(self.transport, name)
+        self._process_ready()
 
     def transfer_leadership(self, name: str) -> bool:
         """Have the leader hand over to a member. Return whether that member leads already. Raises ValueError."""
-        successor = manual.transfer_leadership(self.wires, name)
-        self._move()
+        successor = manual.transfer_leadership(self.transport, name)
+        self._process_ready()
         return successor.leads
 
-    def reconfigure(self, leader: Raft, wanted: Configuration) -> bool:
+    def reconfigure(self, leader: Raft, configuration: Configuration) -> bool:
         """Have the group changed; whether a majority has confirmed that. `membership` says who may come and go."""
-        run = leader.reconfigure(wanted)
+        run = leader.reconfigure(configuration)
         if run is None:
             return False
-        self.wires.opened.append((run[0], run[1]))
+        self.transport.empty_entries.append((run[0], run[1]))
         with self.without_delays():
-            self._move()
+            self._process_ready()
         return leader.log.commit >= run[1] and leader.log.term(run[1]) == run[0]
 
-    def admit(self, name: str, id: int) -> None:
+    def add_member(self, name: str, id: int) -> None:
         """Start a member on an empty disk, which the group does not know yet."""
-        self.wires.by_id[id] = self._roster.admit(name, id)
-        self.wires.load()
+        self.transport.by_id[id] = self._member_store.add_member(name, id)
+        self.transport.load()
 
-    def dismiss(self, member: Member) -> None:
+    def remove_member(self, member: Member) -> None:
         """Stop a member for good, whom the group does not know any more."""
-        self._roster.dismiss(member)
-        del self.wires.by_id[member.id]
+        self._member_store.remove_member(member)
+        del self.transport.by_id[member.id]
 
     def compact(self, revision: int) -> None:
         """Let nobody read what was before `revision`, and the members' logs go as far. Raises CompactedError."""
@@ -200,68 +206,68 @@ class Transaction:
         for member in self.members:
             member.log.compact(member.log.commit)
 
-    def forget(self, revision: int) -> None:
+    def purge(self, revision: int) -> None:
         """Nobody will look back to what was before `revision`, which is compacted."""
-        history.forget(self.cluster, revision)
+        history.purge(self.cluster, revision)
 
     def record(self, happening: JournalEvent) -> None:
         """Journal it; written when the transaction ends."""
-        self.minutes.record(happening)
+        self.journal.record(happening)
 
     def member(self, name: str) -> Member | None:
         """The member called so, for a fault to break or heal."""
         return next((member for member in self.members if member.name == name), None)
 
-    def verdict(self) -> QuorumState:
+    def quorum_state(self) -> QuorumState:
         """Whether anything can be written, how much more the group bears, and the words for it."""
-        return judge(self.members, self.wires.conditions)
+        return quorum_with_caveat(self.members, self.transport.conditions)
 
     @property
     def wait(self) -> float | None:
         """In how many virtual seconds something happens by itself, such as an election. None: nothing does."""
-        return self._ticking.wait
+        return self._ticker.wait
 
     @property
     def next_event(self) -> float:
         """The virtual time at which to ask for the `outcome` of a pending entry again."""
-        return min([self._ticking.next_event, *(one.synced for one in self.members if one.synced > self.now)])
+        return min([self._ticker.next_event, *(one.synced for one in self.members if one.synced > self.now)])
 
     def save(self) -> None:
         """Write all that the transaction changed; the last thing that is done in it."""
         if has_messages(self.members):
-            latency.discard_orphans(self.wires.by_id, self.now)
-        is_settled = self._ticking.is_settled
-        if self._had_quorum != (is_settled or has_quorum(self.members, self.wires.conditions)):
-            found = self.verdict()
-            self.record(QuorumChanged(found.quorum, found.alive, found.needed, found.but))
-        self._ticking.save(is_settled=is_settled)
+            latency.discard_orphans(self.transport.by_id, self.now)
+        is_settled = self._ticker.is_settled
+        if self._had_quorum != (is_settled or has_quorum(self.members, self.transport.conditions)):
+            found = self.quorum_state()
+            self.record(QuorumChanged(found.quorum, found.alive, found.needed, found.exclusions))
+        self._ticker.save(is_settled=is_settled)
         self._keyspace.save()
-        if self.wires.opened:
-            history.write_empty(self.cluster.pk, self.wires.opened, self.now)
-        self.wires.flush()
-        self._roster.save()
-        self._roster.is_settled = is_settled
-        self._note_members(is_settled=is_settled)
-        self.minutes.save()
-        if self.changes or self.minutes:
+        if self.transport.empty_entries:
+            history.write_empty(self.cluster.pk, self.transport.empty_entries, self.now)
+        self.transport.flush()
+        self._member_store.save()
+        self._member_store.is_settled = is_settled
+        self._record_members(is_settled=is_settled)
+        self.journal.save()
+        if self.changes or self.journal:
             store.save_counters(self.cluster)
 
-    def _note_members(self, *, is_settled: bool) -> None:
+    def _record_members(self, *, is_settled: bool) -> None:
         """Keep what cannot be worked out later: how the members were before this transaction.
 
         Growth needs no record, unless nothing else tells other processes that the rows have changed (`roster`).
         """
-        before, after = self._found, self._roster.rows
-        is_plain = is_settled and self._was_settled and (self.changes or self.minutes)
+        before, after = self._initial_rows, self._member_store.rows
+        is_plain = is_settled and self._was_settled and (self.changes or self.journal)
         if (is_plain and member_history.has_only_grown(before, after)) or list(before) == after:
             return
-        self.record(Before(member_history.MEMBERS, member_history.noted(before, after)))
+        self.record(Before(member_history.MEMBERS, member_history.undo_record(before, after)))
 
 
-def _move(wires: Wires, keyspace: KeySpace) -> None:
+def _process_ready(transport: Transport, keyspace: KeySpace) -> None:
     """Carry messages until nothing moves, and apply what became committed on the way."""
-    wires.pump()
-    logs = [member.log for member in wires.members]
+    transport.exchange_messages()
+    logs = [member.log for member in transport.members]
     newest = max(logs, key=attrgetter("commit"))
     if newest.commit > keyspace.applied:
         keyspace.apply(newest, logs)

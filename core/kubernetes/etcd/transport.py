@@ -11,11 +11,11 @@ from dataclasses import replace
 
 from core.journal.events import Committed, Dropped, RaftMessage, RoleChanged, VoteCast
 from core.kubernetes.etcd import latency
-from core.kubernetes.etcd.conditions import Conditions, Wire, conditions_now
-from core.kubernetes.etcd.election_timers import Patience, elected, patience
+from core.kubernetes.etcd.conditions import Conditions, Direction, conditions_now
+from core.kubernetes.etcd.election_timers import ElectionTimer, elected, election_timers
 from core.kubernetes.etcd.envelopes import Envelope
 from core.kubernetes.etcd.journal_writer import JournalWriter
-from core.kubernetes.etcd.member_store import Roster
+from core.kubernetes.etcd.member_store import MemberStore
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Message, Raft, ReadState, Role, Type
 from core.models import Cluster
@@ -25,71 +25,73 @@ VOTE_RESPONSES = frozenset({Type.VOTE_RESP, Type.PRE_VOTE_RESP})
 HEARTBEATS = frozenset({Type.HEARTBEAT, Type.HEARTBEAT_RESP})
 
 
-class Wires:
+class Transport:
     """
     confirmed   reads a majority confirmed
     opened      (term, index) of the entries that write nothing: no-ops that opened a term, and changes of the group
     by_id       the members; messages to anybody else are lost, as to one that was removed
     """
 
-    def __init__(self, roster: Roster, cluster: Cluster, minutes: JournalWriter, *, watched: bool = False) -> None:
-        self.roster = roster
-        self.members = members = roster.members
+    def __init__(
+        self, member_store: MemberStore, cluster: Cluster, journal: JournalWriter, *, watched: bool = False
+    ) -> None:
+        self.member_store = member_store
+        self.members = members = member_store.members
         self.by_id = {member.id: member for member in members}
         self.cluster = cluster
-        self.minutes = minutes
-        self.record = minutes.record
+        self.journal = journal
+        self.record = journal.record
         self.watched = watched
         self.confirmed: list[ReadState] = []
-        self.opened: list[tuple[int, int]] = []
+        self.empty_entries: list[tuple[int, int]] = []
         self._sent = 0
-        self._losses: set[Wire] = set()  # directions in which this transaction has journaled a lost heartbeat
+        self._losses: set[Direction] = set()  # directions in which this transaction has journaled a lost heartbeat
         self._commits: dict[str, int] = {}
-        self._patience: dict[int, Patience] = {}
-        if roster.conditions_at != cluster.topology:
+        self._timers: dict[int, ElectionTimer] = {}
+        if member_store.conditions_at != cluster.topology:
             self.load()
 
     def load(self) -> None:
         """Read the faults. Call this after you change them within a transaction."""
-        self.roster.conditions = conditions_now(self.cluster.pk, self.members)
-        self.roster.conditions_at = self.cluster.topology
-        self.roster.is_settled = False
+        self.member_store.conditions = conditions_now(self.cluster.pk, self.members)
+        self.member_store.conditions_at = self.cluster.topology
+        self.member_store.is_settled = False
 
     @property
     def conditions(self) -> Conditions:
         """The faults that affect the members."""
-        return self.roster.conditions
+        return self.member_store.conditions
 
     @property
-    def cut(self) -> frozenset[Wire]:
+    def cut(self) -> frozenset[Direction]:
         """The directions in which no message arrives."""
-        return self.roster.conditions.cut
+        return self.member_store.conditions.cut
 
     @contextmanager
     def undelayed(self) -> Iterator[None]:
         """Let the messages that are sent within the block arrive at once, unless they are held or cut off."""
         conditions = self.conditions
-        self.roster.conditions = replace(conditions, impaired={}, fsync={})
+        self.member_store.conditions = replace(conditions, impaired={}, fsync={})
         try:
             yield
         finally:
-            self.roster.conditions = conditions
+            self.member_store.conditions = conditions
 
     # -- Carrying -----------------------------------------------------------------------------------------------------
 
     def tick(self, time: float) -> None:
         """Let one tick pass at every running member, up to `time`. As in etcd, a member misses ticks during an fsync."""
-        self._patience = {} if self.conditions.is_timed else patience(self.members, time)
+        self._timers = {} if self.conditions.is_timed else election_timers(self.members, time)
         for member in self.members:
             if member.runs and member.raft is not None and member.synced <= time:
                 member.raft.pre_vote = self.conditions.pre_vote
-                self._noting(member, member.raft.tick)
+                self._run_timer(member, member.raft.tick)
 
     def time_out(self, member: Member) -> None:
         """Let a member's election timer expire now."""
         assert member.raft is not None
         member.raft.pre_vote = self.conditions.pre_vote
-        self._noting(member, member.raft.time_out)
+        self._run_timer(member, member.raft.time_out)
 
     def deliver(self, envelope: Envelope) -> None:
         """Let a message in flight arrive. Its link may have been cut since it was sent."""
@@ -102,28 +104,28 @@ class Wires:
         """Lose a message in flight."""
         self.by_id[envelope.message.receiver].inbox.remove(envelope)
 
-    def pump(self) -> None:
+    def exchange_messages(self) -> None:
         """Send what the members have to say, and deliver what arrives at once, until nothing moves."""
-        line: deque[Message] = deque()
+        queue: deque[Message] = deque()
         for member in self.members:
-            self._collect(member, line)
-        while line:
-            message = line.popleft()
+            self._handle_ready(member, queue)
+        while queue:
+            message = queue.popleft()
             receiver = self.by_id[message.receiver]
             self._step(receiver, message)
-            self._collect(receiver, line)
-        self._patience = {}
+            self._handle_ready(receiver, queue)
+        self._timers = {}
 
-    def _collect(self, member: Member, line: deque[Message]) -> None:
+    def _handle_ready(self, member: Member, queue: deque[Message]) -> None:
         """Take a member's duties: its disk is its row, written with everything else when the transaction commits."""
         ready = member.raft.ready() if member.raft else None
         if ready is None:
             return
         if ready.reads:
             self.confirmed += ready.reads
-        conditions = self.roster.conditions
+        conditions = self.member_store.conditions
         if ready.must_sync and member.id in conditions.fsync:
-            latency.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
+            latency.start_fsync(member, conditions.fsync[member.id], self.journal.time)
         if ready.committed and member.id in conditions.fsync:
             first, last = ready.committed
             member.fsyncs = member.fsyncs.with_slow(last - first + 1, conditions.fsync[member.id])
@@ -136,24 +138,24 @@ class Wires:
                 self.record(VoteCast(member.name, receiver.name, message.term, granted=not message.reject, pre=is_pre))
             arrives = member.runs and receiver.runs and (member.id, receiver.id) not in conditions.cut
             if arrives and is_timed:
-                arrives = self._post(message, line)
+                arrives = self._send_delayed(message, queue)
             elif arrives:
-                line.append(message)
+                queue.append(message)
             if self.watched and not (conditions.needs_heartbeats and self._is_routine(message, arrives=arrives)):
-                self._note_message(message, is_lost=not arrives)
+                self._record_message(message, is_lost=not arrives)
         if self.watched and ready.committed:
             self._commits[member.name] = ready.committed[1]
 
-    def _post(self, message: Message, line: deque[Message]) -> bool:
+    def _send_delayed(self, message: Message, queue: deque[Message]) -> bool:
         """Send a message that may take time. Return whether it is on its way."""
-        time = self.minutes.time
-        envelope = latency.address(message, self.by_id, self.conditions, time)
+        time = self.journal.time
+        envelope = latency.schedule(message, self.by_id, self.conditions, time)
         if envelope is None:
             return False
         if envelope.due > time or self.conditions.is_held:
             self.by_id[message.receiver].inbox.append(envelope)
         else:
-            line.append(message)
+            queue.append(message)
         return True
 
     def _is_routine(self, message: Message, *, arrives: bool) -> bool:
@@ -175,27 +177,27 @@ class Wires:
         role, leader = raft.role, raft.leader
         raft.step(message)
         if raft.role is not role or raft.leader != leader:
-            self._note_role(member, raft, role)
+            self._record_role(member, raft, role)
 
-    def _noting(self, member: Member, act: Callable[[], None]) -> None:
+    def _run_timer(self, member: Member, action: Callable[[], None]) -> None:
         """Do `act` to a member, and journal a change of its role or its leader."""
         raft = member.raft
         assert raft is not None
         role, leader = raft.role, raft.leader
-        act()
+        action()
         if raft.role is not role or raft.leader != leader:
-            self._note_role(member, raft, role)
+            self._record_role(member, raft, role)
 
-    def _note_role(self, member: Member, raft: Raft, before: Role) -> None:
+    def _record_role(self, member: Member, raft: Raft, before: Role) -> None:
         is_elected = raft.role is Role.LEADER and before is not Role.LEADER
         if is_elected:
-            self.opened.append((raft.term, raft.log.last_index))
+            self.empty_entries.append((raft.term, raft.log.last_index))
         if raft.leader:
             member.leader_changes += 1
         leader = self.by_id[raft.leader].name if raft.leader in self.by_id else None
         self.record(RoleChanged(member.name, raft.role, raft.term, leader))
         if is_elected:
-            self.record(elected(member, self.by_id, self._patience, self.cut, self.minutes.time))
+            self.record(elected(member, self.by_id, self._timers, self.cut, self.journal.time))
 
     def flush(self) -> None:
         """Journal the newest commit of each member and how many messages were not, once a transaction."""
@@ -206,9 +208,9 @@ class Wires:
         for member in self.members:
             if commit := self._commits.get(member.name):
                 data = {"member": member.name, "commit": commit, "term": member.raft.term if member.raft else 0}
-                self.minutes.record_packed(Committed.kind, data)
+                self.journal.record_packed(Committed.kind, data)
 
-    def _note_message(self, message: Message, *, is_lost: bool) -> None:
+    def _record_message(self, message: Message, *, is_lost: bool) -> None:
         self._sent += 1
         if self._sent > JOURNALED_MAX:
             return
@@ -224,4 +226,4 @@ class Wires:
             "reject": message.reject,
             "lost": is_lost,
         }
-        self.minutes.record_packed(RaftMessage.kind, data)
+        self.journal.record_packed(RaftMessage.kind, data)

@@ -28,7 +28,7 @@ def impair(act: Act) -> str:
         amount=amount,
         since=act.transaction.now,
     )
-    act.transaction.wires.load()
+    act.transaction.transport.load()
     return impairment.injected.format(**said)
 
 
@@ -50,7 +50,7 @@ def clear(act: Act) -> str:
     if not found:
         raise act.refuse(noted("{target} has no such fault"))
     active.update(healed=act.transaction.now)
-    act.transaction.wires.load()
+    act.transaction.transport.load()
     return links.removed(act.target, found)
 
 

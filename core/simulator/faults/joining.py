@@ -64,7 +64,8 @@ def _changed(act: Act, change: Callable[[], None]) -> str:
         change()
     except membership.Refused as refusal:
         raise act.refuse(str(refusal)) from None
-    return f"{wordings.PAST[act.verb].format(target=act.target)}: {wordings.members_left(act.transaction.verdict())}"
+    quorum = wordings.members_left(act.transaction.quorum_state())
+    return f"{wordings.PAST[act.verb].format(target=act.target)}: {quorum}"
 
 
 # -- Worker nodes -----------------------------------------------------------------------------------------------------

@@ -99,7 +99,7 @@ def _active(act: Act) -> QuerySet[Fault]:
 
 
 def _with_quorum(act: Act, text: str) -> str:
-    act.transaction.wires.load()
+    act.transaction.transport.load()
     if act.target != ETCD and act.transaction.member(act.target) is None:
         return text
-    return f"{text}: {wordings.members_left(act.transaction.verdict())}"
+    return f"{text}: {wordings.members_left(act.transaction.quorum_state())}"

@@ -75,14 +75,14 @@ def switch_pre_vote(act: Act) -> str:
         )
     if not disabled.update(healed=act.transaction.now):
         Fault.objects.create(cluster=act.cluster, kind=NO_PREVOTE, target=ETCD, since=act.transaction.now)
-    act.transaction.wires.load()
+    act.transaction.transport.load()
     return noted("PreVote was enabled") if act.peer == "on" else noted("PreVote was disabled")
 
 
 def _handle(act: Act, action: Callable[[int], None]) -> list[dict[str, str]]:
     """Apply `action` to the selected messages, and return the type, sender and receiver of each."""
     names = {member.id: member.name for member in act.transaction.members}
-    in_flight = sorted(latency.in_flight(act.transaction.wires.by_id), key=lambda envelope: envelope.id)
+    in_flight = sorted(latency.in_flight(act.transaction.transport.by_id), key=lambda envelope: envelope.id)
     if not in_flight:
         raise act.refuse(noted("no Raft message is in flight; use `hold etcd` to keep them waiting"))
     selected = [each for each in in_flight if act.peer in ("", ALL, str(each.id), ":".join(_ends(each, names)))]

@@ -114,7 +114,7 @@ def start(
     if row is not None:
         _turn(transaction, target, row, state, starts=row.starts + 1, settings=dict(settings))
     elif (member := transaction.member(target)) is not None:
-        member.turn(State.STOPPED)
+        member.set_state(State.STOPPED)
         _turn(transaction, target, None, state)
 
 
@@ -143,7 +143,7 @@ def _turn(transaction: Transaction, target: str, row: Component | None, state: S
     if row is not None:
         _update(transaction, row, state=state, since=transaction.now, **values)
     elif (member := transaction.member(target)) is not None:
-        member.turn(state)
+        member.set_state(state)
     transaction.record(ComponentChanged(target, state))
 
 

@@ -15,7 +15,7 @@ from core.journal import announce
 from core.journal.events import Before, ComponentChanged, Intervened
 from core.journal.reading import Rows
 from core.kubernetes.etcd import Group
-from core.kubernetes.etcd.connectivity import belonging
+from core.kubernetes.etcd.connectivity import committed_configuration
 from core.kubernetes.etcd.raft import needed
 from core.lib.impairments import APISERVER, ETCD, IMPAIRMENTS, NODES, BadArgument
 from core.lib.kube import controlplane
@@ -132,8 +132,8 @@ def turn_member(act: Act) -> str:
     if static_pods.is_static(act) and act.verb == "restart":
         return static_pods.restart(act, member.state)
     if act.verb == "restart" and member.state == State.PAUSED:
-        member.turn(State.STOPPED)
-    member.turn(turn.result)
+        member.set_state(State.STOPPED)
+    member.set_state(turn.result)
     act.transaction.record(ComponentChanged(act.target, turn.result))
     if act.verb == "restart" and member.hard_state.blank:
         return f"{_said(act)}; {wordings.WIPED_RESTART}"
@@ -144,7 +144,7 @@ def turn_member(act: Act) -> str:
 
 def wipe_member(act: Act) -> str:
     """Take a stopped member's disk, unless the others could not make a majority without its copy."""
-    member, voters = act.member, belonging(act.transaction.members).voters
+    member, voters = act.member, committed_configuration(act.transaction.members).voters
     if member.state != State.STOPPED:
         raise act.refuse(wordings.ALREADY["wipe"])
     remember = [one for one in act.transaction.members if one.id in voters and not one.hard_state.blank]
@@ -155,7 +155,7 @@ def wipe_member(act: Act) -> str:
 
 
 def _said(act: Act) -> str:
-    left = wordings.members_left(act.transaction.verdict())
+    left = wordings.members_left(act.transaction.quorum_state())
     return f"{wordings.PAST[act.verb].format(target=act.target)}: {left}"
 
 

@@ -107,4 +107,4 @@ def members_left(found: QuorumState) -> str:
         outcome = noted("writes are blocked until more members return")
     run = noted("{alive:d} of {total:d} members running", alive=found.alive, total=found.total)
     needed = noted("a quorum needs {count}", count=found.needed)
-    return f"{run}{found.but}, {needed}: {outcome}"
+    return f"{run}{found.exclusions}, {needed}: {outcome}"

@@ -15,7 +15,7 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from core.kubernetes.apiserver.http.certificates import ServerCertificate, server_certificate
-from core.kubernetes.apiserver.http.serve import CannotListen, door, is_ours, listen, tls_context
+from core.kubernetes.apiserver.http.serve import CannotListen, create_listener, is_ours, listen, tls_context
 from core.simulator import periodic
 from core.simulator.engine import memory
 from core.simulator.processes.daphne_server import Dashboard, put_reactor_on
@@ -58,7 +58,7 @@ async def serve(application: Any, host: str, port: int, api_port: int, certifica
     pages, api = listen(host, port, is_shared=is_shared), listen(host, api_port, is_shared=is_shared)
     dashboard = Dashboard(application)
     dashboard.open(pages)
-    kubernetes = door(application, tls=tls_context(certificate))
+    kubernetes = create_listener(application, tls=tls_context(certificate))
     serving = asyncio.create_task(kubernetes.serve([api]))
     ending = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):

@@ -58,7 +58,7 @@ class VirtualShell:
 
     def __init__(self, driver: Driver, clock: ManualClock) -> None:
         self.driver, self.clock, host = driver, clock, driver.host
-        batcher = Batcher(host.server, clock.wall, patience=0.0, run_until=lambda time: driver.drive(until=time))
+        batcher = Batcher(host.server, clock.wall, timeout=0.0, run_until=lambda time: driver.drive(until=time))
         trusted_locate = host.tasks.kernel.trusted_locate  # only a grader sets it
         self.client = Client(
             Entry(host.server, batcher, host.cluster, 0.0, True), ADMIN, owned_pods_only=bool(trusted_locate)

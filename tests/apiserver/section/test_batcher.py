@@ -69,7 +69,7 @@ def test_requests_that_come_meanwhile_go_together():
     first, answers = submitted(batcher, ["a"])
     assert server.entered.wait(5)
     others, more = submitted(batcher, [f"b{number}" for number in range(20)])
-    while len(batcher._list) < 20:
+    while len(batcher._queue) < 20:
         time.sleep(0.001)
     server.gate.set()
     for thread in first + others:
@@ -82,7 +82,7 @@ def test_requests_that_come_meanwhile_go_together():
 def test_untouched_store_is_tried_again_when_the_cluster_moves_on():
     server = Server([StoreTimeout(is_untouched=True), {"kind": "Pod"}])
     server.gate.set()
-    batcher = Batcher(server, time.monotonic, patience=5)
+    batcher = Batcher(server, time.monotonic, timeout=5)
     threading.Timer(0.05, lambda: notify_listeners(Announcement(7, 1, 1, frozenset()))).start()
     assert batcher.submit(create("a")) == {"kind": "Pod"}
     batcher.close()
@@ -92,7 +92,7 @@ def test_write_that_may_have_landed_is_not_tried_again_but_waits_as_long():
     server = Server([StoreTimeout()])
     server.gate.set()
     clock = iter(range(0, 100, 3))
-    batcher = Batcher(server, lambda: next(clock), patience=7)
+    batcher = Batcher(server, lambda: next(clock), timeout=7)
     assert isinstance(batcher.submit(create("a")), StoreTimeout)
     assert len(server.batches) == 1
     assert next(clock) == 12, "it looked at the clock until seven seconds had passed"
@@ -128,7 +128,7 @@ def test_patience_ends():
     server = Server([StoreTimeout(is_untouched=True) for _ in range(9)])
     server.gate.set()
     clock = iter(range(0, 100, 3))
-    batcher = Batcher(server, lambda: next(clock), patience=7)
+    batcher = Batcher(server, lambda: next(clock), timeout=7)
     assert isinstance(batcher.submit(create("a")), StoreTimeout)
     assert (len(server.batches), len(server.concluded)) == (3, 1)
     batcher.close()

@@ -35,7 +35,7 @@ def submit(world, request, meanwhile=lambda second: None):
     """Return the answer and the wall seconds that it took."""
     server, waiting = world.host.server, Waiting(meanwhile)
     batcher = Batcher(server, lambda: waiting.seconds, host_delay=partial(HostDelay, server.cluster_id, server.now))
-    batcher._moved = waiting
+    batcher._changed = waiting
     try:
         return batcher.submit(request), waiting.seconds
     finally:

@@ -46,7 +46,7 @@ def told() -> list[dict[str, Any]]:
 
 def test_a_write_without_a_quorum_is_told_as_one_request_and_answered_once(lost: World) -> None:
     before = lost.host.server.counts.own[FAILED_CREATE]
-    batcher = Batcher(lost.host.server, time.monotonic, patience=PATIENCE)
+    batcher = Batcher(lost.host.server, time.monotonic, timeout=PATIENCE)
     answer = batcher.submit(create("a"))
     batcher.close()
     assert isinstance(answer, StoreTimeout)
@@ -59,7 +59,7 @@ def test_a_write_without_a_quorum_is_told_as_one_request_and_answered_once(lost:
 def test_what_fails_in_the_end_is_counted_though_nobody_watches(lost: World) -> None:
     Cluster.objects.filter(pk=lost.cluster.pk).update(watched_until=0)
     before = lost.host.server.counts.own[FAILED_CREATE]
-    batcher = Batcher(lost.host.server, time.monotonic, patience=PATIENCE)
+    batcher = Batcher(lost.host.server, time.monotonic, timeout=PATIENCE)
     batcher.submit(create("a"))
     batcher.close()
     assert lost.host.server.counts.own[FAILED_CREATE] == before + 1

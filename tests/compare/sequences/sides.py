@@ -13,7 +13,7 @@ from pathlib import Path
 from threading import Thread
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.http.serve import door, listen, tls_context
+from core.kubernetes.apiserver.http.serve import create_listener, listen, tls_context
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import BUILT_IN
 from core.lib.kube.resources import Resource, resource
@@ -179,7 +179,7 @@ class SimulatedSide(Side):
         }
         self.kubectl = Kubectl(folder / "simulated.json", folder)
         self.kubectl.kubeconfig.write_text(json.dumps(config))
-        server = door(client.application, tls=tls_context(prepare_certificate()))
+        server = create_listener(client.application, tls=tls_context(prepare_certificate()))
         loop = asyncio.new_event_loop()
         thread = Thread(target=loop.run_until_complete, args=[server.serve([socket])])
         thread.start()

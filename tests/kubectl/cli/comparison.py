@@ -13,7 +13,7 @@ from django.conf import settings
 from django.test import override_settings
 
 from core.kubernetes.apiserver.http.application import KubernetesApplication
-from core.kubernetes.apiserver.http.serve import door, listen, tls_context
+from core.kubernetes.apiserver.http.serve import create_listener, listen, tls_context
 from core.models import Cluster
 from core.simulator.engine.clock import wall_time
 from core.simulator.engine.lifecycle.servers import server_by_name
@@ -85,13 +85,13 @@ async def comparing(world: World) -> AsyncIterator[Comparison]:
 
     def stop_clock() -> None:
         Cluster.objects.filter(pk=world.cluster.pk).update(paused=True, clock_base=world.now + AGE)
-        for entry in (application.door.directory.find(world.cluster.name), Client.of(world.cluster).entry):
-            entry.batcher.patience = 0
+        for entry in (application.router.directory.find(world.cluster.name), Client.of(world.cluster).entry):
+            entry.batcher.timeout = 0
 
     await in_thread(stop_clock)
     socket = listen(settings.HOST, 0)
     socket.listen()
-    server = door(application, tls=tls_context(prepare_certificate()))
+    server = create_listener(application, tls=tls_context(prepare_certificate()))
     serving = asyncio.create_task(server.serve([socket]))
     try:
         with override_settings(API_PORT=socket.getsockname()[1], KUBECTL=shutil.which("kubectl")):

@@ -64,7 +64,7 @@ def _ask(
                 if trace.refused is None:
                     trace.refuse(stage, error.message, plugin.name)
                 raise
-        if trace.is_told and not plugin.writes_trace and (verdict := verdict or default):
+        if trace.is_recorded and not plugin.writes_trace and (verdict := verdict or default):
             trace.note(stage, verdict, plugin.name)
 
 

@@ -18,7 +18,7 @@ from core.kubernetes.apiserver.http import podlogs, websocket
 from core.kubernetes.apiserver.http.incoming import BODY_MAX, Incoming, too_large
 from core.kubernetes.apiserver.http.paths import meant_by
 from core.kubernetes.apiserver.http.responses import Answer, Deferred, Response, Stream, Upgrade, head_of, of_error
-from core.kubernetes.apiserver.http.router import Continuation, Door, Lookup, too_many_requests
+from core.kubernetes.apiserver.http.router import Continuation, Lookup, Router, too_many_requests
 from core.kubernetes.apiserver.http.streams.socket import Receive, Send, Socket, race
 from core.kubernetes.apiserver.http.write_queues import WriteQueues
 from core.lib.kube.errors import ApiError, MethodNotAllowed, TooManyRequests, Unavailable
@@ -96,8 +96,8 @@ class KubernetesApplication:
         self.readers = readers or ThreadPoolExecutor(READERS, "api-read")
         self.writers = writers or ThreadPoolExecutor(WRITERS, "api-write")
         self.patient = writers or ThreadPoolExecutor(PATIENT, "api-patient")
-        self.door = Door(lookup, wall, self.readers)
-        self.write_queues = WriteQueues(self.door)
+        self.router = Router(lookup, wall, self.readers)
+        self.write_queues = WriteQueues(self.router)
         self.inflight: Counter[str] = Counter()  # cluster → requests
         self.bodies = 0  # bytes of them in memory
 
@@ -207,10 +207,10 @@ class KubernetesApplication:
         if self.inflight.total() >= INFLIGHT_MAX:
             return of_error(TooManyRequests(TOO_MANY, retry_after=1))
         name = meant_by(incoming.raw_path)
-        if self.inflight[name] >= self.door.directory.places(name):
+        if self.inflight[name] >= self.router.directory.places(name):
             return too_many_requests()
         threads = self.readers if incoming.method in READING else self.writers
-        directory = self.door.directory
+        directory = self.router.directory
         if not directory.is_prompt(name) or directory.has_webhooks(name, for_read=incoming.method in READING):
             threads = self.patient
         if len(incoming.body) > BULKY:
@@ -219,7 +219,7 @@ class KubernetesApplication:
         try:
             loop = asyncio.get_running_loop()
             if threads is not self.writers or incoming.method in READING:
-                return await loop.run_in_executor(threads, self.door.answer, incoming)
+                return await loop.run_in_executor(threads, self.router.answer, incoming)
             found = await self.write_queues.answer(name, incoming, threads)
             return await loop.run_in_executor(self.patient, found.finish) if isinstance(found, Continuation) else found
         except Exception:

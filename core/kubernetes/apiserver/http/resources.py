@@ -173,7 +173,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
     try:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
-        server.tell(request, error, Stage.DECODE)
+        server.record_response(request, error, Stage.DECODE)
         error.warnings = tuple(deprecation_warnings(row))
         raise
     server.client_clock.convert_request(request, server.offset(cluster))
@@ -303,9 +303,9 @@ def passed_on(
         at = Stage.REGISTRY
         found = answer(server)
     except ApiError as error:
-        server.tell(request, error, at)
+        server.record_response(request, error, at)
         raise
-    server.tell(request, {}, at)
+    server.record_response(request, {}, at)
     return found
 
 

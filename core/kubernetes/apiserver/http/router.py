@@ -33,7 +33,7 @@ from core.models import Cluster
 from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
 from core.models.refusals import NotWritable
 
-__all__ = ["Door", "Lookup"]
+__all__ = ["Lookup", "Router"]
 
 NO_DATABASE = "the cluster database is not responding; try again"
 EXAM_ENDING = "cluster-viz: the exam has ended; wait until your work is saved"
@@ -52,7 +52,7 @@ class Continuation(NamedTuple):
     finish: Callable[[], Answer]
 
 
-class Door:
+class Router:
     """One for all clusters of a process. `wall` tells the real time, which certificates and tokens go by; `readers` are the
     threads in which streams look for what is new."""
 
@@ -128,7 +128,7 @@ class Door:
         except Unauthorized as error:
             if path is not None:
                 request = resources.request_of(incoming, path, resources.verb_of(incoming, path))
-                entry.server.tell(request, error, Stage.AUTHENTICATION)
+                entry.server.record_response(request, error, Stage.AUTHENTICATION)
             raise
         if not self.rates.allow(entry.cluster):  # who cannot come in takes nothing from who can
             return too_many_requests()

@@ -202,7 +202,7 @@ def is_ours(record: logging.LogRecord) -> bool:
     return record.levelno >= logging.ERROR and not isinstance(error, UnicodeDecodeError)
 
 
-class Door(uvicorn.Server):
+class Listener(uvicorn.Server):
     """One port. Signals are `core.simulator.processes.web`'s business."""
 
     @contextmanager
@@ -237,7 +237,7 @@ def listen(host: str, port: int, *, is_shared: bool = False) -> socket.socket:
     return opened
 
 
-def door(application: Any, *, tls: ssl.SSLContext | None = None) -> Door:
+def create_listener(application: Any, *, tls: ssl.SSLContext | None = None) -> Listener:
     """Ready to serve a socket; plain HTTP without `tls`."""
     config = uvicorn.Config(
         application,
@@ -256,7 +256,7 @@ def door(application: Any, *, tls: ssl.SSLContext | None = None) -> Door:
     )
     config.load()
     config.ssl = tls
-    return Door(config)
+    return Listener(config)
 
 
 def tls_context(files: ServerCertificate) -> ssl.SSLContext:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.responses import Answer
-from core.kubernetes.apiserver.http.router import Continuation, Door
+from core.kubernetes.apiserver.http.router import Continuation, Router
 from core.kubernetes.apiserver.server import ApiServer
 
 
@@ -24,8 +24,8 @@ class Queued(NamedTuple):
 class WriteQueues:
     """One queue for each cluster that has a batch in progress."""
 
-    def __init__(self, door: Door) -> None:
-        self._door = door
+    def __init__(self, router: Router) -> None:
+        self._router = router
         self._queues: dict[str, list[Queued]] = {}
 
     def answer(self, cluster: str, incoming: Incoming, threads: Executor) -> asyncio.Future[Answer | Continuation]:
@@ -43,7 +43,7 @@ class WriteQueues:
         if not queue:
             return
         batch, loop = queue[: ApiServer.BATCH], asyncio.get_running_loop()
-        running = threads.submit(self._door.answer_all, [queued.incoming for queued in batch])
+        running = threads.submit(self._router.answer_all, [queued.incoming for queued in batch])
         self._queues[cluster] = queue[len(batch) :]
         running.add_done_callback(lambda done: loop.call_soon_threadsafe(self._finish, cluster, threads, batch, done))
 

@@ -209,9 +209,9 @@ class Batch:
         ):
             raise StoreFull
         elif old is None and cluster.guest:
-            self._check_number(row, meta["name"])
+            self._check_object_limit(row, meta["name"])
         if old is None and row.name == "pods":
-            self._check_pods(meta["name"])
+            self._check_pod_limit(meta["name"])
         expected = int(old["metadata"]["resourceVersion"]) if old is not None else 0
         self._propose(row, meta, value, expected, request)
         self.written.append(obj)
@@ -268,7 +268,7 @@ class Batch:
                 self.remove(row, stored.object, Request("delete", EVENTS, *oldest, user=APISERVER))
                 excess -= stored.size
 
-    def _check_pods(self, name: str) -> None:
+    def _check_pod_limit(self, name: str) -> None:
         """Counts only what is staged, and only near the limit: the cache knows its own number."""
         cluster, stored, staged = (
             self.transaction.cluster,
@@ -282,11 +282,11 @@ class Batch:
             message = TOO_MANY if cluster.guest else POD_LIMIT
             raise Forbidden(message.format(resource="pods", name=name, most=limit, what="pods"))
 
-    def _check_number(self, row: Resource, name: str) -> None:
+    def _check_object_limit(self, row: Resource, name: str) -> None:
         limits = self.transaction.cluster.limits
-        there = sum(map(len, self.cache.objects.values())) - self.cache.count(EVENTS)
-        there += sum(op.resource != EVENTS for op in self.ops)
-        if there >= limits.objects:
+        total = sum(map(len, self.cache.objects.values())) - self.cache.count(EVENTS)
+        total += sum(op.resource != EVENTS for op in self.ops)
+        if total >= limits.objects:
             raise Forbidden(TOO_MANY.format(resource=row.name, name=name, most=limits.objects, what="objects"))
 
     def _stage(self, resource: str, key: Key, obj: Obj | None) -> None:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from core.journal import Announcement, on_announcement
 from core.kubernetes.apiserver.processing.host_delay import BUSY_WAIT, SERVER_BUSY, HostDelay, blame_server
 from core.kubernetes.apiserver.processing.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
-from core.kubernetes.apiserver.processing.request_journal import PREMATURE, awaited
+from core.kubernetes.apiserver.processing.request_journal import CONTROLLER_TIMEOUT, wait_reason
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.apimachinery.customversions import NeedsWebhook
@@ -22,10 +22,10 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.models import Cluster
 
-PATIENCE = REQUEST_TIMEOUT  # wall seconds that a request waits for a leader
+LEADER_TIMEOUT = REQUEST_TIMEOUT  # wall seconds that a request waits for a leader
 WAIT_MAX = 60.0  # wall seconds that a write waits for its commit on a slow clock; kube-apiserver's --request-timeout
-LOOK_AGAIN = 0.25  # wall seconds after which a waiting request looks for a leader although nothing was announced
-LOOK_SOONEST = 0.01  # wall seconds between two follow-ups of a write in flight
+POLL_INTERVAL = 0.25  # wall seconds after which a waiting request looks for a leader although nothing was announced
+POLL_INTERVAL_MIN = 0.01  # wall seconds between two follow-ups of a write in flight
 WEBHOOK_STEP = 0.1  # virtual seconds between two follow-ups of a write that waits for a webhook
 WEBHOOK_WAITS_MAX = 12  # threads that wait for one cluster's webhooks
 TOO_MANY_WAITS = f"cluster-viz: {WEBHOOK_WAITS_MAX} requests are waiting for admission webhooks, please try again later"
@@ -48,7 +48,7 @@ class Submission:
     @property
     def is_final(self) -> bool:
         """Whether `Batcher.finish` returns without waiting."""
-        return self.answer is None or not awaited(self.answer)
+        return self.answer is None or not wait_reason(self.answer)
 
     def result(self) -> Obj | ApiError:
         """Return the answer of the try, or raise what made its transaction fail."""
@@ -69,18 +69,18 @@ class Batcher:
         self,
         server: ApiServer,
         wall: Callable[[], float],
-        patience: float = PATIENCE,
+        timeout: float = LEADER_TIMEOUT,
         run_until: Callable[[float], object] | None = None,
         host_delay: Callable[[], HostDelay] | None = None,
     ) -> None:
         self._run_until, self._host_delay = run_until, host_delay
         self.server = server
         self.wall = wall
-        self.patience = patience
+        self.timeout = timeout
         self._lock = threading.Lock()
-        self._list: deque[list[Submission]] = deque()  # one entry for each thread
-        self._led = False
-        self._moved = threading.Condition()
+        self._queue: deque[list[Submission]] = deque()  # one entry for each thread
+        self._is_executing = False
+        self._changed = threading.Condition()
         self._webhook_waits = threading.Semaphore(WEBHOOK_WAITS_MAX)
         self._unsubscribe = on_announcement(self._announced, server.cluster_id)
 
@@ -95,48 +95,48 @@ class Batcher:
     def submit_all(self, requests: Sequence[Request]) -> list[Submission]:
         """Try each request once, all in one batch. Pass each submission to `finish`."""
         for request in requests:
-            request.waiting = Waiting(self.patience)
-            request.can_wait = bool(self.patience or self._run_until)
-        return self._once(requests, self.wall())
+            request.waiting = Waiting(self.timeout)
+            request.can_wait = bool(self.timeout or self._run_until)
+        return self._attempt(requests, self.wall())
 
     def finish(self, submission: Submission) -> Obj | ApiError:
         """Return the answer to a submitted request. If it is not final, wait and try again."""
         request = submission.request
-        answer = self._patiently(
+        answer = self._retry(
             submission.began,
-            self._committed(submission.result()),
-            lambda: self._committed(self._once([request], submission.began)[0].result()),
+            self._wait_for_commit(submission.result()),
+            lambda: self._wait_for_commit(self._attempt([request], submission.began)[0].result()),
         )
-        if isinstance(answer, ApiError) and awaited(answer):
+        if isinstance(answer, ApiError) and wait_reason(answer):
             self.server.conclude(request, answer)
         return answer
 
     def read(self, request: Request) -> Obj | ApiError:
         """Answer a get or list, with the same patience."""
-        answer = self._patiently(self.wall(), self.server.read(request), lambda: self.server.read(request))
+        answer = self._retry(self.wall(), self.server.read(request), lambda: self.server.read(request))
         if isinstance(answer, NeedsWebhook):
             return self.submit(request)
         if isinstance(answer, StoreTimeout):
-            self.server.tell(request, answer, Stage.ETCD)
+            self.server.record_response(request, answer, Stage.ETCD)
         return answer
 
-    def _patiently(self, began: float, answer: Obj | ApiError, ask: Callable[[], Obj | ApiError]) -> Obj | ApiError:
+    def _retry(self, began: float, answer: Obj | ApiError, ask: Callable[[], Obj | ApiError]) -> Obj | ApiError:
         """Ask again until there is a leader, or what a controller was about to make is there, or patience ends.
 
         Only what certainly changed nothing is asked again. A write that no majority confirmed is answered at the end, too:
         etcd waits for its request as long. Patience does not end while a busy server explains the error.
         """
-        delay = self._begin_waiting() if self._patience_with(answer) else None
+        delay = self._begin_waiting() if self._timeout_for(answer) else None
         is_behind = delay is not None
-        while isinstance(answer, ApiError) and (patience := self._patience_with(answer)):
+        while isinstance(answer, ApiError) and (timeout := self._timeout_for(answer)):
             waited = self.wall() - began
-            if waited >= patience and not is_behind:
+            if waited >= timeout and not is_behind:
                 break
-            if waited >= max(patience, BUSY_WAIT) and delay and delay.explains(answer, patience):
+            if waited >= max(timeout, BUSY_WAIT) and delay and delay.explains(answer, timeout):
                 return blame_server(answer)
-            with self._moved:
-                self._moved.wait(min(patience - waited, LOOK_AGAIN) if waited < patience else LOOK_AGAIN)
-            is_behind = delay is not None and delay.explains(answer, patience)  # first, so the last try is on time
+            with self._changed:
+                self._changed.wait(min(timeout - waited, POLL_INTERVAL) if waited < timeout else POLL_INTERVAL)
+            is_behind = delay is not None and delay.explains(answer, timeout)  # first, so the last try is on time
             if not isinstance(answer, StoreTimeout) or answer.is_untouched:
                 answer = ask()
         return answer
@@ -144,20 +144,20 @@ class Batcher:
     def _begin_waiting(self) -> HostDelay | None:
         return self._host_delay() if self._host_delay else None
 
-    def _patience_with(self, answer: Obj | ApiError) -> float:
+    def _timeout_for(self, answer: Obj | ApiError) -> float:
         """Seconds from its beginning for which a request with this answer waits; 0: the answer is final."""
         if isinstance(answer, StoreTimeout):
-            return 0.0 if isinstance(answer, Awaited) else self.patience
-        return min(PREMATURE, self.patience) if isinstance(answer, ApiError) and answer.premature else 0.0
+            return 0.0 if isinstance(answer, Awaited) else self.timeout
+        return min(CONTROLLER_TIMEOUT, self.timeout) if isinstance(answer, ApiError) and answer.premature else 0.0
 
-    def _committed(self, answer: Obj | ApiError) -> Obj | ApiError:
+    def _wait_for_commit(self, answer: Obj | ApiError) -> Obj | ApiError:
         """Wait until a write in flight is committed or overdue. With the clock paused, wait as long as for a leader."""
         if not isinstance(answer, Awaited):
             return answer
         began, delay = self.wall(), self._begin_waiting()
         while isinstance(answer, Awaited) and not answer.is_overdue:
             if isinstance(answer, WebhookWait):
-                answer = self._after_webhooks(answer, delay)
+                answer = self._wait_for_webhooks(answer, delay)
                 began, delay = self.wall(), self._begin_waiting()
                 continue
             if self._run_until is not None:
@@ -167,7 +167,7 @@ class Batcher:
             (answer,) = self.server.follow_up([answer])
         return answer
 
-    def _after_webhooks(self, wait: WebhookWait, delay: HostDelay | None) -> Obj | ApiError:
+    def _wait_for_webhooks(self, wait: WebhookWait, delay: HostDelay | None) -> Obj | ApiError:
         """Return the request's next answer. Its calls time out early if a user has paused or slowed the clock.
 
         A busy server refuses the request instead, because a timeout would blame the webhook or even skip it.
@@ -192,34 +192,34 @@ class Batcher:
     def _sleep_until(self, time: float, began: float) -> bool:
         """Sleep until the virtual `time` or an announcement. Return False if the request has waited too long."""
         cluster = Cluster.read(self.server.cluster_id)
-        if self.wall() - began >= (self.patience if cluster.stands else WAIT_MAX):
+        if self.wall() - began >= (self.timeout if cluster.stands else WAIT_MAX):
             return False
-        seconds = LOOK_AGAIN if cluster.stands else (time - self.server.now(cluster)) / cluster.speed
-        with self._moved:
-            self._moved.wait(min(max(seconds, LOOK_SOONEST), LOOK_AGAIN))
+        seconds = POLL_INTERVAL if cluster.stands else (time - self.server.now(cluster)) / cluster.speed
+        with self._changed:
+            self._changed.wait(min(max(seconds, POLL_INTERVAL_MIN), POLL_INTERVAL))
         return True
 
-    def _once(self, requests: Sequence[Request], began: float) -> list[Submission]:
+    def _attempt(self, requests: Sequence[Request], began: float) -> list[Submission]:
         woken = threading.Lock()
         woken.acquire()
         mine = [Submission(request, began, woken) for request in requests]
         with self._lock:
-            self._list.append(mine)
-            leads = not self._led
-            self._led = True
-        if not leads:
+            self._queue.append(mine)
+            is_first = not self._is_executing
+            self._is_executing = True
+        if not is_first:
             woken.acquire()
         if mine[0].answer is None and mine[0].failure is None:
-            self._lead()
+            self._execute_batch()
         return mine
 
-    def _lead(self) -> None:
+    def _execute_batch(self) -> None:
         """Execute what is on the list, up to about one batch. The requests of this thread come first."""
         with self._lock:
-            batch, others = list(self._list.popleft()), []
-            while self._list and len(batch) < ApiServer.BATCH:
-                others.append(self._list[0][0].woken)
-                batch += self._list.popleft()
+            batch, others = list(self._queue.popleft()), []
+            while self._queue and len(batch) < ApiServer.BATCH:
+                others.append(self._queue[0][0].woken)
+                batch += self._queue.popleft()
         try:
             answers = self.server.execute([submission.request for submission in batch])
         except BaseException as failure:
@@ -231,11 +231,11 @@ class Batcher:
         with self._lock:
             for woken in others:
                 woken.release()
-            if self._list:
-                self._list[0][0].woken.release()
+            if self._queue:
+                self._queue[0][0].woken.release()
             else:
-                self._led = False
+                self._is_executing = False
 
     def _announced(self, announcement: Announcement) -> None:
-        with self._moved:
-            self._moved.notify_all()
+        with self._changed:
+            self._changed.notify_all()

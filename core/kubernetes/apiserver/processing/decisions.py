@@ -83,24 +83,24 @@ def _decide(trace: Trace, batch: Batch, position: int) -> Decision:
             identity = (request.resource, request.namespace, request.name, request.body)
             request.work = Work(f"{batch.seed}:{position}:{identity}", batch.now)
             if batch.has_drawn:  # the arguments hold values that the next attempt would not draw again
-                return _decide(Trace(request, trace.stopwatch, trace.is_told), batch, position)
+                return _decide(Trace(request, trace.stopwatch, trace.is_recorded), batch, position)
         raise
     return Decision(request, trace, answer, len(batch.ops) - staged)
 
 
-def settle(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcome]) -> dict[int, Obj]:
+def apply_outcomes(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcome]) -> dict[int, Obj]:
     """Put the answers right by what became of the batch's operations. Answers the objects that were stored, by revision."""
     stored: dict[int, Obj] = {}
     authors = (decision for decision in decisions for _ in range(decision.writes))
     for decision, op, obj, outcome in zip(authors, batch.ops, batch.written, outcomes, strict=True):
-        amend(decision, op, obj, outcome)
+        apply_outcome(decision, op, obj, outcome)
         if isinstance(outcome, Change) and obj is not None:
             stored[outcome.revision] = obj
-    _withdraw_unfounded(decisions)
+    _fail_dependent_requests(decisions)
     return stored
 
 
-def amend(decision: Decision, op: Op, obj: Obj | None, outcome: Outcome) -> None:
+def apply_outcome(decision: Decision, op: Op, obj: Obj | None, outcome: Outcome) -> None:
     """Correct an answer by the outcome of one of its operations, which puts `obj`."""
     if isinstance(outcome, Change):
         decision.trace.revision = outcome.revision
@@ -113,19 +113,19 @@ def amend(decision: Decision, op: Op, obj: Obj | None, outcome: Outcome) -> None
         decision.answer = StoreTimeout(is_untouched=outcome is Failure.NO_LEADER)
 
 
-def want_newest(decisions: Sequence[Decision]) -> bool:
+def has_consistent_read(decisions: Sequence[Decision]) -> bool:
     """Whether any answer says how things are now, for which a majority must vouch."""
     return any(decision.request.wants_newest for decision in decisions)
 
 
-def withdraw_reads(decisions: Sequence[Decision]) -> None:
+def fail_consistent_reads(decisions: Sequence[Decision]) -> None:
     """No majority vouches for what was read: there may be something newer, so nothing is said, as of a write."""
     for decision in decisions:
         if decision.request.wants_newest:
             decision.answer = StoreTimeout(is_untouched=True)
 
 
-def _withdraw_unfounded(decisions: Sequence[Decision]) -> None:
+def _fail_dependent_requests(decisions: Sequence[Decision]) -> None:
     """Where a write was not confirmed, later requests of the batch were decided as if it had been: nothing may be said
     of them (a "not found" after a delete that never happened)."""
     first = next((position for position, decision in enumerate(decisions) if decision.writes), len(decisions))

@@ -33,10 +33,10 @@ class HostDelay:
         expected = (waited - tolerance) * min(cluster.speed, 1.0)
         return self._now(cluster) - self._began < expected and has_workers(cluster)
 
-    def explains(self, error: ApiError, patience: float) -> bool:
+    def explains(self, error: ApiError, timeout: float) -> bool:
         """Whether a server that keeps up might have avoided the error within `patience` seconds."""
         if isinstance(error, StoreTimeout):
-            return self.has_lost_time(patience, TIMEOUT_TOLERANCE)
+            return self.has_lost_time(timeout, TIMEOUT_TOLERANCE)
         state = _control_plane(Cluster.read(self._cluster_id))
         if state is None:
             return False

@@ -9,7 +9,7 @@ from concurrent.futures import Future
 from typing import NamedTuple
 
 from core.kubernetes.apiserver.processing.batch import Batch
-from core.kubernetes.apiserver.processing.decisions import Decision, amend
+from core.kubernetes.apiserver.processing.decisions import Decision, apply_outcome
 from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
 from core.kubernetes.etcd import Op, Outcome, Pending, Transaction
 from core.lib.kube.errors import ApiError, StoreTimeout
@@ -99,7 +99,7 @@ class InFlight(Awaited):
         self.decision.trace.reopen()
         for (op, obj, _), outcome in zip(self._proposals, outcomes, strict=True):
             is_view_of_obj = obj is not None and _version(self._answer) == _version(obj)  # such as a Scale
-            amend(self.decision, op, obj, outcome)
+            apply_outcome(self.decision, op, obj, outcome)
             if is_view_of_obj and obj is not None and not isinstance(self._answer, ApiError):
                 self._answer["metadata"]["resourceVersion"] = _version(obj)
         return True

@@ -56,7 +56,7 @@ MEASURES: dict[str, Handler] = {"get": measuring.get, "list": measuring.list_met
 
 def decide(request: Request, view: Batch | ReadSource) -> Obj:
     """Answer one request, staging what it changes; a `ReadSource` is enough for a read. Raises ApiError."""
-    row = admit(request, view)
+    row = authorize_request(request, view)
     handler = repeated.HANDLERS.get((request.verb, row.name, request.subresource)) or handler_of(row, request)
     options.check(request)
     request.code, request.warnings = CREATED if request.verb == "create" else OK, []
@@ -75,13 +75,13 @@ def decide(request: Request, view: Batch | ReadSource) -> Obj:
         raise ApiError(INTERNAL.format(kind=type(error).__name__)) from error
 
 
-def admit(request: Request, view: Batch | ReadSource) -> Resource:
+def authorize_request(request: Request, view: Batch | ReadSource) -> Resource:
     """Who asks, and may they? Answers the resource's row. Raises NotFound, Forbidden."""
     row = REGISTRY.get(request.resource) or view.registry.find(request.resource, request.version)
     if row is None:
         raise NotFound
     trace, user = view.trace, request.user
-    if trace.is_told:
+    if trace.is_recorded:
         trace.note(Stage.AUTHENTICATION, Credential.NONE if user == ANONYMOUS else request.credential, user.name)
     decision = authorize(view.authorizer, user, attributes_of(request))
     trace.note(Stage.AUTHORIZATION, ALLOWED, decision.reason)

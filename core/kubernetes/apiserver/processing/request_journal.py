@@ -15,40 +15,40 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.lib.language import noted
 
-PREMATURE = 1.0  # wall seconds for what a controller is about to make; admission tries ten times, every 100 ms
-KEPT = 500  # requests of components that wait; beyond, the oldest are forgotten
+CONTROLLER_TIMEOUT = 1.0  # wall seconds for what a controller is about to make; admission tries ten times, every 100 ms
+WAITING_MAX = 500  # requests of components that wait; beyond, the oldest are forgotten
 
-Name = tuple[str, ...]
+RequestKey = tuple[str, ...]
 
 
-def awaited(answer: Obj | ApiError) -> str:
+def wait_reason(answer: Obj | ApiError) -> str:
     """What a request with this answer waits for, if it may wait: etcd, or a controller; nothing: the answer is final."""
     if isinstance(answer, StoreTimeout):
         return "etcd"
     return noted("a controller") if isinstance(answer, ApiError) and answer.premature else ""
 
 
-class Waits:
+class RequestJournal:
     """Of one API server: which requests wait, and what is journaled of requests."""
 
     def __init__(self) -> None:
-        self._of_components: dict[Name, Waiting] = {}
+        self._of_components: dict[RequestKey, Waiting] = {}
 
-    def tell(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
+    def record(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
         """Journal, for whoever watches, that a request was answered, or that it waits. Whether it was answered."""
         waiting = self._waiting(trace.request, answer)
-        if waiting is None or not (reason := awaited(answer)):
+        if waiting is None or not (reason := wait_reason(answer)):
             if waiting is not None and waiting.entry:
-                conclude(transaction, trace.told(), waiting)
-            elif trace.is_told:
-                transaction.record(trace.told())
+                record_end_of_wait(transaction, trace.journal_event(), waiting)
+            elif trace.is_recorded:
+                transaction.record(trace.journal_event())
             return True
         if waiting.began is None:
             waiting.began = transaction.now
-        if trace.is_told or waiting.entry:
-            waiting.told = trace.told()
-        if trace.is_told and not waiting.entry:
-            seconds = waiting.seconds if isinstance(answer, StoreTimeout) else min(PREMATURE, waiting.seconds)
+        if trace.is_recorded or waiting.entry:
+            waiting.told = trace.journal_event()
+        if trace.is_recorded and not waiting.entry:
+            seconds = waiting.seconds if isinstance(answer, StoreTimeout) else min(CONTROLLER_TIMEOUT, waiting.seconds)
             transaction.record(replace(waiting.told, waits=reason, patience=seconds, code=0, message="", refused=""))
             waiting.entry = transaction.cluster.journal_seq
         return False
@@ -60,7 +60,7 @@ class Waits:
         user = request.user.name
         name = (user, request.verb, request.resource, request.subresource, request.namespace, request.name)
         if isinstance(answer, StoreTimeout) and answer.is_untouched:
-            while len(self._of_components) >= KEPT:
+            while len(self._of_components) >= WAITING_MAX:
                 del self._of_components[next(iter(self._of_components))]
             return self._of_components.setdefault(name, Waiting())
         if isinstance(answer, InFlight):
@@ -69,7 +69,7 @@ class Waits:
         return self._of_components.pop(name, None)
 
 
-def conclude(transaction: Transaction, told: RequestAnswered, waiting: Waiting) -> None:
+def record_end_of_wait(transaction: Transaction, event: RequestAnswered, waiting: Waiting) -> None:
     """Journal the answer to a request that was told to wait."""
     began = transaction.now if waiting.began is None else waiting.began
-    transaction.record(replace(told, of=waiting.entry, waited=round(transaction.now - began, 3)))
+    transaction.record(replace(event, of=waiting.entry, waited=round(transaction.now - began, 3)))

@@ -20,7 +20,7 @@ REFUSED = noted("refused: {message}")
 MESSAGE_MAX = 2_000  # characters of an answer's message that are kept: some repeat what a client sent
 
 
-def standing() -> int:
+def zero_stopwatch() -> int:
     """A stopwatch that stands still."""
     return 0
 
@@ -40,7 +40,7 @@ class Stage(StrEnum):
     ETCD = "etcd"
 
 
-AFTER = {
+NEXT_STAGE = {
     Stage.AUTHENTICATION: Stage.AUTHORIZATION,
     Stage.AUTHORIZATION: Stage.DECODE,
     Stage.DECODE: Stage.REGISTRY,
@@ -64,8 +64,8 @@ class Trace:
     """
 
     request: Request
-    stopwatch: Stopwatch = standing
-    is_told: bool = True
+    stopwatch: Stopwatch = zero_stopwatch
+    is_recorded: bool = True
     lines: list[Line] = field(default_factory=list)
     at: Stage = Stage.AUTHENTICATION
     refused: Stage | None = None
@@ -80,12 +80,12 @@ class Trace:
 
     def note(self, stage: Stage, verdict: str, who: str = "") -> None:
         """`stage` said `verdict`, and let the request pass; `who` is the plugin, rule or user it was said by or about."""
-        if not self.is_told:
+        if not self.is_recorded:
             return
         now = self.stopwatch()
         self.lines.append(Line(stage, verdict, who, (now - self._last) // 1000))
         self._last = now
-        self.at = AFTER.get(stage, stage)
+        self.at = NEXT_STAGE.get(stage, stage)
 
     def refuse(self, stage: Stage, message: str, who: str = "") -> None:
         """`stage` refused the request. Etcd has a line only where it was asked to write."""
@@ -103,14 +103,14 @@ class Trace:
             self.code = self.request.code
             return
         self.code, self.message = answer.code, shortened(answer.message)
-        if self.refused is None and self.is_told:
+        if self.refused is None and self.is_recorded:
             self.refuse(self.at, answer.message)
 
     def reopen(self) -> None:
         """Forget the conclusion of a request that was waiting for etcd."""
         self.refused, self.message = None, ""
 
-    def told(self) -> RequestAnswered:
+    def journal_event(self) -> RequestAnswered:
         """As it is journaled."""
         request = self.request
         return RequestAnswered(

@@ -11,45 +11,45 @@ from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.store.watchcache import Event
 from core.kubernetes.etcd import Transaction
 
-KEPT = 50  # between two transactions; of more only the number is told
+TRACES_MAX = 50  # between two transactions; of more only the number is told
 
 
-class Asides:
+class TraceBuffer:
     """Those that no transaction has journaled yet."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._traces: list[Trace] = []
-        self._more = 0
-        self._heard: dict[str, Event] = {}  # client → the newest change that a watch told it
+        self._dropped = 0
+        self._delivered: dict[str, Event] = {}  # client → the newest change that a watch told it
 
     def __bool__(self) -> bool:
-        return bool(self._traces or self._heard)
+        return bool(self._traces or self._delivered)
 
     def add(self, trace: Trace) -> None:
         """Remember an answered request."""
         with self._lock:
-            if len(self._traces) < KEPT:
+            if len(self._traces) < TRACES_MAX:
                 self._traces.append(trace)
             else:
-                self._more += 1
+                self._dropped += 1
 
-    def hear(self, client: str, event: Event) -> None:
+    def add_watch_event(self, client: str, event: Event) -> None:
         """Remember that a watch told the user `client` of a change, and of all it watches before."""
         with self._lock:
-            self._heard[client] = event
+            self._delivered[client] = event
 
-    def journal(self, transaction: Transaction, *, watched: bool) -> None:
+    def flush(self, transaction: Transaction, *, watched: bool) -> None:
         """Have them journaled if somebody watches; they are nobody's news later."""
         with self._lock:
             traces, self._traces = self._traces, []
-            more, self._more = self._more, 0
-            heard, self._heard = self._heard, {}
+            dropped, self._dropped = self._dropped, 0
+            delivered, self._delivered = self._delivered, {}
         if not watched:
             return
         for trace in traces:
-            transaction.record(trace.told())
-        if more:
-            transaction.record(Dropped(RequestAnswered.kind, more))
-        for client, event in heard.items():
+            transaction.record(trace.journal_event())
+        if dropped:
+            transaction.record(Dropped(RequestAnswered.kind, dropped))
+        for client, event in delivered.items():
             transaction.record(WatchDelivered(event.revision, event.resource, clients=(client,)))

@@ -25,7 +25,7 @@ from core.lib.kube.resources import Resource
 
 
 @dataclass(slots=True)
-class Glance:
+class CacheReader:
     """The cache as it is, for a read outside of any transaction."""
 
     cache: WatchCache

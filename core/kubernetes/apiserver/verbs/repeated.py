@@ -39,7 +39,7 @@ def create_pod(row: Resource, request: Request, batch: Batch) -> Obj:
     text = _plain_json(request, batch, request.body)
     if text is None:
         return writing.create(row, request, batch)
-    key = (text, request.namespace, request.user.name, request.user.groups, batch.switched, batch.trace.is_told)
+    key = (text, request.namespace, request.user.name, request.user.groups, batch.switched, batch.trace.is_recorded)
     admitted = batch.admitted.get(key)
     if admitted is None:
         meta = request.body.get("metadata")
@@ -58,7 +58,7 @@ def create_event(row: Resource, request: Request, batch: Batch) -> Obj:
     """Create an Event. Admission does not look into one, so it says the same for all Events of a namespace."""
     if _plain_json(request, batch, request.body) is None or not _is_valid_event(row, request):
         return writing.create(row, request, batch)
-    key = (request.namespace, batch.switched, batch.trace.is_told)
+    key = (request.namespace, batch.switched, batch.trace.is_recorded)
     admitted = batch.admitted.get(key)
     if admitted is None:
         return _create_first(row, request, batch, key)

@@ -201,7 +201,7 @@ def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
 
 def note_decoded(row: Resource, batch: Batch) -> None:
     """Add the line of the decoding stage to the trace."""
-    if batch.trace.is_told:
+    if batch.trace.is_recorded:
         batch.trace.note(Stage.DECODE, noted("decoded as {kind}", kind=row.kind))
 
 

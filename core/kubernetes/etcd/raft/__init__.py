@@ -22,12 +22,12 @@ starts with an empty log, and learns the configuration from the leader.
 Start with: `node.py`.
 """
 
-from core.kubernetes.etcd.raft.configuration import Configuration, Placed
+from core.kubernetes.etcd.raft.configuration import Configuration, ConfigurationEntry
 from core.kubernetes.etcd.raft.log import Log
 from core.kubernetes.etcd.raft.memory import Memory, Role, Timers
 from core.kubernetes.etcd.raft.messages import Message, Run, Type
 from core.kubernetes.etcd.raft.node import ELECTION_TICKS, HEARTBEAT_TICKS
-from core.kubernetes.etcd.raft.progress import Progress, Sending
+from core.kubernetes.etcd.raft.progress import Progress, ProgressState
 from core.kubernetes.etcd.raft.quorum import needed
 from core.kubernetes.etcd.raft.ready import HardState, ReadState, Ready
 from core.kubernetes.etcd.raft.step import Raft
@@ -36,18 +36,18 @@ __all__ = [
     "ELECTION_TICKS",
     "HEARTBEAT_TICKS",
     "Configuration",
+    "ConfigurationEntry",
     "HardState",
     "Log",
     "Memory",
     "Message",
-    "Placed",
     "Progress",
+    "ProgressState",
     "Raft",
     "ReadState",
     "Ready",
     "Role",
     "Run",
-    "Sending",
     "Timers",
     "Type",
     "needed",

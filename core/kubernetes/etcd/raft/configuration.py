@@ -32,7 +32,7 @@ class Configuration(NamedTuple):
         return Configuration(_without(self.voters, id), _without(self.learners, id))
 
 
-Placed = tuple[int, Configuration]
+ConfigurationEntry = tuple[int, Configuration]
 """The index of the entry that brought a configuration, and the configuration. Index 0: the group began with it."""
 
 

@@ -6,10 +6,10 @@ replaced. The first of `configurations` is the one that the snapshot ends with, 
 
 from collections.abc import Iterable, Sequence
 
-from core.kubernetes.etcd.raft.configuration import Configuration, Placed
+from core.kubernetes.etcd.raft.configuration import Configuration, ConfigurationEntry
 from core.kubernetes.etcd.raft.messages import Run
 
-NOBODY = Configuration()
+NO_MEMBERS = Configuration()
 
 
 class Log:
@@ -24,7 +24,7 @@ class Log:
         snapshot_index: int = 0,
         snapshot_term: int = 0,
         commit: int = 0,
-        configurations: Iterable[Placed] = (),
+        configurations: Iterable[ConfigurationEntry] = (),
     ) -> None:
         self.runs: list[Run] = [(term, first, last) for term, first, last in runs]
         self.snapshot_index = snapshot_index
@@ -48,7 +48,7 @@ class Log:
         for index, held in reversed(self.configurations):
             if index <= self.commit:
                 return held
-        return NOBODY
+        return NO_MEMBERS
 
     @property
     def is_changing(self) -> bool:
@@ -73,7 +73,7 @@ class Log:
         """Whether a log that ends in (index, term) is at least as new as this one (§5.4.1)."""
         return (term, index) >= (self.last_term, self.last_index)
 
-    def merge(self, entries: Iterable[Run], configurations: Sequence[Placed] = ()) -> list[Run]:
+    def merge(self, entries: Iterable[Run], configurations: Sequence[ConfigurationEntry] = ()) -> list[Run]:
         """Take in a leader's entries after a match; returns what is new. Entries already held are left alone.
 
         Only a real conflict truncates: a late append must not cut off what a newer one brought (§5.3).
@@ -109,13 +109,13 @@ class Log:
                 found = ((term, max(first, start), min(last, end)), *found)
         return found
 
-    def configurations_since(self, index: int) -> tuple[Placed, ...]:
+    def configurations_since(self, index: int) -> tuple[ConfigurationEntry, ...]:
         """Those that came with the entry at `index` or later: mostly none."""
         if not self.configurations or self.configurations[-1][0] < index:
             return ()
         return tuple(placed for placed in self.configurations if placed[0] >= index)
 
-    def last_possible_match(self, index: int, term: int) -> int:
+    def find_conflict_by_term(self, index: int, term: int) -> int:
         """The newest own entry at or below `index` of at most `term`: the next place worth probing (§5.3)."""
         index = min(index, self.last_index)
         for own, first, last in reversed(self.runs):
@@ -139,7 +139,7 @@ class Log:
         covered = sum(placed[0] <= index for placed in self.configurations)
         self.configurations = self.configurations[max(0, covered - 1) :]
 
-    def restore(self, index: int, term: int, configurations: Iterable[Placed]) -> None:
+    def restore(self, index: int, term: int, configurations: Iterable[ConfigurationEntry]) -> None:
         """Replace the whole log by a snapshot that ends in (index, term) and with the last of `configurations`."""
         self.runs = []
         self.configurations = list(configurations)

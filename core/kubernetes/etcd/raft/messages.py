@@ -7,7 +7,7 @@ payloads stay where they are stored, once per cluster; a run is the reference to
 from dataclasses import dataclass
 from enum import StrEnum
 
-from core.kubernetes.etcd.raft.configuration import Placed
+from core.kubernetes.etcd.raft.configuration import ConfigurationEntry
 
 Run = tuple[int, int, int]  # term, first index, last index
 
@@ -58,4 +58,4 @@ class Message:
     context: int = 0
     transfer: bool = False
     blank: bool = False
-    configurations: tuple[Placed, ...] = ()
+    configurations: tuple[ConfigurationEntry, ...] = ()

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from core.kubernetes.etcd.raft import quorum
-from core.kubernetes.etcd.raft.configuration import Configuration, Placed
+from core.kubernetes.etcd.raft.configuration import Configuration, ConfigurationEntry
 from core.kubernetes.etcd.raft.log import Log
 from core.kubernetes.etcd.raft.memory import Memory, Role, Timers
 from core.kubernetes.etcd.raft.messages import Message, Run, Type
@@ -68,7 +68,7 @@ class Member:
         self._reads: list[ReadState] = []
         self._hard = self.hard_state
         if memory is None:
-            self.draw_timeout()
+            self.reset_election_timeout()
         else:
             self.role, self.leader, self.transferee = memory.role, memory.leader, memory.transferee
             self.votes, self.progress = dict(memory.votes), dict(memory.progress)
@@ -88,7 +88,7 @@ class Member:
         return Memory(self.role, self.leader, self.votes, self.progress, timers, self.transferee)
 
     @property
-    def patience(self) -> int | None:
+    def ticks_until_timeout(self) -> int | None:
         """Ticks until it stands for election, should it hear no leader before; None where it may not stand. A leader counts
         then whether a majority still answers."""
         if self.role is Role.LEADER:
@@ -100,7 +100,7 @@ class Member:
         leader and ignore the candidates that already count it as a voter."""
         self.election_elapsed += 1
         if self.role is Role.LEADER:
-            self._tick_leader()
+            self._tick_heartbeat()
         elif self.election_elapsed >= self.timeout and self.id in self.voters:
             self.time_out()
 
@@ -121,14 +121,14 @@ class Member:
             self.become_candidate()
         else:
             self.become_pre_candidate()
-        self._ask_for_votes(transfer=transfer)
+        self._request_votes(transfer=transfer)
 
     def propose(self, count: int = 1) -> Run | None:
         """Append `count` entries; None if this member is not the leader or is handing over."""
         if self.role is not Role.LEADER or self.transferee:
             return None
         run = self.append(count)
-        self.spread()
+        self.replicate()
         return run
 
     def reconfigure(self, configuration: Configuration) -> Run | None:
@@ -137,11 +137,11 @@ class Member:
         That is so while another change is open, and until a leader has committed in its own term: one of an older term may
         be open elsewhere, and two changes at once need not share a majority (Ongaro on raft-dev, 2015).
         """
-        if self.role is not Role.LEADER or self.transferee or self.log.is_changing or not self._knows_commit():
+        if self.role is not Role.LEADER or self.transferee or self.log.is_changing or not self._has_committed_in_term():
             return None
         run = self.append(1)
         self.log.configurations.append((run[2], configuration))
-        self.spread()
+        self.replicate()
         return run
 
     def read_index(self, context: int) -> bool:
@@ -149,10 +149,10 @@ class Member:
 
         A leader that has not committed in its own term does not know yet what is committed, so it refuses.
         """
-        if self.role is not Role.LEADER or not self._knows_commit():
+        if self.role is not Role.LEADER or not self._has_committed_in_term():
             return False
         self.reads[context] = (self.log.commit, {self.id})
-        self.beat(context)
+        self.broadcast_heartbeat(context)
         self.confirm_reads()
         return True
 
@@ -195,7 +195,7 @@ class Member:
 
     def become_follower(self, term: int, leader: int) -> None:
         """Of `leader`, or of nobody yet for 0. In a new `term` the vote is free again."""
-        self._enter(Role.FOLLOWER, term, leader)
+        self._reset(Role.FOLLOWER, term, leader)
 
     def become_pre_candidate(self) -> None:
         """Neither term nor vote change: asking binds nobody."""
@@ -203,35 +203,35 @@ class Member:
         self.role = Role.PRE_CANDIDATE
         self.leader = 0
         self.votes = {}
-        self.draw_timeout()
+        self.reset_election_timeout()
 
     def become_candidate(self) -> None:
         """Open the next term and vote for itself in it: whatever comes of it, this term's vote is gone."""
         assert self.role is not Role.LEADER
-        self._enter(Role.CANDIDATE, self.term + 1, 0)
+        self._reset(Role.CANDIDATE, self.term + 1, 0)
         self.vote = self.id
 
     def become_leader(self) -> None:
         """A no-op entry opens the term: only through it do older entries become committed (§5.4.2, §8)."""
         assert self.role is Role.CANDIDATE
         votes = self.votes
-        self._enter(Role.LEADER, self.term, self.id)
+        self._reset(Role.LEADER, self.term, self.id)
         self.votes = votes
         last = self.log.last_index
         self.progress = {member: Progress(match=0, next=last + 1) for member in self.configuration.members}
         self.progress[self.id].become_replicate()
         self.append(1)
-        self.spread()
+        self.replicate()
 
-    def _enter(self, role: Role, term: int, leader: int) -> None:
+    def _reset(self, role: Role, term: int, leader: int) -> None:
         if term != self.term:
             self.term, self.vote = term, 0
         self.role, self.leader = role, leader
         self.votes, self.progress, self.reads, self.transferee = {}, {}, {}, 0
         self.election_elapsed = self.heartbeat_elapsed = 0
-        self.draw_timeout()
+        self.reset_election_timeout()
 
-    def draw_timeout(self) -> None:
+    def reset_election_timeout(self) -> None:
         """Randomised so that two members rarely stand at once (§5.2); drawn from the seed so that runs repeat."""
         self.draws += 1
         draw = random.Random(f"{self.seed}:{self.id}:{self.term}:{self.draws}")
@@ -239,9 +239,9 @@ class Member:
 
     # -- Votes --------------------------------------------------------------------------------------------------------
 
-    def _ask_for_votes(self, *, transfer: bool = False) -> None:
+    def _request_votes(self, *, transfer: bool = False) -> None:
         pre = self.role is Role.PRE_CANDIDATE
-        if self.count_vote(self.id, granted=True):
+        if self.poll(self.id, granted=True):
             return
         for voter in self.voters:
             if voter != self.id:
@@ -254,18 +254,18 @@ class Member:
                     transfer=transfer,
                 )
 
-    def count_vote(self, voter: int, *, granted: bool) -> bool:
+    def poll(self, voter: int, *, granted: bool) -> bool:
         """Count one answer; whether it decided the round."""
         self.votes.setdefault(voter, granted)
         result = quorum.vote_result(self.voters, self.votes)
-        if result is quorum.Vote.LOST:
+        if result is quorum.VoteResult.LOST:
             self.become_follower(self.term, 0)
-        elif result is quorum.Vote.WON and self.role is Role.PRE_CANDIDATE:
+        elif result is quorum.VoteResult.WON and self.role is Role.PRE_CANDIDATE:
             self.become_candidate()
-            self._ask_for_votes()
-        elif result is quorum.Vote.WON:
+            self._request_votes()
+        elif result is quorum.VoteResult.WON:
             self.become_leader()
-        return result is not quorum.Vote.PENDING
+        return result is not quorum.VoteResult.PENDING
 
     # -- Replication --------------------------------------------------------------------------------------------------
 
@@ -273,10 +273,10 @@ class Member:
         """As the leader: `count` entries of its own term. It holds them at once, which is one voice for their commit."""
         run = self.log.append(self.term, count)
         self._entries.append(run)
-        self.progress[self.id].accepted(run[2])
+        self.progress[self.id].maybe_update(run[2])
         return run
 
-    def merge(self, entries: Sequence[Run], configurations: Sequence[Placed]) -> None:
+    def merge(self, entries: Sequence[Run], configurations: Sequence[ConfigurationEntry]) -> None:
         """A follower takes in the leader's entries, and the configurations they brought."""
         new = self.log.merge(entries, configurations)
         if new:
@@ -284,41 +284,41 @@ class Member:
             kept = [(term, first, min(last, start - 1)) for term, first, last in self._entries if first < start]
             self._entries = kept + new
 
-    def restore(self, index: int, term: int, configurations: Sequence[Placed]) -> None:
+    def restore(self, index: int, term: int, configurations: Sequence[ConfigurationEntry]) -> None:
         """A follower takes in the leader's snapshot."""
         self.log.restore(index, term, configurations)
         self._entries = []
         self._snapshot = (index, term)
-        self.adopt()
+        self.switch_to_config()
 
     def commit_to(self, index: int) -> None:
         """Never backwards, and never beyond what is held: a heartbeat may tell of entries that have not come yet."""
         if index > self.log.commit:
             self.log.commit = min(index, self.log.last_index)
-        self.adopt()
+        self.switch_to_config()
 
     def maybe_commit(self) -> bool:
         """Commit what a majority holds, if it is of this term: an older entry might still be replaced (Figure 8)."""
-        index = quorum.committed([self.progress[voter].match for voter in self.voters])
+        index = quorum.committed_index([self.progress[voter].match for voter in self.voters])
         if index <= self.log.commit or self.log.term(index) != self.term:
             return False
         self.log.commit = index
         return True
 
-    def advance(self) -> bool:
+    def advance_commit(self) -> bool:
         """Commit what can be, and whether that is news. All are told, who leaves too, before the leader lives by it."""
         if not self.maybe_commit():
             return False
-        self.broadcast()
-        self.adopt()
+        self.broadcast_append()
+        self.switch_to_config()
         return True
 
-    def spread(self) -> None:
+    def replicate(self) -> None:
         """Send everybody what was appended, or that it is committed already."""
-        if not self.advance():
-            self.broadcast()
+        if not self.advance_commit():
+            self.broadcast_append()
 
-    def adopt(self) -> None:
+    def switch_to_config(self) -> None:
         """Live by the newest configuration that is committed. A leader that is no voter in it steps down (thesis §4.2.2)."""
         if (configuration := self.log.configuration) is self.configuration:
             return
@@ -337,9 +337,9 @@ class Member:
         }
         for member in self.progress.keys() - known.keys():
             self.send_append(member)
-        self.advance()  # who left may have been the one that was waited for
+        self.advance_commit()  # who left may have been the one that was waited for
 
-    def broadcast(self) -> None:
+    def broadcast_append(self) -> None:
         """Send each other member what it lacks, or the new commit index where it lacks nothing."""
         for member in self.progress:
             if member != self.id:
@@ -367,9 +367,9 @@ class Member:
             commit=self.log.commit,
             configurations=self.log.configurations_since(match),
         )
-        progress.sent(last)
+        progress.sent_entries(last)
 
-    def beat(self, context: int = 0) -> None:
+    def broadcast_heartbeat(self, context: int = 0) -> None:
         """A heartbeat commits no further than the follower is known to match."""
         for member, progress in self.progress.items():
             if member != self.id:
@@ -386,25 +386,25 @@ class Member:
             index, _ = self.reads.pop(context)
             self._reads.append(ReadState(context, index))
 
-    def _knows_commit(self) -> bool:
+    def _has_committed_in_term(self) -> bool:
         """Whether the leader has committed in its own term: before, others may have committed more than it knows (§8)."""
         return self.log.term(self.log.commit) == self.term
 
     # -- Time at the leader -------------------------------------------------------------------------------------------
 
-    def _tick_leader(self) -> None:
+    def _tick_heartbeat(self) -> None:
         self.heartbeat_elapsed += 1
         if self.election_elapsed >= ELECTION_TICKS:
             self.election_elapsed = 0
             self.transferee = 0
-            if not self._has_quorum():
+            if not self._check_quorum():
                 self.become_follower(self.term, 0)
                 return
         if self.heartbeat_elapsed >= HEARTBEAT_TICKS:
             self.heartbeat_elapsed = 0
-            self.beat(max(self.reads, default=0))
+            self.broadcast_heartbeat(max(self.reads, default=0))
 
-    def _has_quorum(self) -> bool:
+    def _check_quorum(self) -> bool:
         """CheckQuorum (thesis §6.2): a leader that hears no majority for an election timeout steps down."""
         heard = sum(self.progress[voter].active for voter in self.voters if voter != self.id)
         for progress in self.progress.values():
@@ -413,8 +413,8 @@ class Member:
 
     # -- Sending ------------------------------------------------------------------------------------------------------
 
-    def send(self, type: Type, to: int, *, term: int | None = None, **said: Any) -> None:
+    def send(self, type: Type, to: int, *, term: int | None = None, **fields: Any) -> None:
         """Lay a message into the next `Ready`, in this member's `term` unless one asks or answers for another. `said` are
         fields of `Message`."""
         term = self.term if term is None else term
-        self._messages.append(Message(type, self.id, to, term, blank=self.blank, **said))
+        self._messages.append(Message(type, self.id, to, term, blank=self.blank, **fields))

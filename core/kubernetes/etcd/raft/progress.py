@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Sending(StrEnum):
+class ProgressState(StrEnum):
     """How the leader sends to one follower; see above."""
 
     PROBE = "probe"
@@ -25,59 +25,59 @@ class Progress:
 
     match: int
     next: int
-    state: Sending = Sending.PROBE
+    state: ProgressState = ProgressState.PROBE
     waiting: bool = False  # PROBE: an append is out
     pending: int = 0  # SNAPSHOT: the index it ends at
     active: bool = False  # heard from since the last check of the quorum
 
     def become_probe(self) -> None:
         """Look for the place where the logs meet, from behind what it holds; a snapshot that was sent is taken for held."""
-        self.next = max(self.match, self.pending if self.state is Sending.SNAPSHOT else 0) + 1
-        self.state, self.waiting, self.pending = Sending.PROBE, False, 0
+        self.next = max(self.match, self.pending if self.state is ProgressState.SNAPSHOT else 0) + 1
+        self.state, self.waiting, self.pending = ProgressState.PROBE, False, 0
 
     def become_replicate(self) -> None:
         """The logs meet at `match`: send from there on without waiting for answers."""
-        self.state, self.waiting, self.pending = Sending.REPLICATE, False, 0
+        self.state, self.waiting, self.pending = ProgressState.REPLICATE, False, 0
         self.next = self.match + 1
 
     def become_snapshot(self, index: int) -> None:
         """A snapshot up to `index` is on its way: nothing else is sent until it is answered."""
-        self.state, self.waiting, self.pending = Sending.SNAPSHOT, False, index
+        self.state, self.waiting, self.pending = ProgressState.SNAPSHOT, False, index
 
     def is_paused(self) -> bool:
         """Whether to wait for an answer before sending anything more."""
-        return self.state is Sending.SNAPSHOT or (self.state is Sending.PROBE and self.waiting)
+        return self.state is ProgressState.SNAPSHOT or (self.state is ProgressState.PROBE and self.waiting)
 
-    def sent(self, last: int) -> None:
+    def sent_entries(self, last: int) -> None:
         """An append up to `last` went out."""
-        if self.state is Sending.REPLICATE:
+        if self.state is ProgressState.REPLICATE:
             self.next = last + 1
         else:
             self.waiting = True
 
-    def accepted(self, index: int) -> bool:
+    def maybe_update(self, index: int) -> bool:
         """The follower holds everything up to `index`; whether that is news."""
-        news = index > self.match
-        if news:
+        has_advanced = index > self.match
+        if has_advanced:
             self.match, self.waiting = index, False
         if index >= self.next:
             self.next = index + 1
-        return news
+        return has_advanced
 
-    def rejected(self, index: int, meet: int) -> bool:
+    def maybe_decrease_to(self, index: int, match_hint: int) -> bool:
         """The follower refused the append after `index`; probe at `meet` next. False if the answer is stale."""
-        if self.state is Sending.REPLICATE:
+        if self.state is ProgressState.REPLICATE:
             if index <= self.match:
                 return False
             self.next = self.match + 1
             return True
         if self.next - 1 != index:
             return False
-        self.next = max(min(index, meet + 1), self.match + 1)
+        self.next = max(min(index, match_hint + 1), self.match + 1)
         self.waiting = False
         return True
 
-    def forget(self) -> None:
+    def reset(self) -> None:
         """The follower's disk was replaced: nothing known of it holds."""
         self.match, self.next = 0, 1
-        self.state, self.waiting, self.pending = Sending.PROBE, False, 0
+        self.state, self.waiting, self.pending = ProgressState.PROBE, False, 0

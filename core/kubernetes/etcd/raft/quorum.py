@@ -5,7 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 
-class Vote(Enum):
+class VoteResult(Enum):
     """How an election stands: it is decided as soon as the votes that are out cannot change it."""
 
     PENDING = "pending"
@@ -18,18 +18,18 @@ def needed(members: int) -> int:
     return members // 2 + 1
 
 
-def vote_result(voters: Collection[int], votes: Mapping[int, bool]) -> Vote:
+def vote_result(voters: Collection[int], votes: Mapping[int, bool]) -> VoteResult:
     """What the answers so far decide: won by a majority of yes, lost once yes can no longer reach it."""
     yes = sum(votes.get(voter) is True for voter in voters)
     no = sum(votes.get(voter) is False for voter in voters)
     if yes >= needed(len(voters)):
-        return Vote.WON
+        return VoteResult.WON
     if len(voters) - no < needed(len(voters)):
-        return Vote.LOST
-    return Vote.PENDING
+        return VoteResult.LOST
+    return VoteResult.PENDING
 
 
-def committed(matches: Collection[int]) -> int:
+def committed_index(matches: Collection[int]) -> int:
     """The highest index that a majority holds, given how far each member's log matches the leader's."""
     return sorted(matches, reverse=True)[needed(len(matches)) - 1]
 

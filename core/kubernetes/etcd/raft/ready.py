@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.kubernetes.etcd.raft.configuration import Placed
+from core.kubernetes.etcd.raft.configuration import ConfigurationEntry
 from core.kubernetes.etcd.raft.messages import Message, Run
 
 
@@ -41,5 +41,5 @@ class Ready:
     messages: tuple[Message, ...]
     committed: tuple[int, int] | None
     reads: tuple[ReadState, ...]
-    configurations: tuple[Placed, ...] = ()
+    configurations: tuple[ConfigurationEntry, ...] = ()
     must_sync: bool = False

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from core.kubernetes.etcd.raft.memory import Role
 from core.kubernetes.etcd.raft.messages import FROM_LEADER, Message, Type
 from core.kubernetes.etcd.raft.node import ELECTION_TICKS, Member
-from core.kubernetes.etcd.raft.progress import Sending
+from core.kubernetes.etcd.raft.progress import ProgressState
 
 VOTES = frozenset({Type.VOTE, Type.PRE_VOTE})
 
@@ -19,38 +19,38 @@ class Raft(Member):
 
     def step(self, message: Message) -> None:
         """Take in one message."""
-        if message.term > self.term and not self._newer_term(message):
+        if message.term > self.term and not self._handle_newer_term(message):
             return
         if message.term < self.term:
-            self._older_term(message)
+            self._handle_older_term(message)
             return
         if message.type in VOTES:
-            self._decide_vote(message)
+            self._handle_vote(message)
         elif self.role is Role.LEADER and message.sender not in self.progress:
             return  # an answer of somebody who was removed meanwhile
         elif handler := HANDLERS[self.role].get(message.type):
             handler(self, message)
 
-    def _newer_term(self, message: Message) -> bool:
+    def _handle_newer_term(self, message: Message) -> bool:
         """Join the newer term, where the message says there is one; False: the message is ignored."""
-        if message.type in VOTES and not message.transfer and self._hears_leader():
+        if message.type in VOTES and not message.transfer and self._in_lease():
             return False  # leader stickiness: who hears a leader helps nobody to depose it (thesis §4.2.3)
         hypothetical = message.type is Type.PRE_VOTE or (message.type is Type.PRE_VOTE_RESP and not message.reject)
         if not hypothetical:
             self.become_follower(message.term, message.sender if message.type in FROM_LEADER else 0)
         return True
 
-    def _older_term(self, message: Message) -> None:
+    def _handle_older_term(self, message: Message) -> None:
         """Tell a stale leader or pre-candidate of the newer term, so that it steps down and can rejoin."""
         if message.type in FROM_LEADER:
             self.send(Type.APP_RESP, message.sender, reject=True)
         elif message.type is Type.PRE_VOTE:
             self.send(Type.PRE_VOTE_RESP, message.sender, reject=True)
 
-    def _hears_leader(self) -> bool:
+    def _in_lease(self) -> bool:
         return self.leader != 0 and self.election_elapsed < ELECTION_TICKS
 
-    def _decide_vote(self, message: Message) -> None:
+    def _handle_vote(self, message: Message) -> None:
         """One vote per term, first come first served, for a log at least as new as one's own (§5.2, §5.4.1)."""
         pre = message.type is Type.PRE_VOTE
         # Free: given to this one already, or to nobody while no leader is known. A yes to a pre-vote gives nothing away.
@@ -72,7 +72,7 @@ class Raft(Member):
 # -- Followers ------------------------------------------------------------------------------------------------------------
 
 
-def on_append(raft: Raft, message: Message) -> None:
+def handle_append_entries(raft: Raft, message: Message) -> None:
     """The consistency check (§5.3): the entry before the new ones must be the leader's, else refuse with a hint."""
     _follow(raft, message)
     log = raft.log
@@ -80,7 +80,7 @@ def on_append(raft: Raft, message: Message) -> None:
         raft.send(Type.APP_RESP, message.sender, index=log.commit)
         return
     if log.term(message.index) != message.log_term:
-        hint = log.last_possible_match(message.index, message.log_term)
+        hint = log.find_conflict_by_term(message.index, message.log_term)
         raft.send(
             Type.APP_RESP, message.sender, index=message.index, reject=True, hint=hint, hint_term=log.term(hint) or 0
         )
@@ -94,14 +94,14 @@ def on_append(raft: Raft, message: Message) -> None:
     raft.send(Type.APP_RESP, message.sender, index=last)
 
 
-def on_heartbeat(raft: Raft, message: Message) -> None:
+def handle_heartbeat(raft: Raft, message: Message) -> None:
     """The leader lives, and tells how far to commit: never further than it knows this member's log to match its own."""
     _follow(raft, message)
     raft.commit_to(message.commit)
     raft.send(Type.HEARTBEAT_RESP, message.sender, context=message.context)
 
 
-def on_snapshot(raft: Raft, message: Message) -> None:
+def handle_snapshot(raft: Raft, message: Message) -> None:
     """Take the leader's state in place of a log that lacks too much (§7), unless it is already held."""
     _follow(raft, message)
     if message.index > raft.log.commit:
@@ -112,7 +112,7 @@ def on_snapshot(raft: Raft, message: Message) -> None:
     raft.send(Type.APP_RESP, message.sender, index=raft.log.commit)
 
 
-def on_timeout_now(raft: Raft, message: Message) -> None:
+def handle_timeout_now(raft: Raft, message: Message) -> None:
     """The leader hands over: stand at once, and say so, that nobody's loyalty to it is in the way."""
     raft.campaign(transfer=True)
 
@@ -127,53 +127,53 @@ def _follow(raft: Raft, message: Message) -> None:
 # -- Candidates -----------------------------------------------------------------------------------------------------------
 
 
-def on_vote_response(raft: Raft, message: Message) -> None:
+def handle_vote_response(raft: Raft, message: Message) -> None:
     """Count it; a majority makes a leader, or a candidate out of one who only asked."""
-    raft.count_vote(message.sender, granted=not message.reject)
+    raft.poll(message.sender, granted=not message.reject)
 
 
 # -- Leaders --------------------------------------------------------------------------------------------------------------
 
 
-def on_append_response(raft: Raft, message: Message) -> None:
+def handle_append_response(raft: Raft, message: Message) -> None:
     """Learn how far a follower's log matches; commit, send on, or look further back for where the logs meet."""
     progress = raft.progress[message.sender]
     progress.active = True
     if message.reject:
         if message.blank:
-            progress.forget()
+            progress.reset()
         else:
-            meet = raft.log.last_possible_match(message.hint, message.hint_term)
-            if not progress.rejected(message.index, meet):
+            match_hint = raft.log.find_conflict_by_term(message.hint, message.hint_term)
+            if not progress.maybe_decrease_to(message.index, match_hint):
                 return
-            if progress.state is Sending.REPLICATE:
+            if progress.state is ProgressState.REPLICATE:
                 progress.become_probe()
         raft.send_append(message.sender)
         return
     was_paused = progress.is_paused()
-    if not progress.accepted(message.index) and progress.state is not Sending.PROBE:
+    if not progress.maybe_update(message.index) and progress.state is not ProgressState.PROBE:
         return
     if (
-        progress.state is Sending.PROBE or progress.match >= progress.pending > 0
+        progress.state is ProgressState.PROBE or progress.match >= progress.pending > 0
     ):  # the logs meet, or the snapshot is in
         progress.become_replicate()
-    if not raft.advance() and (was_paused or progress.next <= raft.log.last_index):
+    if not raft.advance_commit() and (was_paused or progress.next <= raft.log.last_index):
         raft.send_append(message.sender)
     if raft.transferee == message.sender and progress.match == raft.log.last_index:
         raft.send(Type.TIMEOUT_NOW, message.sender)
 
 
-def on_heartbeat_response(raft: Raft, message: Message) -> None:
+def handle_heartbeat_response(raft: Raft, message: Message) -> None:
     """The follower is alive: let a stuck probe go on, and count it for the reads that wait."""
     progress = raft.progress[message.sender]
     progress.active = True
     progress.waiting = False
     if message.blank and progress.match:
-        progress.forget()
+        progress.reset()
     if progress.match < raft.log.last_index:
-        if progress.state is Sending.SNAPSHOT:
-            progress.become_probe()  # the snapshot or its answer may have been lost
-        elif progress.state is Sending.REPLICATE:
+        if progress.state is ProgressState.SNAPSHOT:
+            progress.become_probe()  # the snapshot or its response may have been lost
+        elif progress.state is ProgressState.REPLICATE:
             progress.next = progress.match + 1  # so may an append
         raft.send_append(message.sender)
     if message.context:
@@ -185,11 +185,15 @@ def on_heartbeat_response(raft: Raft, message: Message) -> None:
 
 Handler = Callable[[Raft, Message], None]
 
-_FROM_LEADER: dict[Type, Handler] = {Type.APP: on_append, Type.HEARTBEAT: on_heartbeat, Type.SNAP: on_snapshot}
+_FROM_LEADER: dict[Type, Handler] = {
+    Type.APP: handle_append_entries,
+    Type.HEARTBEAT: handle_heartbeat,
+    Type.SNAP: handle_snapshot,
+}
 
 HANDLERS: dict[Role, dict[Type, Handler]] = {
-    Role.FOLLOWER: {**_FROM_LEADER, Type.TIMEOUT_NOW: on_timeout_now},
-    Role.PRE_CANDIDATE: {**_FROM_LEADER, Type.PRE_VOTE_RESP: on_vote_response},
-    Role.CANDIDATE: {**_FROM_LEADER, Type.VOTE_RESP: on_vote_response},
-    Role.LEADER: {Type.APP_RESP: on_append_response, Type.HEARTBEAT_RESP: on_heartbeat_response},
+    Role.FOLLOWER: {**_FROM_LEADER, Type.TIMEOUT_NOW: handle_timeout_now},
+    Role.PRE_CANDIDATE: {**_FROM_LEADER, Type.PRE_VOTE_RESP: handle_vote_response},
+    Role.CANDIDATE: {**_FROM_LEADER, Type.VOTE_RESP: handle_vote_response},
+    Role.LEADER: {Type.APP_RESP: handle_append_response, Type.HEARTBEAT_RESP: handle_heartbeat_response},
 }

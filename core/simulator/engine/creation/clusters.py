@@ -13,7 +13,7 @@ from core.journal import announce_creation, announce_end
 from core.kubernetes.apiserver.access.bootstrap import bootstrap_objects
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.kubernetes.apiserver.server import ApiServer
-from core.kubernetes.etcd.members import founders
+from core.kubernetes.etcd.members import initial_members
 from core.kubernetes.runtime.descriptions.configmaps import KIT, SERVER, shared_configmaps
 from core.lib.kube.addons import ADDONS
 from core.lib.kube.aliases import Aliases, aliases_in
@@ -108,7 +108,7 @@ def create(
         if state is None:
             _bootstrap(cluster, members, workers, images, clock or WallClock())
         else:
-            EtcdMember.objects.bulk_create(founders(cluster, members))
+            EtcdMember.objects.bulk_create(initial_members(cluster, members))
             state.apply(cluster)
             _create_objects(cluster, images, clock or WallClock())
     if cluster.is_kubeadm:
@@ -149,7 +149,7 @@ def _prepare(workers: int, authority: bytes, **fields: str) -> prepared.Prepared
 
 
 def _bootstrap(cluster: Cluster, members: int, workers: int, images: Iterable[tuple[str, Obj]], clock: Clock) -> None:
-    EtcdMember.objects.bulk_create(founders(cluster, members))
+    EtcdMember.objects.bulk_create(initial_members(cluster, members))
     Component.objects.bulk_create(control_plane_rows(cluster, members))
     if not cluster.is_kubeadm:
         Component.objects.bulk_create(worker_rows(cluster, workers, _aliases(images)))

@@ -81,7 +81,7 @@ def forget_revisions(cluster: Cluster, server: ApiServer, now: float) -> None:
     last = min(last, cluster.compacted, cluster.forgotten + FORGOTTEN_AT_ONCE)
     if last > cluster.forgotten:
         with Group(cluster.pk, server.now).transaction() as transaction:
-            transaction.forget(last)
+            transaction.purge(last)
         forget_before(cluster, earliest(cluster))
 
 

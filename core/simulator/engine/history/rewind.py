@@ -12,7 +12,7 @@ import orjson
 from django.db.models import Model
 
 from core.kubernetes.etcd.members import COLUMNS, Member
-from core.kubernetes.etcd.status import members_then
+from core.kubernetes.etcd.status import members_at
 from core.kubernetes.runtime.records import Servers
 from core.kubernetes.runtime.volume_mounts import IN_MEMORY, NODE, OWN
 from core.models import (
@@ -51,7 +51,7 @@ def rewound(cluster: Cluster, time: float) -> Rewound:
     present = take(cluster)
     then, kept = moment_at(cluster, time), kept_before(cluster, time)
     disks = opened(kept).parts if kept is not None else lasting_files_of(present, is_kubeadm=cluster.is_kubeadm)
-    members, _ = members_then(cluster.pk, then.seq, last_entry(cluster, then), faults_then(cluster, then))
+    members, _ = members_at(cluster.pk, then.seq, last_entry(cluster, then), faults_then(cluster, then))
     happened = (row for row in present.parts[JournalEntry] if row["seq"] <= then.seq)
     changes = list(changes_then(present.parts[Revision], then.revision, members))
     parts: dict[type[Model], Table] = {

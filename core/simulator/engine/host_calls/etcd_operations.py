@@ -8,7 +8,7 @@ from typing import Any
 from core.journal import announce
 from core.journal.events import EtcdChanged
 from core.kubernetes.etcd import Transaction, health, membership, space
-from core.kubernetes.etcd.connectivity import belonging, known_leader, leader_of
+from core.kubernetes.etcd.connectivity import committed_configuration, known_leader, leader_of
 from core.kubernetes.etcd.members import MEMBERS_MAX, Member
 from core.kubernetes.etcd.membership import Refused
 from core.kubernetes.etcd.metadata import Metadata, key_of
@@ -38,7 +38,7 @@ def open_transaction(call: Call) -> Iterator[Transaction]:
         call.engine.fence.check()
         topology = transaction.cluster.topology
         yield transaction
-    if transaction.changes or transaction.minutes:
+    if transaction.changes or transaction.journal:
         call.changed()
         announce(transaction, topology=transaction.cluster.topology != topology)
 
@@ -60,7 +60,7 @@ class Serving:
     @property
     def is_learner(self) -> bool:
         """Whether the member has no vote."""
-        return self.member.id in belonging(self.transaction.members).learners
+        return self.member.id in committed_configuration(self.transaction.members).learners
 
     @property
     def revision(self) -> int:
@@ -86,7 +86,7 @@ class Serving:
     def need_quorum(self) -> None:
         """Raise WaitForQuorum unless the member reaches a leader that has a majority."""
         transaction = self.transaction
-        problem = health.problems(transaction.members, transaction.wires.conditions)[self.member.name]
+        problem = health.problems(transaction.members, transaction.transport.conditions)[self.member.name]
         if problem.blocks_requests or not transaction.confirm_read():
             raise WaitForQuorum
 
@@ -115,7 +115,7 @@ def add_member(serving: Serving, *, peer_url: str, learner: bool) -> Response:
     name = controlplane.target_on(controlplane.ETCD, node)
     if len(transaction.members) >= MEMBERS_MAX and transaction.member(name) is None:
         return {"refusal": f"a cluster of more than {MEMBERS_MAX} members"}
-    membership.announce(transaction, name, peer_url, learner=learner)
+    membership.add_unstarted(transaction, name, peer_url, learner=learner)
     serving.record("member add", noted("{member} was added to etcd, and has not started yet", member=name))
     return list_members(serving) | {"member": _describe(serving, transaction.members[-1])}
 
@@ -141,7 +141,7 @@ def promote_member(serving: Serving, *, id: int) -> Response:
 def move_leader(serving: Serving, *, id: int) -> Response:
     """Start the transfer, and respond once the other member leads."""
     transaction, successor = serving.transaction, serving.find(id, BAD_TRANSFEREE)
-    if successor.id not in belonging(transaction.members).voters:
+    if successor.id not in committed_configuration(transaction.members).voters:
         raise Refused(BAD_TRANSFEREE)
     if successor is leader_of(transaction.members):
         return {}
@@ -159,7 +159,7 @@ def status(serving: Serving) -> Response:
     """Return what the member knows about itself."""
     transaction, member = serving.transaction, serving.member
     size = space.sizes(transaction.cluster)[member.name]
-    leader = known_leader(member, transaction.members, transaction.wires.cut)
+    leader = known_leader(member, transaction.members, transaction.transport.cut)
     alarms = [f"memberID:{id} alarm:NOSPACE " for id in _alarms(serving)]
     return {
         "header": serving.header(),
@@ -180,7 +180,9 @@ def status(serving: Serving) -> Response:
 def list_alarms(serving: Serving) -> Response:
     """Return the IDs of the members that have raised the NOSPACE alarm, and the `seconds` that a commit takes."""
     serving.need_quorum()
-    seconds = health.commit_seconds(serving.member, serving.transaction.members, serving.transaction.wires.conditions)
+    seconds = health.commit_seconds(
+        serving.member, serving.transaction.members, serving.transaction.transport.conditions
+    )
     return {"header": serving.header(), "alarms": _alarms(serving), "seconds": seconds}
 
 
@@ -220,5 +222,5 @@ def _describe(serving: Serving, member: Member) -> Response:
         "name": identity.name,
         "peerURLs": [identity.peer_url],
         "clientURLs": identity.client_urls,
-        "isLearner": member.id in belonging(serving.transaction.members).learners,
+        "isLearner": member.id in committed_configuration(serving.transaction.members).learners,
     }

@@ -18,7 +18,7 @@ from core.kubernetes.apiserver.availability import handshake_error, rejecting_ku
 from core.kubernetes.apiserver.http.signing import ClusterAuthority
 from core.kubernetes.apiserver.load_balancer import running_servers
 from core.kubernetes.apiserver.processing.evaluation import BackgroundEvaluation
-from core.kubernetes.apiserver.processing.trace import standing
+from core.kubernetes.apiserver.processing.trace import zero_stopwatch
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Context, Delivery, Informers, LoopId, Reconciler
 from core.kubernetes.cloud import CloudContext, Machines
@@ -154,7 +154,7 @@ class Host:
         return ApiServer(
             self.cluster_id,
             self.clock.now,
-            stopwatch=perf_counter_ns if isinstance(self.clock, WallClock) else standing,
+            stopwatch=perf_counter_ns if isinstance(self.clock, WallClock) else zero_stopwatch,
             watched=self._wants_detail,
             kubelets=kubelets,
             window=WINDOW,

@@ -17,7 +17,7 @@ from core.kubernetes.apiserver.http.paths import resource_path, segments
 from core.kubernetes.apiserver.http.rates import Rates
 from core.kubernetes.apiserver.http.resources import STREAMING, Write, verb_of
 from core.kubernetes.apiserver.http.responses import Answer, Response, of_error
-from core.kubernetes.apiserver.http.router import Door
+from core.kubernetes.apiserver.http.router import Router
 from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.kubernetes.apiserver.processing.in_flight import WebhookWait
 from core.kubernetes.apiserver.server import ApiServer
@@ -42,7 +42,7 @@ NO_STREAMS = "cluster-viz: watches, followed logs, exec and proxies are not simu
 TOO_MANY = f"cluster-viz: the Pods of a cluster can send {RATE:g} API requests a second in the simulator"
 
 
-class PodDoor(Door):
+class PodDoor(Router):
     """One cluster's API for its Pods. `write` executes a request that changes something.
 
     serve_again   has the kernel repeat a `call` with this data, and returns whether a client still waits for it

@@ -80,7 +80,7 @@ class Player:
     @property
     def session(self) -> LabSession:
         """The run, with a current view of the cluster."""
-        self.cluster.host.server.tell_asides()  # as an open dashboard does
+        self.cluster.host.server.flush_traces()  # as an open dashboard does
         self._session.refresh()
         return self._session
 

@@ -31,7 +31,7 @@ class Scribe:
 
     def is_due(self, watched: Collection[ApiServer]) -> bool:
         """Return whether there is anything to write. This makes no query."""
-        return self._is_mark_due or bool(self._due) or any(server.asides for server in watched)
+        return self._is_mark_due or bool(self._due) or any(server.trace_buffer for server in watched)
 
     def write(self, watched: Collection[ApiServer], attended: Collection[int]) -> float:
         """Write what is due, and return the wall seconds that journaling took.
@@ -44,7 +44,7 @@ class Scribe:
                 with turn():
                     _mark([server.cluster_id for server in watched])
                 touch_all(attended)
-            self._due = self._due or deque(server for server in watched if server.asides)
+            self._due = self._due or deque(server for server in watched if server.trace_buffer)
             if self._due:
                 return self._journal_reads()
         return 0.0
@@ -57,7 +57,7 @@ class Scribe:
         began = monotonic()
         while self._due and monotonic() - began < TURN_MAX:
             with suppress(Cluster.DoesNotExist):
-                self._due.popleft().tell_asides()
+                self._due.popleft().flush_traces()
         return monotonic() - began
 
 

@@ -105,6 +105,6 @@ def admit_client(client: Client, verb: str, pod: Obj, subresource: str, options:
         if subresource != "log" and not node_of(pod):
             raise BadRequest(NO_HOST.format(name=request.name))
     except ApiError as error:
-        server.tell(request, error, stage)
+        server.record_response(request, error, stage)
         raise
-    server.tell(request, {}, stage)
+    server.record_response(request, {}, stage)

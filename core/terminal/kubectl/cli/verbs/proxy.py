@@ -13,7 +13,7 @@ from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.paths import segments
 from core.kubernetes.apiserver.http.resources import Write
 from core.kubernetes.apiserver.http.responses import Answer, of_text
-from core.kubernetes.apiserver.http.router import Door
+from core.kubernetes.apiserver.http.router import Router
 from core.lib.kube.requests import User
 from core.lib.kube.streams import Connection, Open
 from core.lib.language import tr
@@ -73,7 +73,7 @@ class ProxyApplication(KubernetesApplication):
             return await in_thread(partial(self._router.answer, incoming))
 
 
-class ProxyRouter(Door):
+class ProxyRouter(Router):
     """Sends every request to the command's cluster, whatever its path and its headers are."""
 
     def __init__(self, call: Invocation) -> None:

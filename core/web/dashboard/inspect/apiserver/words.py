@@ -1,6 +1,6 @@
 """Whether the API server answers, and what writes wait for."""
 
-from core.kubernetes.apiserver.processing.batcher import PATIENCE
+from core.kubernetes.apiserver.processing.batcher import LEADER_TIMEOUT
 from core.lib.language import tr
 from core.web.dashboard.inspect.apiserver.facts import ApiServer
 from core.web.dashboard.inspect.panel import Why, well, wrong
@@ -24,7 +24,7 @@ def why(server: ApiServer) -> Why:
                 "s and then fails with “etcdserver: request timed out”. If it reached a leader's log, etcd may "
                 "still commit it later.",
                 silence=server.outage.sentence,
-                seconds=PATIENCE,
+                seconds=LEADER_TIMEOUT,
             )
         )
     if not server.has_leader:
@@ -32,7 +32,7 @@ def why(server: ApiServer) -> Why:
             tr(
                 "Why are writes delayed? etcd has no leader right now. A write waits up to {seconds:g} s for a new "
                 "leader to be elected. On a real cluster, a write that was forwarded to the old leader times out.",
-                seconds=PATIENCE,
+                seconds=LEADER_TIMEOUT,
             )
         )
     return well(
