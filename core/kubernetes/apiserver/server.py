@@ -1,8 +1,8 @@
-"""One request after another through the stages, many requests in one transaction.
+"""The entry point of the API server, which executes requests in batches, one transaction for each batch.
 
-`ApiServer` is this process's API server for one cluster. It is stateless but for its watch cache, its memory of
-authorization decisions and the number of its answers. `execute` decides requests of any kind under the cluster's
-lock; `read` answers gets and lists without it. What a single request goes through is in `pipeline`.
+Each process has one `ApiServer` for each cluster. It keeps no state except caches and request counts. `execute` handles
+any request under the cluster's lock, and `read` serves gets and lists without it. The stages of a single request are in
+`processing/pipeline.py`.
 """
 
 import asyncio
@@ -84,9 +84,9 @@ class ApiServer:
     now         virtual time of the cluster
     offset      whole seconds that the clocks of clients are ahead of it
     stopwatch   nanoseconds, for traces
-    watched     whether somebody looks at the cluster, so that requests are journaled
-    watches     those that clients have open at this process's door
-    kubelets    the line to the nodes; without one there are neither logs nor metrics
+    watched     whether a dashboard is open, so that requests are journaled
+    watches     the watches that clients have open in this process
+    kubelets    the connection to the nodes; without one there are neither logs nor metrics
     followed    called every second in which a client follows what happens here
     window      changes kept for watchers that resume, and how many bytes of JSON in them
     webhooks    takes calls to admission webhooks
@@ -148,16 +148,16 @@ class ApiServer:
 
     @property
     def has_conversion_webhooks(self) -> bool:
-        """Whether even a read can wait for a webhook."""
+        """Whether any CustomResourceDefinition has a conversion webhook, which even a read may have to call."""
         return any(has_conversion_webhook(each.object) for each in list(self.cache.objects.get(CRDS, {}).values()))
 
     @property
     def revision(self) -> int:
-        """How far the watch cache has come."""
+        """The etcd revision that the watch cache has reached."""
         return self.cache.revision
 
     def look(self) -> bool:
-        """Take in what other processes committed. Whether the API server is there to be asked."""
+        """Update the watch cache with the commits of other processes. Return whether the API server is available."""
         self.followed()
         try:
             self.followed_cluster = cluster = store.cluster(self.cluster_id)
@@ -171,7 +171,10 @@ class ApiServer:
         return ClockReading(self.now(cluster), self.offset(cluster))
 
     def follow_clock(self, cluster: Cluster) -> Callable[[], ClockReading]:
-        """Return `read_clock` for a stream that starts with this row and follows `tail`, which keeps the row current."""
+        """Return a function that reads the cluster's clock without a query, for a long-running stream.
+
+        The stream must follow `tail`, which keeps the cluster's row current.
+        """
         outdated = self.followed_cluster
 
         def read() -> ClockReading:
@@ -187,9 +190,9 @@ class ApiServer:
     def execute(
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None = None
     ) -> list[Obj | ApiError]:
-        """Answer each request, in order; a failed one does not disturb the others. Objects are shared: do not mutate.
+        """Execute the requests in order, and return an object or an error for each. Do not mutate the objects.
 
-        `also` runs first inside each transaction; what it raises abandons the transaction.
+        `also` runs at the start of each transaction. If it raises an exception, the transaction is rolled back.
         """
         answers: list[Obj | ApiError] = []
         for start in range(0, max(len(requests), 1), self.batch_max):
@@ -199,7 +202,7 @@ class ApiServer:
     def follow_up(
         self, writes: Sequence[Awaited], also: Callable[[Transaction], None] | None = None
     ) -> list[Obj | ApiError]:
-        """Answer each waiting write again, with the same object while it has to go on waiting."""
+        """Poll writes that wait for etcd or a webhook. Return each one's response, or a placeholder if it still waits."""
         answers: dict[Awaited, Obj | ApiError] = {}
         if commits := [write for write in writes if isinstance(write, InFlight)]:
             answers.update(zip(commits, self._follow_commits(commits, also), strict=True))
@@ -210,7 +213,7 @@ class ApiServer:
     def _follow_webhooks(
         self, waits: Sequence[WebhookWait], also: Callable[[Transaction], None] | None
     ) -> dict[Awaited, Obj | ApiError]:
-        """Decide those requests again whose calls have ended."""
+        """Run the requests whose webhook calls have ended again, and return their responses."""
         self.webhooks.poll([call for wait in waits for call in wait.calls])
         now = self.now(store.cluster(self.cluster_id))
         self.webhooks.cancel([call for wait in waits if now >= wait.check_at for call in wait.calls])
@@ -225,7 +228,7 @@ class ApiServer:
     def _follow_commits(
         self, writes: Sequence[InFlight], also: Callable[[Transaction], None] | None
     ) -> list[Obj | ApiError]:
-        """Let etcd catch up, and answer each write again. One that lost a race and has no precondition is decided anew."""
+        """Advance etcd, and return each pending write's response. Retry one that has a conflict but no precondition."""
         with self.group.transaction() as transaction:
             if also is not None:
                 also(transaction)
@@ -244,7 +247,7 @@ class ApiServer:
         """Answer a get or list from the watch cache, without the cluster's lock. Objects are shared: do not mutate."""
         newest = self._newest_if_healthy()
         if newest is None and request.wants_newest and not self._is_confirmed():
-            return StoreTimeout(is_untouched=True)  # a try, of which whoever gives up tells
+            return StoreTimeout(is_untouched=True)  # the caller records it when it stops retrying
         trace = Trace(request, self.stopwatch)
         answer: Obj | ApiError
         self.cache.catch_up(newest)
@@ -263,12 +266,12 @@ class ApiServer:
         return answer
 
     def record_response(self, request: Request, answer: Obj | ApiError, at: Stage) -> None:
-        """Count and tell a request that the door answered by itself, or refused at the stage `at`."""
+        """Count, audit and trace a request that was served outside the pipeline, or rejected at the stage `at`."""
         trace = Trace(request, self.stopwatch, at=at)
         self._buffer_trace(trace, answer)
 
     def flush_traces(self) -> None:
-        """Journal what was answered without a transaction, for whoever watches and would hear of it only with the next write."""
+        """Journal the buffered traces of reads now, so that an open dashboard need not wait for the next write."""
         if self.trace_buffer:
             with self.group.transaction() as transaction:
                 self.trace_buffer.flush(transaction, watched=self.watched(transaction.cluster))
@@ -328,7 +331,7 @@ class ApiServer:
         return opened
 
     def poll(self, watch: Watch, room: int) -> list[dict[str, Any]]:
-        """As `Watch.poll`; whoever looks at the cluster is told who heard of it. It blocks while a webhook converts."""
+        """Return a watch's next events, and record their delivery for the dashboard. A conversion webhook blocks this."""
         with converting(partial(convert_with, self._call_now)) if uses_webhook(watch.row) else nullcontext():
             before, found = watch.woken, watch.poll(room)
         if watch.woken is not None and watch.woken is not before:
@@ -343,8 +346,10 @@ class ApiServer:
         return [call.outcome for call in calls if call.outcome is not None]
 
     def authenticate(self, headers: Mapping[str, str], wall: float, certificate: str = "") -> User:
-        """Who sends these headers, or shows this client certificate (PEM, approved of by TLS); `wall` is the wall clock's
-        seconds since the Unix epoch. Raises Unauthorized."""
+        """Return the user that the headers or the client certificate identify. Raises Unauthorized.
+
+        `certificate` is PEM text that TLS has verified. `wall` is the wall clock, in seconds since the Unix epoch.
+        """
         cluster = store.cluster(self.cluster_id)
         self.cache.catch_up(cluster.revision)
         user = by_certificate(cluster, certificate) or authenticate(
@@ -357,7 +362,7 @@ class ApiServer:
     def _answer(
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None, attempt: int = 0
     ) -> list[Obj | ApiError]:
-        """Answer one batch. Between its transactions, do the work that deferred requests wait for."""
+        """Return the responses to one batch. Webhooks and users' expressions run between its transactions."""
         answers, steps = self._run_transaction(requests, also, attempt), BATCH_STEPS
         waiting = requests[len(answers) :]
         waits: dict[int, WebhookWait] = {}
@@ -378,7 +383,7 @@ class ApiServer:
         return answers
 
     def _call_webhooks(self, requests: Sequence[Request]) -> dict[int, WebhookWait]:
-        """Begin the calls that requests need. Return, by the `id` of the request, those that have to wait."""
+        """Start the requests' pending webhook calls. Return a placeholder for each request that must wait, by its `id`."""
         asked = [
             (request, calls)
             for request in requests
@@ -402,9 +407,9 @@ class ApiServer:
     def _run_transaction(
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None, attempt: int
     ) -> list[Obj | ApiError]:
-        """Decide the requests under the cluster's lock, commit their changes at once, and answer them.
+        """Run the requests under the cluster's lock, commit their writes together, and return the responses.
 
-        There are no answers from the first deferred request on.
+        The result ends before the first request that needs work outside the transaction.
         """
         with self.group.transaction() as transaction:
             if also is not None:
@@ -466,8 +471,7 @@ class ApiServer:
         return self.cache.revision >= revision
 
     def catch_up_store(self, also: Callable[[Transaction], None]) -> float | None:
-        """Let the store's own time pass: elections, heartbeats of an unsettled group. In how many virtual seconds there is
-        more to come; None: nothing is, until somebody breaks or heals something."""
+        """Run etcd's due Raft ticks. Return the virtual seconds until it needs more, or None if it needs none."""
         with self.group.transaction() as transaction:
             also(transaction)
             wait = transaction.wait
@@ -475,13 +479,13 @@ class ApiServer:
         return wait
 
     def _publish(self, transaction: Transaction, stored: dict[int, Obj] | None = None) -> None:
-        """Put what was committed into the cache, and tell the world if anything happened."""
+        """Apply a committed transaction to the watch cache, and notify all processes if it changed anything."""
         self.cache.apply(transaction.changes, stored)
         if transaction.changes or transaction.journal:
             announce(transaction)
 
     def conclude(self, request: Request, answer: ApiError) -> None:
-        """A request that waited is not tried again, and answered as its last try was: told to whom it was told to wait."""
+        """Count, audit and journal the final error of a request that has waited and is no longer retried."""
         self.audit.add(Trace(request, message=answer.message), answer)
         self.counts.add(request, answer, self.now(store.cluster(self.cluster_id)))
         waiting = request.waiting
@@ -492,8 +496,7 @@ class ApiServer:
         self._publish(transaction)
 
     def _finish(self, transaction: Transaction, decisions: Sequence[Decision], again: Sequence[Decision]) -> None:
-        """Complete the traces with what was answered, count that, and journal it while somebody watches; but not those of
-        `again`, which are decided anew."""
+        """Complete the requests' traces, and count, audit and journal them. Skip those in `again`, which are retried."""
         self.trace_buffer.flush(transaction, watched=self.watched(transaction.cluster))
         answered = []
         for decision in decisions:

@@ -1,9 +1,14 @@
 """etcd, with simulated members that run the real Raft algorithm.
 
-A `Transaction` works on one cluster. It loads the members (`roster`, `members`), ticks Raft up to the virtual
-time (`ticking`), proposes a batch of writes, and delivers messages until none is due (`wires`). It then applies the
+A `Transaction` works on one cluster. It loads the members (`member_store`, `members`), ticks Raft up to the virtual time
+(`ticker`), proposes a batch of writes, and delivers messages until none is due (`transport`). It then applies the
 entries that a quorum has stored (`keyspace`, `mvcc`, `history`). All of this commits atomically. `raft/` is the
 consensus algorithm, without I/O. `membership`, `space` and `restore` are the operations of an administrator.
+
+Upstream: `server/etcdserver` and `server/storage/mvcc` in etcd-io/etcd. Here, a member is a database row instead of a
+process, and all members share one copy of the keys, in SQL instead of bbolt. There is no gRPC API, and there are no
+leases. Each write compares and changes one key. A `Transaction` is a database transaction, not etcd's `Txn`. While the
+members are in sync and no fault can disturb them, the cluster is *settled*, and heartbeats are not simulated.
 
 An import contract limits this package to the API server, the faults, the engine and the processes.
 

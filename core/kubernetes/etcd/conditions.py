@@ -19,7 +19,8 @@ HEALTHY_LINK = Link()
 
 @dataclass(frozen=True)
 class Conditions:
-    """
+    """The effects of the active faults on the links, disks and elections of an etcd cluster.
+
     cut        the directions in which no message arrives
     impaired   the other directions that delay, reorder or lose messages
     fsync      virtual seconds for one fsync, of the members that have a slow disk
@@ -44,7 +45,7 @@ class Conditions:
         return bool(self.impaired or self.fsync) or is_one_way or (bool(self.cut) and not self.pre_vote)
 
     def link(self, sender: int, receiver: int) -> Link:
-        """Return what happens to a message that is not cut off."""
+        """Return the delay, jitter and loss of the link from one member to another. Partitions are in `cut`."""
         return self.impaired.get((sender, receiver), HEALTHY_LINK)
 
     def response_time(self, leader: int, follower: int) -> float:
@@ -53,12 +54,12 @@ class Conditions:
 
 
 def conditions_now(cluster_id: int, members: Sequence[Member]) -> Conditions:
-    """Read the active faults."""
+    """Read the cluster's active faults from the database, and return their effects on `members`."""
     return conditions_of(members, _active(cluster_id))
 
 
 def conditions_of(members: Sequence[Member], faults: Iterable[Fault]) -> Conditions:
-    """Return what `faults` mean for `members`."""
+    """Return the effects of `faults` on the links, disks and elections of `members`."""
     faults = list(faults)
     if not faults:
         return Conditions()

@@ -1,4 +1,4 @@
-"""Who hears whom, and what follows from it: whether a majority can meet, and whether time would change anything.
+"""Determines which etcd members can reach each other, who leads, whether there is a quorum, and whether all are in sync.
 
 These are pure functions over the members and their `Conditions`. `raft.quorum` defines a majority.
 """
@@ -16,26 +16,29 @@ ELECTION_TIMEOUT = ELECTION_TICKS * TICK
 
 
 def are_connected(one: Member, other: Member, cut: Collection[Direction]) -> bool:
-    """Whether two members run and hear each other, in both directions."""
+    """Return whether both members are running and can reach each other in both directions."""
     return one.runs and other.runs and (one.id, other.id) not in cut and (other.id, one.id) not in cut
 
 
 def committed_configuration(members: Sequence[Member]) -> Configuration:
-    """Who belongs to the group now: by the newest change that any of them knows to be committed."""
+    """Return the cluster's voters and learners, according to the member with the highest commit index."""
     newest = max((member.log for member in members), key=lambda log: log.commit, default=None)
     return newest.configuration if newest is not None else Configuration()
 
 
 def voter_states(members: Sequence[Member], conditions: Conditions) -> dict[int, Voter]:
-    """What of each voter decides who can be elected, by id. Learners decide nothing."""
+    """Return the state that decides elections (reachable peers, log and term) for each voting member, by ID."""
     ids = committed_configuration(members).voters
     voters = [member for member in members if member.id in ids]
     return {member.id: _voter_state(member, voters, conditions) for member in voters}
 
 
 def _voter_state(member: Member, voters: Sequence[Member], conditions: Conditions) -> Voter:
-    """A new leader steps down unless a majority responds within one election timeout. An established leader gets a steady
-    stream of responses however long the delay is, but none from a member that waits for its disk."""
+    """Return a member's log position and term, the voters that it reaches, and which of them respond too slowly.
+
+    A new leader steps down unless a majority responds within one election timeout. An established leader gets a steady
+    stream of responses however long the delay is, but none from a member that waits for its disk.
+    """
     hears = frozenset(other.id for other in voters if are_connected(member, other, conditions.cut))
     peers = hears - {member.id} if conditions.is_timed and not conditions.is_held else ()
     slow = frozenset(id for id in peers if conditions.response_time(member.id, id) >= ELECTION_TIMEOUT)
@@ -51,7 +54,7 @@ def _voter_state(member: Member, voters: Sequence[Member], conditions: Condition
 
 
 def leader_of(members: Sequence[Member]) -> Member | None:
-    """Whom a client finds: the running leader of the newest term. It may be one that lost its majority."""
+    """Return the running leader with the highest term, or None. That leader may have lost its majority."""
     leading = [member for member in members if member.runs and member.leads]
     return leading[0] if len(leading) == 1 else max(leading, key=attrgetter("hard_state.term"), default=None)
 
@@ -71,22 +74,22 @@ def working_leader(members: Sequence[Member], conditions: Conditions) -> Member 
 
 
 def has_quorum(members: Sequence[Member], conditions: Conditions) -> bool:
-    """Whether a majority has a leader or can elect one: enough members run, remember, and reach each other in time."""
+    """Return whether a majority of the voters has a leader or can elect one."""
     return can_elect(voter_states(members, conditions))
 
 
 def is_settled(members: Sequence[Member], conditions: Conditions) -> bool:
-    """Whether time would change nothing: the members are in sync, and no message is in flight or could upset them."""
+    """Return whether Raft ticks can be skipped: the members are in sync, and no message or fault can change that."""
     return not conditions.needs_heartbeats and not has_messages(members) and is_in_sync(members, conditions.cut)
 
 
 def has_messages(members: Sequence[Member]) -> bool:
-    """Whether a message is in flight."""
+    """Return whether any Raft message is in flight between the members."""
     return any(map(attrgetter("inbox"), members))
 
 
 def is_in_sync(members: Sequence[Member], cut: Collection[Direction]) -> bool:
-    """Whether all that reach the leader follow it and hold its log, and nobody else leads."""
+    """Return whether there is exactly one leader, it reaches a majority, and every member it reaches has its whole log."""
     leading = [member for member in members if member.runs and member.leads]
     if len(leading) != 1:
         return False
@@ -104,5 +107,5 @@ def is_in_sync(members: Sequence[Member], cut: Collection[Direction]) -> bool:
                 return False
             in_sync += member.id in leader_raft.voters
         elif member.runs and raft.leader == leader.id:
-            return False  # it waits for a leader that it cannot hear, and will notice
+            return False  # it cannot reach its leader, so its election timer will expire
     return in_sync >= needed(len(leader_raft.voters))

@@ -1,6 +1,6 @@
-"""How long members wait for a leader before one stands for election: what the arcs round them show, and why who won did.
+"""Reports the members' election timers, so that the dashboard can draw them and explain who won an election.
 
-Whose time-out runs out first stands first, and mostly wins: they are drawn at random so that it is one alone (§5.2).
+The member whose timeout expires first campaigns first, and usually wins. Random timeouts make ties rare (§5.2).
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -13,14 +13,16 @@ from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import ELECTION_TICKS
 
 Timer = dict[str, float]
-"""`of` so many virtual seconds. Either it `ends` at a moment unless a leader is heard, or it stands with so many `left`."""
+"""A timeout `of` some virtual seconds. A running timer has the time at which it `ends`, a stopped one the seconds `left`."""
 
 
 def timer_of(member: Member, *, is_led: bool, is_ticking: bool) -> Timer | None:
-    """The time-out of a member that runs and may stand; of a leader, after which it counts who still answers.
+    """Return a member's election timer for display, or the CheckQuorum timer of a leader that has lost its majority.
 
-    is_led   whether it hears its leader, whose heartbeats begin the time-out anew at each tick, or leads a majority
-    passes   whether time passes for the group
+    The result is None for a healthy leader, and for a member that is not running or cannot campaign.
+
+    is_led       whether its leader's heartbeats reset the timer at each tick, or it leads a majority itself
+    is_ticking   whether the members' timers are advancing
     """
     raft = member.raft
     if raft is None or not member.runs or raft.ticks_until_timeout is None or (member.leads and is_led):
@@ -34,7 +36,7 @@ def timer_of(member: Member, *, is_led: bool, is_ticking: bool) -> Timer | None:
 
 
 def hears_leader(member: Member, members: Sequence[Member], cut: Collection[Direction]) -> bool:
-    """Whether heartbeats of the leader that it follows arrive."""
+    """Return whether a member receives the heartbeats of the leader that it follows."""
     leader = next(
         (one for one in members if member.raft is not None and one.id == member.raft.leader != member.id), None
     )
@@ -44,12 +46,12 @@ def hears_leader(member: Member, members: Sequence[Member], cut: Collection[Dire
 
 
 def seconds(ticks: int) -> float:
-    """How long so many ticks take."""
+    """Convert Raft ticks to virtual seconds."""
     return round(ticks * TICK, 1)
 
 
 class ElectionTimer(NamedTuple):
-    """Of one member: its whole time-out and what is left of it, in ticks; for how many seconds it has heard no leader."""
+    """A member's election `timeout` and the part that is `left`, in ticks, and the seconds since it heard from a leader."""
 
     timeout: int
     left: int
@@ -57,7 +59,7 @@ class ElectionTimer(NamedTuple):
 
 
 def election_timers(members: Sequence[Member], now: float) -> dict[int, ElectionTimer]:
-    """Of all that may stand, by id."""
+    """Return the election timer of each running member that can campaign, by member ID."""
     return {
         member.id: ElectionTimer(
             member.raft.timeout, member.raft.ticks_until_timeout, 0.0 if member.heard is None else now - member.heard
@@ -74,8 +76,11 @@ def elected(
     cut: Collection[Direction],
     now: float,
 ) -> Elected:
-    """Describe the election that `winner` just won. `before` has the timers before the tick in which it stood. It is empty
-    if the election took time, or no timeout started it."""
+    """Return the journal event for the election that `winner` has just won.
+
+    `before` has the timers before the tick in which it campaigned. It is empty if the election took time, or if no
+    timeout started it.
+    """
     raft = winner.raft
     assert raft is not None
     voters = tuple(members[id].name for id, granted in sorted(raft.votes.items()) if granted and id in members)
@@ -84,7 +89,7 @@ def elected(
         return Elected(winner.name, raft.term, total=len(raft.voters), voters=voters, silence=silence)
     heard = {members[id].name: one for id, one in before.items() if are_connected(winner, members[id], cut)}
     alike = [(name, one) for name, one in heard.items() if one.timeout - one.left == own.timeout - own.left]
-    waits = [Waited(name, seconds(one.timeout)) for name, one in alike]  # who stood in vain meanwhile waits anew
+    waits = [Waited(name, seconds(one.timeout)) for name, one in alike]  # only timers that started with the winner's
     return Elected(
         winner.name,
         raft.term,

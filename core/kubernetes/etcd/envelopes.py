@@ -1,4 +1,4 @@
-"""A Raft message in flight, and the form in which its receiver's row stores it."""
+"""A Raft message in flight, and its JSON form, which is stored in the database row of the receiving member."""
 
 from dataclasses import astuple
 from typing import Any, NamedTuple
@@ -9,7 +9,10 @@ INBOX_MAX = 256  # messages in flight to one member; like etcd, a sender drops w
 
 
 class Envelope(NamedTuple):
-    """`leaves` is the virtual time at which the sender's fsync ends, and `due` that at which the message arrives."""
+    """A Raft message in flight, with its ID and delivery times.
+
+    `leaves` is the virtual time at which the sender's fsync ends, and `due` that at which the message arrives.
+    """
 
     id: int
     leaves: float
@@ -17,14 +20,14 @@ class Envelope(NamedTuple):
     message: Message
 
     def stored(self) -> list[Any]:
-        """Return it as JSON values."""
+        """Serialize the envelope as a list of JSON values."""
         *fields, _ = astuple(self.message)
         configurations = [(index, *held) for index, held in self.message.configurations]
         return [self.id, self.leaves, self.due, *fields, configurations]
 
     @classmethod
     def restored(cls, stored: list[Any]) -> "Envelope":
-        """Reverse `stored`."""
+        """Deserialize an envelope from the list that `stored` returned."""
         id, leaves, due, kind, *fields, configurations = stored
         message = Message(Type(kind), *fields)
         message.entries = tuple((term, first, last) for term, first, last in message.entries)

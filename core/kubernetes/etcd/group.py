@@ -11,12 +11,12 @@ from core.models.store import store
 
 
 def unwatched(cluster: Cluster) -> bool:
-    """Return False: the default for a caller that serves no dashboard."""
+    """Report that no dashboard is open for the cluster. This is the default `watched` callback of a `Group`."""
     return False
 
 
 class Group:
-    """Opens transactions, and caches the members and the key index between them.
+    """The Raft group of one cluster. It opens transactions, and caches the members and the key index between them.
 
     now       returns the cluster's virtual time
     watched   returns whether a dashboard is open, so that messages and commits are journaled
@@ -35,7 +35,7 @@ class Group:
 
     @contextmanager
     def transaction(self) -> Iterator[Transaction]:
-        """Run one transaction. An exception rolls it back. Raises Cluster.DoesNotExist."""
+        """Lock the cluster and yield a transaction, which an exception rolls back. Raises Cluster.DoesNotExist."""
         can_cache = not store.is_nested
         index = self._index if can_cache and store.in_slice else None
         try:

@@ -1,6 +1,6 @@
-"""What each member can do for its own clients. Health checks, etcdctl and the API server's requests all read it here.
+"""Whether each etcd member can serve its clients. Health checks, etcdctl and the API server all use this module.
 
-It follows from the same majority as the quorum gauge, so an election alone makes no member unhealthy.
+Health depends on whether a quorum is possible (`quorum_state`), so an election alone makes no member unhealthy.
 """
 
 from collections.abc import Sequence

@@ -1,8 +1,8 @@
-"""The history of a cluster in SQL: a row of `core_revision` for each Raft entry, which gets its revision when it is applied.
+"""Stores and queries the revision history of etcd's keys. The table `core_revision` has one row for each Raft entry.
 
-An entry is stored once, named by (index, term), whichever members hold it. While no majority confirmed it, it has no
-revision: it may still be applied, or lose to another. Applied rows are the old versions of every key, readable until they
-are compacted away.
+An entry is stored once, identified by its term and index, however many members hold it. It gets a revision when it is
+applied. Until then, it can still be committed, or be overwritten by another leader's entry. The applied rows are the
+versions of the keys, which clients can read until they are compacted.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -42,7 +42,7 @@ CHUNK = 500  # revisions in one statement
 
 
 def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> None:
-    """Write what was applied. An entry that was appended in an earlier transaction has its row already."""
+    """Store applied entries with their revisions. An entry that was stored while uncommitted has its row updated."""
     store.write(
         REVISIONS,
         [
@@ -53,12 +53,12 @@ def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> N
 
 
 def write_uncommitted(cluster_id: int, entries: Iterable[Entry], now: float) -> None:
-    """Write what was appended to some log and is not confirmed yet."""
+    """Store entries that a leader has appended but not yet committed. They have no revision."""
     store.write(REVISIONS, [_row(cluster_id, entry, None, 0, 0, 0, now) for entry in entries])
 
 
 def write_empty(cluster_id: int, names: Iterable[EntryId], now: float) -> None:
-    """Write the entries without an operation, by which leaders open their terms."""
+    """Store entries that change no key, such as the no-op entry with which a leader starts its term."""
     store.write(
         REVISIONS,
         [(cluster_id, term, index, 0, None, "", "", None, None, 0, 0, 0, "", 0, now) for term, index in names],
@@ -66,7 +66,7 @@ def write_empty(cluster_id: int, names: Iterable[EntryId], now: float) -> None:
 
 
 def delete_unapplied(cluster_id: int, applied: int) -> None:
-    """Delete what was appended up to the index `applied`, and lost there to another entry or failed to compare."""
+    """Delete the writes up to log index `applied` that never took effect: overwritten entries and failed comparisons."""
     with connection.cursor() as cursor:
         cursor.execute(
             "DELETE FROM core_revision WHERE cluster_id = %s AND revision IS NULL AND key <> '' AND \"index\" <= %s",
@@ -75,7 +75,10 @@ def delete_unapplied(cluster_id: int, applied: int) -> None:
 
 
 def compact(cluster: Cluster, revision: int) -> None:
-    """From now on no client can read what was before `revision`. Raises CompactedError."""
+    """Mark the revisions before `revision` as compacted, so that clients cannot read them. Raises CompactedError.
+
+    The rows remain for the dashboard's timeline until `purge` deletes them.
+    """
     if revision <= cluster.compacted or revision > cluster.revision:
         raise CompactedError(revision, cluster.compacted)
     cluster.compacted = revision
@@ -83,7 +86,7 @@ def compact(cluster: Cluster, revision: int) -> None:
 
 
 def purge(cluster: Cluster, revision: int) -> None:
-    """Delete the versions that no look back to `revision` or later can find; only what is compacted."""
+    """Delete the key versions that no read at `revision` or later needs. `revision` must already be compacted."""
     assert cluster.forgotten < revision <= cluster.compacted
     with connection.cursor() as cursor:
         cursor.execute(
@@ -99,7 +102,7 @@ def purge(cluster: Cluster, revision: int) -> None:
 def _row(
     cluster_id: int, entry: Entry, revision: int | None, previous: int, created: int, version: int, time: float
 ) -> tuple[Any, ...]:
-    """Return the values of COLUMNS."""
+    """Return the `core_revision` row for an entry, in the order of COLUMNS."""
     op = entry.op
     value = None if op.value is None else op.value.decode()
     return (
@@ -112,7 +115,7 @@ def _row(
 
 
 def uncommitted_ops(cluster_id: int, after: int, last: int) -> dict[EntryId, Op]:
-    """The operations of earlier transactions that nobody could confirm then, among the entries after `after` up to `last`."""
+    """Return the stored operations that are not applied yet and have a log index in (`after`, `last`]."""
     with connection.cursor() as cursor:
         cursor.execute(
             'SELECT term, "index", key, value, expected, resource, actor, cause FROM core_revision'
@@ -123,7 +126,7 @@ def uncommitted_ops(cluster_id: int, after: int, last: int) -> dict[EntryId, Op]
 
 
 def applied_entry(cluster_id: int, name: EntryId) -> Change | None:
-    """Return the change that an entry made, or None if it has made none."""
+    """Return the change that the Raft entry with this term and index made, or None if it has made none."""
     with connection.cursor() as cursor:
         cursor.execute(
             f'SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND term = %s AND "index" = %s'
@@ -135,7 +138,7 @@ def applied_entry(cluster_id: int, name: EntryId) -> Change | None:
 
 
 def changes_since(cluster_id: int, revision: int, limit: int = 100_000) -> list[Change]:
-    """Applied changes after `revision`, oldest first; of what is compacted nothing, though it is kept to look back at."""
+    """Return the changes after `revision`, oldest first, leaving out compacted ones."""
     with prepared_cursor() as cursor:
         cursor.execute(
             f"SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND revision > %s AND revision >="
@@ -146,7 +149,7 @@ def changes_since(cluster_id: int, revision: int, limit: int = 100_000) -> list[
 
 
 def kept_since(cluster_id: int, revision: int, limit: int) -> list[Change]:
-    """As `changes_since`, but for people who look back: what is compacted too."""
+    """Return the changes after `revision`, oldest first, including compacted ones that are still stored."""
     with connection.cursor() as cursor:
         cursor.execute(
             f"SELECT {CHANGE_COLUMNS} FROM core_revision WHERE cluster_id = %s AND revision > %s ORDER BY revision LIMIT %s",
@@ -156,7 +159,7 @@ def kept_since(cluster_id: int, revision: int, limit: int) -> list[Change]:
 
 
 def newest_versions(cluster_id: int, revision: int) -> list[tuple[str, int]]:
-    """Every key that was ever written by `revision`, with its newest revision then. All of it is in an index."""
+    """Return each key with its latest revision as of `revision`, including deleted keys. The query reads only an index."""
     with connection.cursor() as cursor:
         cursor.execute(
             "SELECT key, MAX(revision) FROM core_revision WHERE cluster_id = %s AND key > '' AND revision <= %s"
@@ -168,7 +171,7 @@ def newest_versions(cluster_id: int, revision: int) -> list[tuple[str, int]]:
 
 
 def values_of(cluster_id: int, revisions: Sequence[int]) -> Iterator[tuple[str, int, bytes]]:
-    """Key, revision and value of what was written at `revisions`, but for deletions."""
+    """Yield the key, revision and value of the writes at `revisions`, skipping deletions."""
     with connection.cursor() as cursor:
         for start in range(0, len(revisions), CHUNK):
             some = revisions[start : start + CHUNK]
@@ -181,7 +184,7 @@ def values_of(cluster_id: int, revisions: Sequence[int]) -> Iterator[tuple[str, 
 
 
 def get(cluster: Cluster, key: str, revision: int | None = None) -> Change | None:
-    """The version of `key` at `revision` (None: now). Raises CompactedError."""
+    """Return the version of `key` at `revision` (default: the latest), or None if it has none. Raises CompactedError."""
     found, _ = range_at(cluster, key, revision, exact=True)
     return found[0] if found else None
 
@@ -189,9 +192,10 @@ def get(cluster: Cluster, key: str, revision: int | None = None) -> Change | Non
 def range_at(
     cluster: Cluster, prefix: str, revision: int | None = None, *, limit: int = 0, after: str = "", exact: bool = False
 ) -> tuple[list[Change], int]:
-    """The live keys that start with `prefix` (or are it) at `revision`, by key; and how many there are after `after`.
+    """Return the keys that start with `prefix` at `revision`, sorted, and their count regardless of `limit`.
 
-    limit   at most so many (0: all); go on with `after` set to the last key seen and the same revision
+    This is etcd's Range. With `exact`, the key must equal `prefix`. A `limit` of 0 returns all keys. For the next page,
+    pass the last key as `after`, and the same revision. Raises CompactedError.
     """
     at = cluster.revision if revision is None else revision
     if at < cluster.compacted:
@@ -219,7 +223,7 @@ def _change(row: tuple[Any, ...]) -> Change:
 
 
 def _stored_op(key: str, value: str | None, expected: int | None, resource: str, actor: str, cause: int) -> Op:
-    """The columns of `ClusterObject` are in the object itself; the last part of the key is its name."""
+    """Rebuild an operation from its database row. The name, namespace and UID come from the object's metadata."""
     meta: dict[str, Any] = orjson.loads(value)["metadata"] if value is not None else {}
     name = meta.get("name", key.rsplit("/", 1)[-1])
     encoded = None if value is None else value.encode()

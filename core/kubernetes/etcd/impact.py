@@ -1,4 +1,4 @@
-"""What slow or lossy links, slow disks and held messages mean for a write, as the quorum gauge and *why* report it."""
+"""Estimates how slow or lossy links, slow disks and held Raft messages affect writes, for display on the dashboard."""
 
 from collections.abc import Sequence
 from typing import TypedDict
@@ -16,7 +16,8 @@ UNRELIABLE = noted("lost or late messages can delay writes")
 
 
 class Slowdown(TypedDict):
-    """
+    """The effect of impaired links and disks on a write to etcd.
+
     seconds        the least virtual time that a commit takes; 0 without a leader
     members        the leader and the fastest followers that complete its majority
     is_unreliable  a link between these loses or reorders messages
@@ -49,7 +50,7 @@ def slowdown(members: Sequence[Member], conditions: Conditions) -> Slowdown | No
 
 
 def quorum_with_caveat(members: Sequence[Member], conditions: Conditions) -> QuorumState:
-    """Return the verdict on the quorum, with its caveat."""
+    """Return the state of the quorum, with a warning if held messages or impaired links or disks delay writes."""
     found = quorum_state_of(voter_states(members, conditions))
     if conditions.is_held:
         return found._replace(caveat=HELD)

@@ -18,7 +18,10 @@ JOURNAL = Table("core_journalentry", WRITE, key=itemgetter(0, 1))
 
 
 class JournalWriter:
-    """`time` is the virtual time of what is recorded now: while a group catches up, that of each tick."""
+    """Collects the journal events of one transaction, and writes them when it ends.
+
+    `time` is the virtual time that the next event gets. While Raft runs overdue ticks, it is the time of the tick.
+    """
 
     def __init__(self, cluster: Cluster, time: float) -> None:
         self.cluster = cluster
@@ -32,7 +35,7 @@ class JournalWriter:
         return bool(self._rows or self._pack)
 
     def record(self, happening: JournalEvent) -> None:
-        """Give it the next number."""
+        """Add an event to the journal, with the cluster's next sequence number."""
         if happening.packed:
             self.record_packed(happening.kind, happening.to_wire())
             return
@@ -43,7 +46,10 @@ class JournalWriter:
         self._rows.append((cluster.pk, cluster.journal_seq, self.time, cluster.revision, happening.kind, actor, data))
 
     def record_packed(self, kind: str, data: dict[str, Any]) -> None:
-        """Record an event of a packed kind from its JSON form, which is five times cheaper than building the object."""
+        """Add a frequent event, such as a Raft message, which shares a database row with adjacent events of its kind.
+
+        `data` is the event's JSON form, which is five times cheaper to build than the object.
+        """
         shared = (self.time, self.cluster.revision, kind)
         if self._pack and shared != self._shared:
             self._close_pack()
@@ -52,7 +58,7 @@ class JournalWriter:
         self._shared, self._last = shared, self.cluster.journal_seq
 
     def save(self) -> None:
-        """Store the entries."""
+        """Write the collected journal events to the database."""
         if self._pack:
             self._close_pack()
         store.write(JOURNAL, self._rows)

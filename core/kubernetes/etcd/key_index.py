@@ -13,7 +13,10 @@ CHANGES = f"SELECT {COLUMNS} FROM core_revision WHERE cluster_id = %s AND revisi
 
 
 class KeyIndex:
-    """The versions of all keys of one cluster, in memory. A slice needs it, because its writes are not stored yet."""
+    """An in-memory index of the current version of each key in one cluster.
+
+    A worker needs it while it buffers its writes, because the database does not have them yet.
+    """
 
     def __init__(self) -> None:
         self._versions: dict[str, Version] = {}
@@ -26,7 +29,7 @@ class KeyIndex:
         return {key: self._versions[key] for key in keys if key in self._versions}
 
     def apply(self, change: Change) -> None:
-        """Take in the next revision."""
+        """Update the index with the change that has the next revision."""
         self._set(change.key, Version(change.revision, change.create_revision, change.version))
         self._revision = change.revision
 

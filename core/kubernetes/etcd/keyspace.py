@@ -1,8 +1,8 @@
-"""The key space of a cluster within one transaction: what Raft committed is applied to it, in order and once.
+"""etcd's state machine: applies committed Raft entries to the keys, in order and exactly once.
 
-All members hold the same entries up to their commits, so one key space stands for all of theirs: `applied` is as far as the
-newest of them. An entry's operation is at hand when it was proposed in this transaction; one of an earlier transaction, which no
-majority could confirm then, is read back. `ClusterObject` rows are the newest version of each key, `history` has all.
+All members hold the same committed entries, so they share one key space, which follows the highest commit index.
+Operations that the current transaction proposed are in memory. Those that an earlier transaction could not commit are
+read from the database. `ClusterObject` rows hold the latest version of each key, and `history` holds all versions.
 """
 
 from collections.abc import Mapping, Sequence
@@ -29,7 +29,10 @@ OBJECTS = Table(
 
 
 class KeySpace:
-    """`changes` is all that was applied within the transaction, oldest first."""
+    """Applies committed entries to a cluster's keys during one transaction.
+
+    `applied` is the index of the last applied entry, and `changes` lists this transaction's changes, oldest first.
+    """
 
     def __init__(self, cluster: Cluster, now: float, applied: int, index: KeyIndex | None = None) -> None:
         self.cluster = cluster
@@ -41,21 +44,24 @@ class KeySpace:
         self._outcomes: dict[EntryId, Outcome] = {}
 
     def add_proposals(self, run: Run, ops: Sequence[Op]) -> None:
-        """The leader has appended `ops` as the entries of `run`."""
+        """Remember the operations that the leader appended as the entries of `run`, to apply them once they commit."""
         self._proposed.update(zip(_entry_ids(run), ops, strict=True))
 
     def outcomes(self, run: Run) -> list[Outcome]:
-        """What became of the entries of `run`; TIMEOUT: no majority has confirmed it."""
+        """Return the outcome of each log entry in `run`. An entry that is not committed gets `Failure.TIMEOUT`."""
         return [self._outcomes.get(id, Failure.TIMEOUT) for id in _entry_ids(run)]
 
     def apply(self, log: Log, logs: Sequence[Log]) -> None:
-        """Apply what is committed in `log` and was not applied yet. A lost entry is kept while one of `logs` may show it."""
+        """Apply the committed entries of `log` that are not applied yet.
+
+        `logs` are the logs of all members. An overwritten entry stays in the database while one of them may hold it.
+        """
         ids = [id for run in log.slice(self.applied + 1, log.commit) for id in _entry_ids(run)]
         late: dict[EntryId, Op] = {}
         if not all(map(self._proposed.__contains__, ids)):
             late = history.uncommitted_ops(self.cluster.pk, self.applied, log.commit)
         self.applied = log.commit
-        # A no-op, by which a leader opened its term, is nobody's operation.
+        # The no-op entry that starts a leader's term has no operation.
         self._apply_entries([Entry(*id, op) for id in ids if (op := self._proposed.pop(id, None) or late.get(id))])
         if late:
             undecided = (each.commit for each in logs if each.last_index > each.commit)
@@ -83,7 +89,7 @@ class KeySpace:
             _write_newest(cluster.pk, newest)
 
     def save(self) -> None:
-        """Keep what was proposed and not confirmed: a majority may still be found for it."""
+        """Store the proposals that are not committed yet, because a later transaction may still commit them."""
         if self._proposed:
             history.write_uncommitted(self.cluster.pk, (Entry(*id, op) for id, op in self._proposed.items()), self.now)
 
@@ -94,7 +100,7 @@ def _entry_ids(run: Run) -> list[EntryId]:
 
 
 def _write_newest(cluster_id: int, newest: Mapping[str, tuple[Op, Change]]) -> None:
-    """Bring the newest version of each key up to date."""
+    """Write the latest version of each changed key to its `ClusterObject` row, and remove the rows of deleted keys."""
     gone = [(cluster_id, key) for key, (_, change) in newest.items() if change.value is None]
     puts = [
         (

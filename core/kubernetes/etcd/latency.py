@@ -1,4 +1,4 @@
-"""When messages arrive, if links or disks are slow or a user holds them.
+"""Computes when Raft messages arrive if links or disks are slow, or if a user holds the messages.
 
 A member sends nothing while it waits for an fsync, not even heartbeats. Entries that it gets meanwhile share the next
 fsync. Simplified: etcd's leader sends entries during its own fsync, and this one sends them afterwards.

@@ -1,4 +1,4 @@
-"""Raft by hand: checks and starts what a user asks of the members. Each function raises ValueError to refuse."""
+"""Lets a user drive Raft step by step, such as by forcing a timeout. Each function raises ValueError to refuse."""
 
 from core.kubernetes.etcd import latency
 from core.kubernetes.etcd.connectivity import committed_configuration, leader_of
@@ -18,8 +18,10 @@ def find_message(transport: Transport, id: int) -> Envelope:
 
 
 def force_timeout(transport: Transport, name: str) -> None:
-    """Let a member's timer expire now. The time that this skips has passed for the others too: those that hear no leader
-    stop ignoring candidates."""
+    """Expire a member's timer now: a leader sends heartbeats, and any other member starts an election.
+
+    The skipped time also passes for the other members, so those without a leader stop ignoring vote requests.
+    """
     member = _voter(transport, name)
     assert member.raft is not None
     if member.leads:

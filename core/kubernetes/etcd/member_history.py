@@ -1,8 +1,8 @@
-"""Looking back at a group: what its members had on disk and in memory at an earlier moment.
+"""Reconstructs the state of the etcd members at an earlier time, for the dashboard's timeline and for rewinding.
 
-A settled group only grows: entries come, and each member that can be reached takes them in. That needs no notes.
-Whatever else changes a member is noted with the rows as they were before (`core.journal.events.Before`), so an earlier
-moment is the next such note, or else the present, with the logs cut off where they ended then.
+While the members are in sync, their logs only grow, and nothing needs to be recorded. Any other change journals an undo
+record with the previous rows (`core.journal.events.Before`). To get an earlier state, take the first undo record after
+that time, or the current rows if there is none, and truncate the logs to the length that they had then.
 """
 
 from collections.abc import Sequence
@@ -20,13 +20,15 @@ _fixed = itemgetter(*(position for position, name in enumerate(NAMES) if name no
 
 
 def has_only_grown(before: Sequence[Row], after: Sequence[Row]) -> bool:
-    """Whether two settled groups differ by their newest entries only."""
+    """Return whether two versions of the members' rows differ only in the columns that appending entries changes."""
     return list(map(_fixed, before)) == list(map(_fixed, after))
 
 
 def undo_record(before: Sequence[Row], after: Sequence[Row]) -> dict[str, dict[str, Any] | None]:
-    """The members as they were, by name and in their order; None for those that are new. The number of a row is no part of
-    its story: two runs of one seed are noted alike."""
+    """Return the members' previous column values by member name, with None for a member that was just added.
+
+    Primary keys are left out, so that two runs with the same seed write the same journal.
+    """
     name = NAMES.index("name")
     previous: dict[str, dict[str, Any] | None] = {
         row[name]: dict(zip(NAMES[1:], row[1:], strict=True)) for row in before
@@ -35,12 +37,15 @@ def undo_record(before: Sequence[Row], after: Sequence[Row]) -> dict[str, dict[s
 
 
 def row_of(record: dict[str, Any]) -> Row:
-    """The row that was noted. It was of the past, so nothing is written to it."""
+    """Rebuild a member's row from its undo record. The row has no primary key, because it is never saved."""
     return None, *(record[name] for name in NAMES[1:])
 
 
 def truncate_logs(members: Sequence[Member], last: int, conditions: Conditions) -> None:
-    """Take from the members what the group has written after the entry `last`, if it was settled and so only grew."""
+    """Remove the entries after index `last` from the leader and the members that it reaches, to get an earlier state.
+
+    This does nothing unless the members are in sync (`is_settled`).
+    """
     leader = leader_of(members)
     if leader is None or leader.raft is None or not is_settled(members, conditions):
         return

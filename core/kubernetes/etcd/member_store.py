@@ -1,4 +1,4 @@
-"""All members of one cluster, kept from one transaction to the next.
+"""Loads and saves the etcd members of one cluster, and caches them between transactions.
 
 Every change to a member's row also advances the cluster's revision, journal or topology (see `Transaction.save`). So
 the rows are read only if one of those numbers has moved since this process committed, and a member is rebuilt only if its
@@ -28,8 +28,11 @@ MEMBERS = Table("core_etcdmember", WRITE, key=itemgetter(-1))
 
 
 class MemberStore:
-    """`conditions` are as of the cluster's topology number `conditions_at`. `is_settled`: whether the members were settled
-    when they were saved, and nothing has changed since."""
+    """The cached etcd members of one cluster, and the database rows that they came from.
+
+    conditions   the effects of the active faults, read when `Cluster.topology` was `conditions_at`
+    is_settled   whether the members were in sync when they were saved, and nothing has changed since
+    """
 
     def __init__(self, cluster_id: int) -> None:
         self.cluster_id = cluster_id
@@ -42,7 +45,7 @@ class MemberStore:
         self._saved_at: tuple[int, int, int] | None = None
 
     def load(self, cluster: Cluster) -> list[Member]:
-        """The members by id, as their rows are now."""
+        """Return the members in the order of their IDs, reading the database only if the cache may be stale."""
         saved_at, self._saved_at = self._saved_at, None
         if saved_at == cluster.position:
             return self.members
@@ -59,11 +62,11 @@ class MemberStore:
         return self.members
 
     def mark_current(self, cluster: Cluster) -> None:
-        """Trust the saved members for as long as the cluster's numbers stay as they are now."""
+        """Mark the cached members as valid until the cluster's revision, journal or topology changes."""
         self._saved_at = cluster.position
 
     def add_member(self, name: str, id: int) -> Member:
-        """Start a member on an empty disk; the group does not know of it yet. Ids only grow, so it is the last."""
+        """Create a running member with an empty disk, without changing the Raft configuration. `id` must be the highest."""
         EtcdMember.objects.create(cluster_id=self.cluster_id, name=name, node_id=id)
         self.rows = read_rows(self.cluster_id)
         (member,) = members_of(self.rows[-1:], self.seed)
@@ -71,13 +74,13 @@ class MemberStore:
         return member
 
     def remove_member(self, member: Member) -> None:
-        """Its machine is given back, and all that was on it."""
+        """Delete a member and its data from the cache and the database."""
         position = self.members.index(member)
         del self.members[position], self.rows[position]
         EtcdMember.objects.filter(pk=member.pk).delete()
 
     def save(self) -> None:
-        """Write what changed since it was loaded."""
+        """Compact long logs, and write the rows of the members that have changed since they were loaded."""
         for member in self.members:
             member.take_snapshot()
         rows = [member.row() for member in self.members]
@@ -87,20 +90,20 @@ class MemberStore:
 
 
 def read_rows(cluster_id: int) -> list[Row]:
-    """The rows of a cluster's members by id, comparable with what `Member.row` answers."""
+    """Read the rows of a cluster's etcd members, sorted by member ID, in the format that `Member.row` returns."""
     with prepared_cursor() as cursor:
         cursor.execute(READ, [cluster_id])
         rows = sorted(cursor.fetchall(), key=itemgetter(NODE_ID))  # cheaper than ORDER BY node_id
-    if connection.vendor == "sqlite":  # gives back the very text
+    if connection.vendor == "sqlite":  # returns the JSON text unchanged
         return [(*row[:11], bool(row[11]), row[12]) for row in rows]
     return [(*row[:9], _json(row[9]), _json(row[10]), bool(row[11]), _json(row[12])) for row in rows]
 
 
 def members_of(rows: list[Row], seed: int) -> list[Member]:
-    """Members made anew from their rows. `seed` is the cluster's: it decides their election timeouts."""
+    """Build members from their database rows. The cluster's `seed` determines their election timeouts."""
     return [Member(row, f"{seed}:etcd") for row in rows]
 
 
 def _json(value: Any) -> str:
-    """PostgreSQL gives JSON back in its own spelling."""
+    """Return a JSON column as canonical text, because PostgreSQL reformats the JSON that it stores."""
     return canonical_json(orjson.loads(value) if isinstance(value, str) else value)

@@ -1,7 +1,7 @@
-"""The members between their rows and the Raft core: what is on a member's disk, and what only in its memory.
+"""An etcd member, and the conversion between its database row and its Raft state machine.
 
-A stopped member has a disk and no Raft. Everything about a member is one row, written with all else when a transaction commits,
-so a crash of our own loses no member's memory: only a fault does.
+The row holds both the member's simulated disk and its volatile state, and is written when a transaction commits. So a
+member loses its volatile state only when a fault kills it, and not when a process of the simulator crashes.
 """
 
 from collections.abc import Iterable
@@ -34,14 +34,14 @@ PK, NODE_ID, STATE, COMMIT, RUNS, MEMORY = map(
     COLUMNS.split(", ").index, ("id", "node_id", "state", '"commit"', "runs", "memory")
 )
 
-MEMBERS_MAX = 7  # each more makes every write slower
+MEMBERS_MAX = 7  # each additional member makes every write slower
 CONFIGURATIONS_CACHED = 64  # most clusters never change their members, and share one
 SNAPSHOT_COUNT = 10_000  # entries after which a member compacts its log
 SNAPSHOT_CATCH_UP_ENTRIES = 5_000  # entries kept for slow followers; both are etcd's defaults
 
 
 class Member:
-    """One member, from its row in the order of COLUMNS. `raft` is None while it is stopped.
+    """One etcd member, loaded from a database row in the order of COLUMNS. `raft` is None while it is stopped.
 
     runs     whether it takes part: it is neither stopped nor paused
     ticked   virtual seconds up to which its Raft has seen time pass; None while that makes no difference
@@ -85,26 +85,26 @@ class Member:
 
     @property
     def hard_state(self) -> HardState:
-        """Its term, vote and commit, and whether its disk is blank."""
+        """The member's persistent Raft state: its term, vote and commit index, and whether its disk was wiped."""
         return self.raft.hard_state if self.raft is not None else self._disk
 
     @property
     def leads(self) -> bool:
-        """Whether it is a leader in its own eyes; one that is paused still is."""
+        """Whether the member considers itself the leader, even if it is paused or has been replaced."""
         return self.raft is not None and self.raft.role is Role.LEADER
 
     @property
     def is_established(self) -> bool:
-        """Whether it is a leader that has committed an entry of its own term."""
+        """Whether the member is a leader that has committed an entry of its own term."""
         return self.leads and self.log.term(self.log.commit) == self.hard_state.term
 
     @property
     def is_led(self) -> bool:
-        """Whether it heard a leader within this tick, or is one."""
+        """Whether the member is the leader, or has received a message from the leader since the last tick."""
         return self.raft is not None and (self.leads or (self.raft.leader != 0 and self.raft.election_elapsed == 0))
 
     def set_state(self, state: State) -> None:
-        """Kill, start, pause or resume it."""
+        """Kill, start, pause or resume the member so that it is in `state`."""
         if state == State.STOPPED:
             self.kill()
         elif self.raft is None:
@@ -113,19 +113,23 @@ class Member:
         self.state, self.runs = state, state == State.RUNNING
 
     def start(self, memory: Memory | None = None) -> None:
-        """Its process starts; with a `memory`, it is found as it was."""
+        """Create the member's Raft state machine from its disk. With `memory`, also restore its role and timers."""
         term, vote, _, blank = self._disk
         self.raft = Raft(self.id, (), seed=self.seed, log=self.log, term=term, vote=vote, blank=blank, memory=memory)
 
     def kill(self) -> None:
-        """Its process is gone, and with it everything but the disk."""
+        """Simulate a crash: discard the member's volatile state and incoming messages, and keep its disk."""
         self._disk = self.hard_state
         self.raft = None
         self.ticked = self.heard = None
         self.inbox, self.synced, self.leader_changes = [], 0.0, 0
 
     def wipe(self) -> None:
-        """A new, empty disk. Term and vote are kept, as an operator who replaces a member's disk gives it a new id."""
+        """Replace the member's disk with an empty one.
+
+        The term and vote are kept, so that it cannot vote twice in a term. A real replacement gets a new member ID
+        instead.
+        """
         self.log = Log()
         self._disk = HardState(self._disk.term, self._disk.vote, 0, True)
 
@@ -135,24 +139,25 @@ class Member:
         self._disk = HardState(log.last_term, 0, log.commit, False)
 
     def refresh_log(self, before: Row, row: Row) -> bool:
-        """Take in the entries that another process stored, where only commit, runs and memory can differ between the rows.
+        """Update this cached member with the log entries that another process stored, and return whether that worked.
 
-        Return False if its memory differs, as a leader's does: then it has to be rebuilt.
+        The rows may differ only in `commit`, `runs` and `memory`. If the volatile state differs, as a leader's does,
+        this returns False and you must rebuild the member.
         """
         log = self.log
         if self.raft is None or row[MEMORY] != before[MEMORY] or row[COMMIT] < log.commit or log.is_changing:
             return False
         log.runs, log.commit = [(term, first, last) for term, first, last in orjson.loads(row[RUNS])], row[COMMIT]
-        self.raft.ready()  # the other process has carried out these duties
+        self.raft.ready()  # the other process has already handled this Ready
         return True
 
     def take_snapshot(self) -> None:
-        """Compact a log that has grown long; what a slow follower may still ask for is kept."""
+        """Compact the log once it exceeds SNAPSHOT_COUNT committed entries, keeping the latest ones for slow followers."""
         if self.log.commit - self.log.snapshot_index > SNAPSHOT_COUNT:
             self.log.compact(self.log.commit - SNAPSHOT_CATCH_UP_ENTRIES)
 
     def row(self) -> Row:
-        """What belongs into the database now, in the order of COLUMNS."""
+        """Serialize the member as a database row, in the order of COLUMNS."""
         log, raft = self.log, self.raft
         term, vote, commit, blank = self._disk if raft is None else (raft.term, raft.vote, log.commit, raft.blank)
         return (
@@ -162,7 +167,7 @@ class Member:
         )  # fmt: skip
 
     def _stored_memory(self, memory: Memory) -> dict[str, Any]:
-        """Return what a running member loses in a crash. `_recalled` reads it back."""
+        """Serialize the member's volatile state, which it loses in a crash, as JSON values."""
         role, leader, votes, progress, timers, transferee = memory
         stored: dict[str, Any] = {
             "heard": self.heard,
@@ -187,18 +192,18 @@ class Member:
 
 
 def initial_members(cluster: Cluster, count: int) -> list[EtcdMember]:
-    """The rows of the members that a new group begins with."""
+    """Return unsaved rows for the `count` members of a new etcd cluster."""
     ids = list(range(1, count + 1))
     return [EtcdMember(cluster=cluster, name=f"etcd-{id - 1}", node_id=id, configurations=[[0, ids, []]]) for id in ids]
 
 
 def decode_configurations(stored: Iterable[tuple[int, list[int], list[int]]]) -> list[ConfigurationEntry]:
-    """Configurations as a row has them."""
+    """Convert stored (log index, voters, learners) triples to Raft configurations with their indexes."""
     return [(index, Configuration(tuple(voters), tuple(learners))) for index, voters, learners in stored]
 
 
 def canonical_json(value: Any) -> str:
-    """JSON in the one spelling in which rows are compared."""
+    """Return `value` as JSON with sorted keys, so that rows can be compared as text."""
     return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
 
 

@@ -1,9 +1,10 @@
-"""Members join and leave a running group, one at a time: what etcd's server asks before, and its words when it refuses.
+"""Adds, promotes and removes members of a running etcd cluster, with etcd's safety checks and error messages.
 
-A new member comes as a learner with an empty disk; the leader fills it, by its log or a snapshot; then it can be promoted,
-and votes. Each step is an entry of the log (`raft.configuration`). The leader is asked, as the others would forward it.
-What etcd calls strict reconfiguration (`--strict-reconfig-check`, its default) keeps one from removing one's own majority.
-Simplified: a change that cannot be committed at once is taken back instead of waiting in the log.
+A new member normally joins as a learner with an empty disk. After the leader has sent it the log or a snapshot, you can
+promote it to a voter. Each step is a log entry (`raft.configuration`) that the leader proposes. As with etcd's default
+`--strict-reconfig-check`, a removal that would lose quorum is refused.
+
+Simplified: a change that cannot be committed at once is rolled back instead of waiting in the log.
 """
 
 from collections.abc import Collection
@@ -31,11 +32,11 @@ NOT_IN_SYNC = "etcdserver: can only promote a learner member which is in sync wi
 
 
 class Refused(ValueError):
-    """The group stays as it is; the message is etcd's."""
+    """etcd rejected an operation and changed nothing. The message is etcd's error text."""
 
 
 def add(transaction: Transaction, name: str, id: int) -> None:
-    """Start a member called `name` and take it in as a learner. `id` is one that no member ever had. Raises Refused."""
+    """Start a new member and add it to the cluster as a learner. `id` must never have been used. Raises Refused."""
     raft, connected = _leader_and_peers(transaction)
     if len(raft.configuration.learners) >= LEARNERS_MAX:
         raise Refused(TOO_MANY_LEARNERS)
@@ -72,7 +73,7 @@ def add_unstarted(transaction: Transaction, name: str, peer_url: str, *, learner
 
 
 def promote(transaction: Transaction, member: Member) -> None:
-    """Give a learner its vote. Raises Refused."""
+    """Promote a learner that has caught up with the leader to a voting member. Raises Refused."""
     raft, _ = _leader_and_peers(transaction)
     if member.id not in raft.configuration.learners:
         raise Refused(NO_LEARNER)
@@ -82,7 +83,7 @@ def promote(transaction: Transaction, member: Member) -> None:
 
 
 def remove(transaction: Transaction, member: Member) -> None:
-    """Take a member out of the group, and give its machine back. Raises Refused."""
+    """Remove a member from the cluster, delete its data, and end its faults. Raises Refused."""
     raft, connected = _leader_and_peers(transaction)
     if member.id in raft.voters:
         check_removal(member.id, raft.voters, connected)
@@ -100,9 +101,10 @@ def heal_faults(transaction: Transaction, removed: Collection[str]) -> None:
 
 
 def check_removal(id: int, voters: Collection[int], connected: Collection[int]) -> None:
-    """Whether those who stay would be a majority of themselves, as far as they are `heard`. Raises Refused.
+    """Raise Refused if removing the voter `id` would leave no voters, or too few connected ones for a quorum.
 
-    Who does not answer anyway may always go: without it the others need fewer."""
+    Removing an unreachable voter is allowed, because that cannot cost the others their quorum.
+    """
     staying = [voter for voter in voters if voter != id]
     if not staying:
         raise Refused(TOO_FEW)
@@ -111,7 +113,7 @@ def check_removal(id: int, voters: Collection[int], connected: Collection[int]) 
 
 
 def _leader_and_peers(transaction: Transaction) -> tuple[Raft, frozenset[int]]:
-    """The leader, and the ids of those it hears, itself included."""
+    """Return the leader and the IDs of the members that it reaches, including itself. Raises Refused without a leader."""
     leader = leader_of(transaction.members)
     if leader is None or leader.raft is None:
         raise Refused(TIMED_OUT)

@@ -1,4 +1,4 @@
-"""What etcd knows about itself beside the Raft log and the keys: IDs, URLs, alarms and the sizes of its files.
+"""The metadata of an etcd cluster: its IDs, member URLs, alarms and database file sizes.
 
 It is stored in `Cluster.etcd`, which stays empty until something differs from the defaults. Members are keyed by their
 Raft ID, which is never used twice.
@@ -31,7 +31,7 @@ class Identity:
 
 @dataclass(slots=True)
 class Generation:
-    """An etcd cluster that a restore replaced at `revision`. `members` is keyed by fault target."""
+    """An earlier etcd cluster that a snapshot restore replaced at `revision`. `members` is keyed by member name."""
 
     number: int
     cluster_id: str
@@ -41,7 +41,8 @@ class Generation:
 
 @dataclass(slots=True)
 class Metadata:
-    """
+    """The IDs, alarms, space quotas and restore history of an etcd cluster.
+
     generation   counts the restores; a data directory records the generation that it belongs to
     snapshot     the checksum of the snapshot that this generation started from
     quotas       bytes, of the members that do not have the default
@@ -63,7 +64,7 @@ class Metadata:
 
     @classmethod
     def parse(cls, stored: dict[str, Any]) -> "Metadata":
-        """Return a copy of the value of `Cluster.etcd`."""
+        """Deserialize the JSON field `Cluster.etcd`. Changing the result does not change `stored`."""
         parsed = cls(**stored)
         parsed.members = _identities(parsed.members)
         parsed.earlier = [

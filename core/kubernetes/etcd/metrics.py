@@ -16,7 +16,7 @@ NOT_RUNNING = "the etcd member {name} is {state}, so it serves no metrics"
 
 
 def member_metrics(cluster: Cluster, name: str) -> str:
-    """Return the page of the member with the fault target `name`. Raises ApiError unless it runs."""
+    """Return the Prometheus metrics of the member `name`, such as `etcd-0`. Raises ApiError unless it is running."""
     members = members_of(read_rows(cluster.pk), cluster.seed)
     member = next((each for each in members if each.name == name), None)
     size = space.sizes(cluster).get(name)

@@ -1,8 +1,8 @@
-"""Multi-version concurrency control: what an operation asks for, and what becomes of it when it is applied.
+"""Multi-version concurrency control: the types of etcd's writes, and the rules for applying them.
 
-Every change has a revision, the next number of the whole store. The comparison of an operation (`expected`) is made when it
-is applied, as in an etcd Txn: an entry that commits late, after a lost quorum, compares against what is there by then. Only
-what Raft committed gets here (`keyspace`). Simplified: one key a transaction, no leases.
+Each change gets the next revision of the whole store. As in an etcd Txn, an operation's precondition (`expected`) is
+checked when it is applied, so an entry that commits late is compared with the state at that time. `keyspace` passes in
+only committed entries. Simplified: an operation has one key, and there are no leases.
 """
 
 from collections.abc import Sequence
@@ -48,7 +48,12 @@ class Change:
 
 
 class Failure(Enum):
-    """NO_LEADER: nothing was proposed. TIMEOUT: no majority confirmed the entry; it may still be applied later."""
+    """The reason why a write did not succeed.
+
+    COMPARE    the key did not have the expected revision
+    NO_LEADER  nothing was proposed
+    TIMEOUT    no majority acknowledged the entry, which may still be applied later
+    """
 
     COMPARE = "compare"
     NO_LEADER = "no leader"
@@ -70,7 +75,7 @@ Outcome = Change | Failure | Pending
 
 
 class CompactedError(LookupError):
-    """etcd's ErrCompacted: the wanted revision lies before the oldest that is kept."""
+    """etcd's ErrCompacted: the requested revision has been compacted."""
 
     def __init__(self, revision: int, compacted: int) -> None:
         super().__init__(COMPACTED)
@@ -79,7 +84,7 @@ class CompactedError(LookupError):
 
 
 class Version(NamedTuple):
-    """Where a key stands: its newest change, its creation, and the changes since."""
+    """The MVCC counters of a key: etcd's `mod_revision`, `create_revision` and `version`."""
 
     revision: int
     create_revision: int
@@ -96,7 +101,10 @@ class Entry:
 
 
 def apply_entries(entries: Sequence[Entry], revision: int, current: dict[str, Version], now: float) -> list[Outcome]:
-    """Apply `entries` in order on a store at `revision`, whose touched keys are at `current` (brought up to date)."""
+    """Apply `entries` in order to a store at `revision`, and return the change or failed comparison of each.
+
+    `current` holds the versions of the affected keys, and is updated in place.
+    """
     outcomes: list[Outcome] = []
     for entry in entries:
         op = entry.op

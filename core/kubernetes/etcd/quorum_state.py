@@ -1,8 +1,7 @@
-"""Whether a group can write, how much more it bears, and the sentence that says so: the one home of the quorum gauge.
+"""Computes whether an etcd cluster has quorum and how many more failures it tolerates.
 
-The picture, its text twin, the home page, `manage.py status` and the answers to faults are all told this verdict; none of
-them counts members itself. Being alive is not enough to count: a member that is cut off reaches nobody, and one whose disk
-was replaced has no vote.
+The dashboard, `manage.py status` and the messages of faults all show this result, and none of them counts members
+itself. A running member does not always count: it can be partitioned, or have no vote because its disk was replaced.
 """
 
 from collections.abc import Mapping
@@ -17,7 +16,8 @@ NO_MEMBERS: frozenset[int] = frozenset()
 
 
 class QuorumState(NamedTuple):
-    """
+    """Whether an etcd cluster has quorum, and its remaining failure tolerance.
+
     quorum     a majority has a leader or can elect one
     together   members of that majority's side; without one, those of the largest side that have a vote
     cut_off    members that run, but on another side
@@ -40,7 +40,7 @@ class QuorumState(NamedTuple):
 
     @property
     def tone(self) -> str:
-        """ok, wait or bad, as everything in the picture is coloured."""
+        """The status color for the dashboard: `bad` without quorum, `wait` if degraded, and otherwise `ok`."""
         if not self.quorum:
             return "bad"
         has_lost_tolerance = not self.spare and self.total > self.needed  # one or two members never have any
@@ -48,13 +48,13 @@ class QuorumState(NamedTuple):
 
     @property
     def exclusions(self) -> str:
-        """Those that run and do not count: `, 1 cut off, 1 without a vote`, or nothing."""
+        """Text about the running members that do not count toward quorum, such as `, 1 partitioned`. Empty if all count."""
         counts = ((self.cut_off, noted("{count} partitioned")), (self.voteless, noted("{count} without a vote")))
         return "".join(f", {words.format(count=count)}" for count, words in counts if count)
 
     @property
     def summary(self) -> str:
-        """`2 of 3 alive: one more failure stops all writes`"""
+        """The state as one line, such as `2 of 3 running: one more failure blocks all writes`."""
         alive = noted("{alive:d} of {total:d} running", alive=self.alive, total=self.total)
         return f"{alive}{self.exclusions}: {self._tolerance()}" + (f"; {self.caveat}" if self.caveat else "")
 
@@ -73,7 +73,7 @@ class QuorumState(NamedTuple):
 
 
 def quorum_state_of(members: Mapping[int, Voter]) -> QuorumState:
-    """The verdict on a whole group, by member id."""
+    """Return whether these voters, keyed by member ID, have quorum, and how many more failures they tolerate."""
     running = [id for id, one in members.items() if one.hears]
     quorum = can_elect(members)
     side = _main_partition(members, running)
@@ -98,7 +98,7 @@ def in_quorum(members: Mapping[int, Voter]) -> frozenset[int]:
 
 
 def _main_partition(members: Mapping[int, Voter], running: list[int]) -> frozenset[int]:
-    """Those that count as being there: the leader's followers, or a possible leader's, or whoever still meets."""
+    """Return the members on the side of the leader or of a possible leader, or else the largest connected group."""
     sides = [(members[id].leads, members[id].term, followers(id, members)) for id in running]
     able = [(leads, term, len(side), sorted(side)) for leads, term, side in sides if side]
     if able:
@@ -107,7 +107,7 @@ def _main_partition(members: Mapping[int, Voter], running: list[int]) -> frozens
 
 
 def _ranked(members: Mapping[int, Voter]) -> tuple[tuple[int, Voter], ...]:
-    """The same with logs and terms as ranks: what was decided once holds for every log that compares alike."""
+    """Return the voters with their logs and terms replaced by ranks, so that equivalent states share a cache key."""
     logs = sorted({one.log for one in members.values()})
     terms = sorted({one.term for one in members.values()})
     return tuple(
@@ -117,7 +117,7 @@ def _ranked(members: Mapping[int, Voter]) -> tuple[tuple[int, Voter], ...]:
 
 @lru_cache(512)
 def _failure_tolerance(ranked: tuple[tuple[int, Voter], ...]) -> tuple[int, bool]:
-    """How many of those that run may fail, whichever they are, and whether every single failure is fatal."""
+    """Return how many arbitrary members can fail without losing quorum, and whether every single failure loses it."""
     members = dict(ranked)
     running = [id for id, one in ranked if one.hears]
     single = [can_elect(_without(members, {id})) for id in running]
@@ -137,7 +137,7 @@ def _without(members: Mapping[int, Voter], lost: set[int]) -> dict[int, Voter]:
 
 
 class Size(NamedTuple):
-    """What a whole group of `members` bears: `quorum` must confirm each write, so `spare` may fail."""
+    """The failure tolerance of a healthy cluster of `members`: a write needs `quorum` of them, so `spare` can fail."""
 
     members: int
     quorum: int
@@ -146,7 +146,7 @@ class Size(NamedTuple):
 
 @lru_cache(8)
 def sizes(most: int) -> tuple[Size, ...]:
-    """Groups of 1 to `most` members in which nothing is broken, each judged as any other group is."""
+    """Return the quorum size and failure tolerance of healthy clusters with 1 to `most` members."""
     found = []
     for members in range(1, most + 1):
         ids = frozenset(range(members))

@@ -33,7 +33,7 @@ def current_values(cluster: Cluster) -> dict[str, bytes]:
 
 
 def values_at(cluster: Cluster, revision: int) -> dict[str, bytes]:
-    """Return every key and its value at a revision that is not before `Cluster.forgotten`."""
+    """Return every key and its value at a past revision, which must not be purged yet (`Cluster.forgotten`)."""
     newest = [found for _, found in history.newest_versions(cluster.pk, revision)]
     return {key: value for key, _, value in history.values_of(cluster.pk, newest)}
 
@@ -41,7 +41,7 @@ def values_at(cluster: Cluster, revision: int) -> dict[str, bytes]:
 def restore(
     transaction: Transaction, values: Mapping[str, bytes], members: Mapping[str, Identity], new: Metadata
 ) -> None:
-    """Replace the keys with `values`, and the members with stopped `members`, which are keyed by fault target.
+    """Restore a snapshot: replace the keys with `values`, and the members with stopped `members`, keyed by name.
 
     `new` has the ID, generation and snapshot of the new cluster. The caller has validated the values.
     """

@@ -46,7 +46,7 @@ class Size(NamedTuple):
 
 
 class Quota:
-    """Checks the puts of one transaction."""
+    """Checks the puts of one transaction against the members' space quotas."""
 
     def __init__(self, transaction: Transaction) -> None:
         self._section = transaction
@@ -75,12 +75,12 @@ class Quota:
 
 
 def sizes(cluster: Cluster) -> dict[str, Size]:
-    """Return the size of each member's database, by fault target."""
+    """Return the size of each member's database, by member name."""
     return _sizes(cluster, members_of(read_rows(cluster.pk), cluster.seed))
 
 
 def alarms(cluster: Cluster) -> list[str]:
-    """Return the fault targets of the members that have raised the NOSPACE alarm."""
+    """Return the names of the members that have raised the NOSPACE alarm."""
     raised = cluster.etcd.get("alarms")
     return list(cluster.members.filter(node_id__in=raised).values_list("name", flat=True)) if raised else []
 
@@ -165,7 +165,7 @@ def _in_use(cluster: Cluster, metadata: Metadata) -> int:
 
 
 def _stored_bytes(cluster: Cluster, metadata: Metadata) -> int:
-    """Add the newer revisions to the last measurement. After a compaction, measure everything again."""
+    """Return the bytes that the uncompacted revisions take, reusing the last measurement unless a compaction followed it."""
     compacted, revision, size = metadata.measured or (-1, 0, 0)
     with connection.cursor() as cursor:
         if compacted != cluster.compacted or revision > cluster.revision:

@@ -1,4 +1,4 @@
-"""How a group is, read without its lock: for pictures, `manage.py status` and whoever polls."""
+"""Reports the status of an etcd cluster for the dashboard and `manage.py status`, without taking the cluster's lock."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -26,26 +26,31 @@ LEARNER = "learner"  # also how a member whose disk was replaced is shown until 
 
 
 def group_status(cluster_id: int) -> dict[str, Any]:
-    """Quorum, leader and members; see docs/internals/architecture.md for the shape.
+    """Return the current quorum, leader and members of a cluster's etcd, as JSON values.
 
-    `say` and `tone` are the verdict in words (`majority`) on the `total` members that vote. `leader` is one that reaches a
-    majority: a member that was cut off may be leader in its own eyes for a while. Of a member, `follows` is whom it takes
-    for the leader, `hears` are those it can talk with now, itself included, `timer` says when it stands for election
-    (`waiting`), and `tally` who answered it when it last did. `in_flight` lists the messages that have not arrived,
-    and `slowdown` says how slow links and disks affect a write (`impact`)."""
-    members = members_of(read_rows(cluster_id), seed=0)  # nobody asks them to stand for election
+    say, tone   the summary and the status color of the quorum of the `total` voters (`quorum_state`)
+    leader      the leader that reaches a majority; a partitioned member can also consider itself the leader
+    in_flight   the Raft messages that have not arrived
+    slowdown    how slow links and disks affect a write (`impact`)
+
+    For each member, `follows` is the leader that it knows, `hears` lists the members that it reaches, including itself,
+    `timer` is its election timer (`election_timers`), and `tally` has the votes of its last campaign.
+    """
+    members = members_of(read_rows(cluster_id), seed=0)  # no election runs here, so the seed is unused
     return status_of(cluster_id, members, conditions_now(cluster_id, members))
 
 
 def group_status_then(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]) -> dict[str, Any]:
-    """The same at the journal's entry `seq`, when the group's log ended with the entry `last` (None: it is as long now), and
-    these `faults` were active."""
+    """Return the quorum, leader and members as they were at the journal's sequence number `seq`.
+
+    `last` is the last Raft log index at that time, or None if the log has not grown since. `faults` were active then.
+    """
     return status_of(cluster_id, *members_at(cluster_id, seq, last, faults))
 
 
 def members_at(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]) -> tuple[list[Member], Conditions]:
-    """The members themselves, and the faults that affected them."""
-    present = read_rows(cluster_id)  # first: what changes meanwhile is in the notes
+    """Return the members as they were at the journal's sequence number `seq`, and the effects of `faults` on them."""
+    present = read_rows(cluster_id)  # read first, so that a concurrent change is in the undo records
     notes = rows_as_of(cluster_id, seq, member_history.MEMBERS, notes=1)
     members = members_of(
         [member_history.row_of(note) for note in notes.values() if note is not None] or present, seed=0
@@ -57,7 +62,7 @@ def members_at(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fau
 
 
 def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions) -> dict[str, Any]:
-    """Return the status of these members under these conditions."""
+    """Return the quorum, the leader and each member's Raft state as JSON values. See `group_status` for the fields."""
     names = {member.id: member.name for member in members}
     keys = _keys(cluster_id, members)
     cut = conditions.cut
@@ -65,7 +70,7 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
     leading = [id for id, one in voters.items() if one.leads and followers(id, voters)]
     leader = max(leading, key=lambda id: voters[id].term, default=None)
     found = quorum_with_caveat(members, conditions)
-    is_ticking = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticking`
+    is_ticking = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticker`
     led = {member.id for member in members if member.id in leading or hears_leader(member, members, cut)}
     return {
         "quorum": found.quorum,
@@ -154,18 +159,18 @@ def _member(
 
 
 def _named(held: Configuration, names: Mapping[int, str]) -> tuple[list[str], list[str]]:
-    """Voters and learners by their names; who was removed has none any more."""
+    """Return the names of a configuration's voters and learners, with a placeholder for a removed member."""
     return [names.get(id, GONE) for id in held.voters], [names.get(id, GONE) for id in held.learners]
 
 
 def _tail(log: Log) -> list[tuple[int, int]]:
-    """(index, term) of the last entries, oldest first."""
+    """Return the (index, term) of the log's last entries, oldest first."""
     first = max(log.snapshot_index, log.last_index - TAIL) + 1
     return [(index, term) for term, start, end in log.slice(first, log.last_index) for index in range(start, end + 1)]
 
 
 def _keys(cluster_id: int, members: Sequence[Member]) -> dict[tuple[int, int], str]:
-    """(index, term) → the key that an entry shown of some member changed; entries of which nothing came are forgotten."""
+    """Return the key that each of the members' last log entries wrote, by (index, term), if the entry is still stored."""
     spans = {(tail[0][0], tail[-1][0]) for member in members if (tail := _tail(member.log))}
     return {(index, term): key for span in spans for index, term, key in _entries(cluster_id, *span)}
 

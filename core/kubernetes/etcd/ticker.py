@@ -1,9 +1,9 @@
-"""How time passes for a group: not at all while it is settled, tick by tick while something is left to happen.
+"""Advances Raft's logical clock to the cluster's virtual time, and skips the ticks that would change nothing.
 
-In a settled group every member that can be reached follows the leader and holds its log: heartbeats would change nothing
-and are implied. A fault unsettles it. From then on each transaction lets the ticks pass that are due since the last one, until
-the group has settled again, or is parked because no majority can meet. Messages in flight arrive between the ticks, each at
-its own time. While a user holds the messages, no time passes.
+In a *settled* cluster, every reachable member follows the leader and has its log, so heartbeats are not simulated. After
+a fault, each transaction runs the ticks that are due since the previous one, until the cluster settles again or *stalls*
+for lack of a quorum. Delayed messages arrive between the ticks, each at its own time. While a user holds the messages,
+the timers stand still.
 """
 
 from collections.abc import Callable
@@ -22,7 +22,10 @@ MIN_INTERVAL = 0.001  # virtual seconds
 
 
 class Ticker:
-    """`move` carries what the members have to say, and applies what they commit."""
+    """Runs the Raft ticks and message deliveries that are due in one transaction.
+
+    `process_ready` sends the members' outgoing messages, and applies the entries that they commit.
+    """
 
     def __init__(
         self, transport: Transport, journal: JournalWriter, now: float, process_ready: Callable[[], None]
@@ -35,12 +38,12 @@ class Ticker:
 
     @property
     def is_settled(self) -> bool:
-        """Whether time would change nothing, because all is well."""
+        """Whether ticks can be skipped because the members are in sync, and no message or fault can change that."""
         return is_settled(self.members, self.transport.conditions)
 
     @property
     def is_stalled(self) -> bool:
-        """Whether only healing changes anything: no majority can meet, and no leader believes otherwise."""
+        """Whether ticks can be skipped until a fault is healed: there is no quorum, and no leader is left to step down."""
         conditions = self.transport.conditions
         if conditions.needs_heartbeats or not conditions.pre_vote or has_messages(self.members):
             return not any(member.runs for member in self.members)
@@ -48,7 +51,7 @@ class Ticker:
 
     @property
     def wait(self) -> float | None:
-        """Virtual seconds after which a transaction should let time pass. None: only a fault or a user changes anything."""
+        """The virtual seconds until Raft next needs to tick, or None if only a fault or a user can change anything."""
         conditions = self.transport.conditions
         if conditions.is_held or self.is_settled or self.is_stalled:
             return None
@@ -67,7 +70,7 @@ class Ticker:
         return max(min([latest, *self._next_arrivals()]), self.now + MIN_INTERVAL)
 
     def catch_up(self) -> None:
-        """Let the ticks pass that are due since an unsettled group was last looked at; a new one gets a leader."""
+        """Run the ticks that are due since the previous transaction. A new cluster elects its first leader at once."""
         if self.transport.conditions.is_held:
             return
         if self.members and all(member.hard_state.term == 0 and member.raft for member in self.members):
@@ -79,7 +82,7 @@ class Ticker:
         self._set_ticked(self.now if due > CATCH_UP_MAX else since + due * TICK)
 
     def save(self, *, is_settled: bool) -> None:
-        """Leave with the members from when on ticks are due; in a settled group none are."""
+        """Record in each member the time from which its ticks are due, or clear that time if no ticks are needed."""
         if is_settled or self.transport.conditions.is_held:
             for member in self.members:
                 member.ticked = member.heard = None
@@ -89,7 +92,7 @@ class Ticker:
                 member.ticked = member.heard = self.now
 
     def _run_ticks(self, times: list[float], since: float) -> None:
-        """A tick at each of `times`, as long as one changes anything, and the arrivals between them."""
+        """Tick the members at each of `times`, and deliver messages in between. Stop once ticks change nothing."""
         self.journal.time = min(since, self.now)
         for time in times:
             self._deliver(time)
@@ -112,7 +115,7 @@ class Ticker:
             self._record_leader_contact()
 
     def _next_arrivals(self) -> list[float]:
-        """When the messages other than heartbeats arrive. Held messages have no time."""
+        """Return the arrival times of the messages in flight, except heartbeats. Empty while a user holds the messages."""
         if self.transport.conditions.is_held:
             return []
         return [one.due for one in latency.in_flight(self.transport.by_id) if one.message.type not in HEARTBEATS]

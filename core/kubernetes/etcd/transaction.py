@@ -1,6 +1,6 @@
 """A transaction on the etcd of one cluster.
 
-The leader appends each operation as an entry. `wires` delivers the members' messages until none is due, and `keyspace`
+The leader appends each operation as an entry. `transport` delivers the members' messages until none is due, and `keyspace`
 applies what a quorum has stored. `save` passes the members and the journal to the store, which commits them together
 with the revisions. With slow links or disks, an entry stays `Pending` until a later transaction commits it.
 """
@@ -32,7 +32,8 @@ UNCOMMITTED_MAX = 1000  # entries; like etcd's, a leader drops proposals while t
 
 
 class Transaction:
-    """
+    """One atomic unit of work on a cluster's etcd and journal, under the cluster's lock.
+
     cluster     its row, locked; `now` is its virtual time
     watched     whether a dashboard is open, so that the members' messages are journaled
     index       the keys' versions in memory; without it, they are read from the database
@@ -59,7 +60,7 @@ class Transaction:
         self.transport = Transport(member_store, cluster, self.journal, watched=watched)
         self._member_store = member_store
         self._keyspace = KeySpace(cluster, now, max(map(attrgetter("log.commit"), self.members), default=0), index)
-        # Not a method: `Ticking` would then keep the transaction alive until the next garbage collection.
+        # Not a method: `Ticker` would then keep the transaction alive until the next garbage collection.
         self._process_ready = partial(_process_ready, self.transport, self._keyspace)
         self._ticker = Ticker(self.transport, self.journal, now, self._process_ready)
         self._reads = 0
@@ -71,12 +72,12 @@ class Transaction:
 
     @property
     def revision(self) -> int:
-        """The newest one that was applied."""
+        """The revision of the latest applied change."""
         return self.cluster.revision
 
     @property
     def changes(self) -> list[Change]:
-        """All that was applied within this transaction, oldest first."""
+        """The changes to keys that this transaction has applied, oldest first."""
         return self._keyspace.changes
 
     @property
@@ -90,7 +91,7 @@ class Transaction:
         return max((member.log.last_term, member.log.last_index) for member in self.members)
 
     def propose(self, ops: Sequence[Op]) -> list[Outcome]:
-        """Have each op replicated as an entry of its own, and say what became of it."""
+        """Propose each operation to the leader as one Raft entry, and return its change, failure or pending entry."""
         leader, is_timed = leader_of(self.members), self.is_timed
         if not ops or leader is None or leader.raft is None or self.is_unreachable:
             return [Failure.NO_LEADER] * len(ops)
@@ -112,7 +113,7 @@ class Transaction:
         ]
 
     def outcome(self, pending: Pending) -> Outcome:
-        """Say what has become of an entry. As in etcd, one that was overwritten stays pending until it times out."""
+        """Return the current outcome of a pending write. As in etcd, an overwritten one stays pending until it times out."""
         log = max((member.log for member in self.members), key=lambda log: log.commit)
         if pending.index > log.commit or pending.synced > self.now or self._awaits(pending.member, pending.index):
             return pending
@@ -143,8 +144,10 @@ class Transaction:
 
     @contextmanager
     def without_delays(self) -> Iterator[None]:
-        """Commit what is pending, and then each write at once, for a caller that cannot wait. Without a working leader, or
-        while messages are held, this changes nothing."""
+        """Ignore slow links and disks within the block, so that pending and new writes commit at once.
+
+        This is for a caller that cannot wait. It has no effect without a working leader, or while messages are held.
+        """
         leader = working_leader(self.members, self.transport.conditions)
         if leader is None or leader.raft is None or self.transport.conditions.is_held:
             yield
@@ -160,7 +163,7 @@ class Transaction:
         self._process_ready()
 
     def drop(self, id: int) -> None:
-        """Lose a message in flight. Raises ValueError."""
+        """Discard the Raft message in flight that has this ID. Raises ValueError."""
         self.transport.drop(manual.find_message(self.transport, id))
 
     def force_timeout(self, name: str) -> None:
@@ -180,7 +183,7 @@ class Transaction:
         return successor.leads
 
     def reconfigure(self, leader: Raft, configuration: Configuration) -> bool:
-        """Have the group changed; whether a majority has confirmed that. `membership` says who may come and go."""
+        """Propose a membership change, and return whether it was committed. The safety checks are in `membership`."""
         run = leader.reconfigure(configuration)
         if run is None:
             return False
@@ -190,41 +193,41 @@ class Transaction:
         return leader.log.commit >= run[1] and leader.log.term(run[1]) == run[0]
 
     def add_member(self, name: str, id: int) -> None:
-        """Start a member on an empty disk, which the group does not know yet."""
+        """Create a running member with an empty disk. It joins the Raft configuration only with `reconfigure`."""
         self.transport.by_id[id] = self._member_store.add_member(name, id)
         self.transport.load()
 
     def remove_member(self, member: Member) -> None:
-        """Stop a member for good, whom the group does not know any more."""
+        """Delete a member and its data, without changing the Raft configuration."""
         self._member_store.remove_member(member)
         del self.transport.by_id[member.id]
 
     def compact(self, revision: int) -> None:
-        """Let nobody read what was before `revision`, and the members' logs go as far. Raises CompactedError."""
+        """Compact the key history before `revision`, and each member's log up to its commit index. Raises CompactedError."""
         self.record(Before("cluster", {"compacted": {"compacted": self.cluster.compacted}}))
         history.compact(self.cluster, revision)
         for member in self.members:
             member.log.compact(member.log.commit)
 
     def purge(self, revision: int) -> None:
-        """Nobody will look back to what was before `revision`, which is compacted."""
+        """Delete the compacted history before `revision` from the database, so that the timeline no longer has it."""
         history.purge(self.cluster, revision)
 
     def record(self, happening: JournalEvent) -> None:
-        """Journal it; written when the transaction ends."""
+        """Add an event to the cluster's journal. It is written when the transaction ends."""
         self.journal.record(happening)
 
     def member(self, name: str) -> Member | None:
-        """The member called so, for a fault to break or heal."""
+        """Return the etcd member with this name, or None."""
         return next((member for member in self.members if member.name == name), None)
 
     def quorum_state(self) -> QuorumState:
-        """Whether anything can be written, how much more the group bears, and the words for it."""
+        """Return whether etcd has quorum, and how many more failures it tolerates."""
         return quorum_with_caveat(self.members, self.transport.conditions)
 
     @property
     def wait(self) -> float | None:
-        """In how many virtual seconds something happens by itself, such as an election. None: nothing does."""
+        """The virtual seconds until Raft next needs to tick, such as during an election, or None if it needs no ticks."""
         return self._ticker.wait
 
     @property
@@ -233,7 +236,7 @@ class Transaction:
         return min([self._ticker.next_event, *(one.synced for one in self.members if one.synced > self.now)])
 
     def save(self) -> None:
-        """Write all that the transaction changed; the last thing that is done in it."""
+        """Write the members, uncommitted entries and journal events to the database. This is the transaction's last step."""
         if has_messages(self.members):
             latency.discard_orphans(self.transport.by_id, self.now)
         is_settled = self._ticker.is_settled
@@ -253,9 +256,9 @@ class Transaction:
             store.save_counters(self.cluster)
 
     def _record_members(self, *, is_settled: bool) -> None:
-        """Keep what cannot be worked out later: how the members were before this transaction.
+        """Journal the members' previous rows, so that their state before this transaction can be reconstructed.
 
-        Growth needs no record, unless nothing else tells other processes that the rows have changed (`roster`).
+        Appended entries need no record, unless nothing else invalidates the caches of other processes (`member_store`).
         """
         before, after = self._initial_rows, self._member_store.rows
         is_plain = is_settled and self._was_settled and (self.changes or self.journal)
@@ -265,7 +268,7 @@ class Transaction:
 
 
 def _process_ready(transport: Transport, keyspace: KeySpace) -> None:
-    """Carry messages until nothing moves, and apply what became committed on the way."""
+    """Exchange Raft messages until no more can be delivered now, and apply the newly committed entries."""
     transport.exchange_messages()
     logs = [member.log for member in transport.members]
     newest = max(logs, key=attrgetter("commit"))

@@ -1,7 +1,7 @@
-"""Carries the members' messages, and journals what the members decide on the way.
+"""The simulated peer network, like etcd's `rafthttp`. It delivers Raft messages, and journals votes and role changes.
 
-On a healthy link, a message arrives within the transaction that sent it. If the link is cut or the receiver does not run, the
-message is lost. If it takes time or is held (`transit`), it waits in the receiver's inbox for a later transaction.
+On a healthy link, a message arrives within the transaction that sent it. If the link is cut or the receiver does not run,
+the message is lost. If it takes time or is held (`latency`), it waits in the receiver's inbox for a later transaction.
 """
 
 from collections import deque
@@ -20,16 +20,17 @@ from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Message, Raft, ReadState, Role, Type
 from core.models import Cluster
 
-JOURNALED_MAX = 24  # messages of one transaction; of more only the number is told
+JOURNALED_MAX = 24  # messages of one transaction; further ones are only counted
 VOTE_RESPONSES = frozenset({Type.VOTE_RESP, Type.PRE_VOTE_RESP})
 HEARTBEATS = frozenset({Type.HEARTBEAT, Type.HEARTBEAT_RESP})
 
 
 class Transport:
-    """
-    confirmed   reads a majority confirmed
-    opened      (term, index) of the entries that write nothing: no-ops that opened a term, and changes of the group
-    by_id       the members; messages to anybody else are lost, as to one that was removed
+    """Delivers Raft messages between the members during one transaction.
+
+    confirmed       the ReadIndex requests that a majority has confirmed
+    empty_entries   the (term, index) of new entries that change no key: no-ops and membership changes
+    by_id           the members; a message to any other ID, such as that of a removed member, is lost
     """
 
     def __init__(
@@ -52,7 +53,7 @@ class Transport:
             self.load()
 
     def load(self) -> None:
-        """Read the faults. Call this after you change them within a transaction."""
+        """Reload the active faults from the database. Call this after you change them within a transaction."""
         self.member_store.conditions = conditions_now(self.cluster.pk, self.members)
         self.member_store.conditions_at = self.cluster.topology
         self.member_store.is_settled = False
@@ -64,7 +65,7 @@ class Transport:
 
     @property
     def cut(self) -> frozenset[Direction]:
-        """The directions in which no message arrives."""
+        """The (sender, receiver) pairs between which no message arrives."""
         return self.member_store.conditions.cut
 
     @contextmanager
@@ -77,7 +78,7 @@ class Transport:
         finally:
             self.member_store.conditions = conditions
 
-    # -- Carrying -----------------------------------------------------------------------------------------------------
+    # -- Delivery -----------------------------------------------------------------------------------------------------
 
     def tick(self, time: float) -> None:
         """Let one tick pass at every running member, up to `time`. As in etcd, a member misses ticks during an fsync."""
@@ -101,11 +102,11 @@ class Transport:
             self._step(receiver, envelope.message)
 
     def drop(self, envelope: Envelope) -> None:
-        """Lose a message in flight."""
+        """Discard a message in flight without delivering it."""
         self.by_id[envelope.message.receiver].inbox.remove(envelope)
 
     def exchange_messages(self) -> None:
-        """Send what the members have to say, and deliver what arrives at once, until nothing moves."""
+        """Send the members' outgoing messages, and deliver those without a delay, until no member has more to send."""
         queue: deque[Message] = deque()
         for member in self.members:
             self._handle_ready(member, queue)
@@ -117,7 +118,10 @@ class Transport:
         self._timers = {}
 
     def _handle_ready(self, member: Member, queue: deque[Message]) -> None:
-        """Take a member's duties: its disk is its row, written with everything else when the transaction commits."""
+        """Process a member's Raft `Ready`: simulate its fsync, and send its messages. Undelayed ones go into `queue`.
+
+        Nothing is persisted here, because the member's row is written when the transaction commits.
+        """
         ready = member.raft.ready() if member.raft else None
         if ready is None:
             return
@@ -147,7 +151,7 @@ class Transport:
             self._commits[member.name] = ready.committed[1]
 
     def _send_delayed(self, message: Message, queue: deque[Message]) -> bool:
-        """Send a message that may take time. Return whether it is on its way."""
+        """Send a message over a link that may delay or lose it. Return False if it is lost."""
         time = self.journal.time
         envelope = latency.schedule(message, self.by_id, self.conditions, time)
         if envelope is None:
@@ -159,8 +163,10 @@ class Transport:
         return True
 
     def _is_routine(self, message: Message, *, arrives: bool) -> bool:
-        """Whether to leave a heartbeat out of the journal. They go on for as long as a fault lasts, so a transaction journals
-        only the first that each link loses."""
+        """Return whether a message is a heartbeat to leave out of the journal.
+
+        Heartbeats continue for as long as a fault lasts, so a transaction journals only the first that each link loses.
+        """
         if message.type not in HEARTBEATS or self.conditions.is_held:
             return False
         if arrives or (message.sender, message.receiver) in self._losses:
@@ -180,7 +186,7 @@ class Transport:
             self._record_role(member, raft, role)
 
     def _run_timer(self, member: Member, action: Callable[[], None]) -> None:
-        """Do `act` to a member, and journal a change of its role or its leader."""
+        """Call `action`, which ticks or expires a member's timer, and journal any change of the member's role or leader."""
         raft = member.raft
         assert raft is not None
         role, leader = raft.role, raft.leader
@@ -200,7 +206,7 @@ class Transport:
             self.record(elected(member, self.by_id, self._timers, self.cut, self.journal.time))
 
     def flush(self) -> None:
-        """Journal the newest commit of each member and how many messages were not, once a transaction."""
+        """Journal each member's new commit index, and the number of messages left out. Call this once per transaction."""
         if not self.watched:
             return
         if self._sent > JOURNALED_MAX:

@@ -1,4 +1,4 @@
-"""A cache of what admission and validation said about a request, for later requests that are like it.
+"""Caches the results of admission and validation for similar requests, such as those for the Pods of one ReplicaSet.
 
 `verbs/repeated.py` decides which requests are alike. This module decides how long a result holds: until an object changes
 that the admission plugins read. The versions come from the watch cache, so they also cover the writes of other processes,
@@ -34,7 +34,7 @@ ENTRIES_MAX = 16  # of one cluster
 
 
 class Admitted(NamedTuple):
-    """The object that a request created, the warnings, and the trace from decoding to validating admission."""
+    """A cached admission result: the created object, the warnings, and the trace from decoding to validating admission."""
 
     obj: Obj
     warnings: tuple[str, ...]
@@ -42,7 +42,7 @@ class Admitted(NamedTuple):
 
 
 class AdmissionCache:
-    """The results for one cluster. Use it only while you hold the cluster's lock."""
+    """The cached admission results of one cluster. Use it only while you hold the cluster's lock."""
 
     def __init__(self, cache: WatchCache) -> None:
         self._cache = cache
@@ -51,7 +51,7 @@ class AdmissionCache:
         self._is_enabled = False
 
     def refresh(self, staged: Mapping[str, object]) -> bool:
-        """Drop outdated results. Return whether a batch that has staged these resources can use the cache."""
+        """Drop outdated admission results. Return whether a batch with pending writes to `staged` can use the cache."""
         cache = self._cache
         # `WatchCache.reread` replaces the table of a resource without giving it a new version.
         version = (*map(cache.versions.get, SOURCES), *map(cache.objects.get, SOURCES))
@@ -61,11 +61,11 @@ class AdmissionCache:
         return self._is_enabled and staged.keys().isdisjoint(SOURCES)
 
     def get(self, key: Hashable) -> Admitted | None:
-        """Call `refresh` first."""
+        """Return the cached admission result for `key`, or None. Call `refresh` first."""
         return self._entries.get(key)
 
     def put(self, key: Hashable, admitted: Admitted) -> None:
-        """Add a result. At the limit, the oldest one is dropped."""
+        """Cache an admission result. If the cache is full, evict the oldest one."""
         if len(self._entries) >= ENTRIES_MAX:
             del self._entries[next(iter(self._entries))]
         self._entries[key] = admitted

@@ -1,9 +1,9 @@
-"""The requests of one transaction while they are decided: staged objects lie over the watch cache.
+"""Stages the writes of one transaction's requests as an overlay on the watch cache.
 
-Each request sees what the requests before it in the batch did, although nothing is proposed to etcd until all are
-decided: then all operations go at once, each with the revision it expects its key at. Revisions are predicted (the next
-one is the transaction's plus the operations so far); should etcd number them otherwise, the answers are put right afterwards.
-Of a dry run nothing is staged: that is seen to here, and no handler has to think of it.
+Each request sees the writes of the earlier requests in its batch. After the last request, all operations are proposed to
+etcd together, each with the revision that it expects its key to have. New resource versions are predicted, and
+`decisions.py` corrects the responses if etcd assigns others. A dry run stages nothing, so handlers need not check for
+it.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -47,10 +47,11 @@ POD_LIMIT = '{resource} "{name}" is forbidden: cluster-viz limits a cluster to {
 
 @dataclass(slots=True)
 class Batch:
-    """
-    trace, work   belong to the request being decided now
-    has_drawn     that request has used `random`
-    switched      the admission plugins that are not as by default
+    """The storage that request handlers use in a transaction: the watch cache, plus writes not yet sent to etcd.
+
+    trace, work   belong to the current request
+    has_drawn     whether that request has used `random`
+    switched      the admission plugins that are enabled or disabled against their default
     """
 
     transaction: Transaction
@@ -87,7 +88,7 @@ class Batch:
 
     @property
     def random(self) -> Random:
-        """The source of names, addresses and UIDs. A deferred request has its own, which repeats with each attempt."""
+        """The seeded generator for names, addresses and UIDs. A request that runs again gets the same values each time."""
         self.has_drawn = True
         if self.work is None:
             if self._shared_random is None:
@@ -98,7 +99,7 @@ class Batch:
         return self._own_random
 
     def begin(self, trace: Trace) -> None:
-        """Turn to the request of this trace."""
+        """Make the request of `trace` the current one, and reset the per-request state."""
         self.trace, self.work, self.has_drawn, self._own_random = trace, trace.request.work, False, None
 
     def outside(self, function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
@@ -120,12 +121,12 @@ class Batch:
 
     @property
     def revision(self) -> int:
-        """The newest revision, counting what is staged."""
+        """The revision that etcd will have once the staged writes are committed."""
         return self.transaction.revision + len(self.ops)
 
     @property
     def registry(self) -> Registry:
-        """The cluster's resources, counting the definitions that are staged."""
+        """The API resources that the cluster serves, including CustomResourceDefinitions that this batch has written."""
         staged = self.staged.get(CRDS)
         if not staged:
             return self.cache.registry
@@ -135,16 +136,14 @@ class Batch:
         return self._registry or self.cache.registry
 
     def find(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """As this batch leaves it: what it has written so far goes before what is committed. None when there is none,
-        or no longer.
-        """
+        """Return an object, taking this batch's uncommitted writes into account, or None if it does not exist."""
         table = self.staged.get(resource)
         if table and (key := Key(namespace, name)) in table:
             return table[key]
         return self.cache.get(resource, namespace, name)
 
     def has_any(self, resource: str) -> bool:
-        """Whether `all` may yield an object. Cheap enough to ask for every write."""
+        """Return False if there is certainly no object of `resource`. This is cheap enough to call for every write."""
         return bool(self.cache.objects.get(resource)) or resource in self.staged
 
     def all(self, resource: str, namespace: str = "") -> Iterator[Obj]:
@@ -158,24 +157,26 @@ class Batch:
                 yield new
 
     def ordered(self, row: Resource, namespace: str) -> list[Obj]:
-        """Return those objects in the order of a response."""
+        """Return the objects of a resource in `namespace`, sorted as in a list response."""
         return in_order(row, self.all(row.name, namespace))
 
     def apply_leniency(self, leniency: Leniency) -> bool:
-        """Return whether the cluster has a leniency, and if so, send its notice as a warning."""
+        """Return whether the cluster is set to relax this Kubernetes rule. If so, add a warning to the response."""
         is_allowed = self.transaction.cluster.allows(leniency)
         if is_allowed and leniency.notice not in self.trace.request.warnings:
             self.trace.request.warnings.append(leniency.notice)
         return is_allowed
 
     def new_uid(self) -> str:
-        """Of the form that a real server gives, but drawn from the cluster's seed, so that runs repeat."""
+        """Return a new object UID, derived from the cluster's seed so that runs are reproducible."""
         return uid(self.random)
 
     def put(self, row: Resource, obj: Obj, old: Obj | None, request: Request) -> Obj:
-        """Stage `obj` over `old` (None: it must not exist). It becomes shared: do not change it afterwards.
+        """Stage a write that replaces `old` with `obj`, or creates it if `old` is None. Return the object for the
+        response.
 
-        Raises TooLarge, StoreFull, and Forbidden for one more pod or object than the cluster may have.
+        Do not change `obj` afterward. Raises TooLarge, StoreFull, or Forbidden at the cluster's limit of Pods or
+        objects.
         """
         if request.is_dry_run:
             return obj
@@ -221,7 +222,7 @@ class Batch:
         return obj
 
     def remove(self, row: Resource, old: Obj, request: Request) -> None:
-        """Stage that `old` goes."""
+        """Stage the deletion of `old` from etcd, unless the request is a dry run."""
         if request.is_dry_run:
             return
         meta = old["metadata"]
@@ -240,8 +241,7 @@ class Batch:
             self.remove(row, old, request)
 
     def roll_back(self, count: int) -> None:
-        """Take back every operation after the first `count`: the request that staged them failed half-way, and etcd never
-        hears of it."""
+        """Discard the staged operations after the first `count`, so that a failed request writes nothing to etcd."""
         self.trace.withdraw(Stage.ETCD)
         while len(self.ops) > count:
             self.ops.pop()
@@ -253,7 +253,7 @@ class Batch:
                 del self.staged[resource][key]
 
     def isolate(self) -> None:
-        """Hide what is staged from later requests. Writes that take time to commit are concurrent, and any can fail."""
+        """Hide the staged writes from later requests of the batch, because on a slow etcd each of them can still fail."""
         self.staged.clear()
 
     def _make_room_for_event(self, row: Resource, key: Key, growth: int) -> None:
@@ -269,7 +269,7 @@ class Batch:
                 excess -= stored.size
 
     def _check_pod_limit(self, name: str) -> None:
-        """Counts only what is staged, and only near the limit: the cache knows its own number."""
+        """Raise Forbidden if one more Pod would exceed the cluster's limit, counting this batch's staged writes."""
         cluster, stored, staged = (
             self.transaction.cluster,
             self.cache.objects.get("pods", {}),

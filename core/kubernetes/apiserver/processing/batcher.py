@@ -1,8 +1,8 @@
-"""Writers in many threads share transactions: whoever finds the door free leads and takes the others along.
+"""Combines the requests of concurrent threads into shared transactions, and retries them while etcd has no leader.
 
-Taking the cluster's lock and committing costs the same for one request as for fifty. So a thread that submits a request
-puts it on a list; if nobody leads, it leads: it executes everything on the list as one batch, hands out the answers, and
-passes the lead to the first who came meanwhile. Nobody waits for company, and nobody leads longer than one batch.
+Locking the cluster and committing cost the same for one request as for fifty. So each thread adds its requests to a
+queue. If no batch is running, the thread executes the queue as one batch, distributes the responses, and wakes the next
+waiting thread. No thread waits for a batch to fill, or executes more than one batch in a row.
 """
 
 import threading
@@ -24,7 +24,7 @@ from core.models import Cluster
 
 LEADER_TIMEOUT = REQUEST_TIMEOUT  # wall seconds that a request waits for a leader
 WAIT_MAX = 60.0  # wall seconds that a write waits for its commit on a slow clock; kube-apiserver's --request-timeout
-POLL_INTERVAL = 0.25  # wall seconds after which a waiting request looks for a leader although nothing was announced
+POLL_INTERVAL = 0.25  # wall seconds after which a waiting request retries without a notification
 POLL_INTERVAL_MIN = 0.01  # wall seconds between two follow-ups of a write in flight
 WEBHOOK_STEP = 0.1  # virtual seconds between two follow-ups of a write that waits for a webhook
 WEBHOOK_WAITS_MAX = 12  # threads that wait for one cluster's webhooks
@@ -33,7 +33,7 @@ TOO_MANY_WAITS = f"cluster-viz: {WEBHOOK_WAITS_MAX} requests are waiting for adm
 
 @dataclass(slots=True)
 class Submission:
-    """A request on the list. Its thread is woken with an answer, or without one to take the lead.
+    """A queued request and its result. Its thread is woken when the response is ready, or to execute the next batch.
 
     began   wall time at which the request was submitted
     woken   shared by the requests that one thread submits together
@@ -47,11 +47,11 @@ class Submission:
 
     @property
     def is_final(self) -> bool:
-        """Whether `Batcher.finish` returns without waiting."""
+        """Whether the result needs no retry or commit, so that `Batcher.finish` returns without waiting."""
         return self.answer is None or not wait_reason(self.answer)
 
     def result(self) -> Obj | ApiError:
-        """Return the answer of the try, or raise what made its transaction fail."""
+        """Return the response to this attempt, or raise the exception that aborted its transaction."""
         if self.failure is not None:
             raise self.failure
         assert self.answer is not None
@@ -59,7 +59,9 @@ class Submission:
 
 
 class Batcher:
-    """The entry point for requests from threads. `wall` is the wall clock, in seconds from any origin.
+    """A blocking, thread-safe entry point to the API server, which batches concurrent requests and retries them.
+
+    `wall` returns the wall clock in seconds, and `timeout` is how long a request waits for an etcd leader.
 
     run_until   runs a cluster that has a manual clock up to a virtual time, while a write waits for its commit
     host_delay  makes a `HostDelay`, if the cluster follows the wall clock
@@ -85,11 +87,11 @@ class Batcher:
         self._unsubscribe = on_announcement(self._announced, server.cluster_id)
 
     def close(self) -> None:
-        """Hear of no more commits: the cluster is deleted, or has a new server."""
+        """Unsubscribe from commit notifications. Call this when the cluster is deleted or gets a new `ApiServer`."""
         self._unsubscribe()
 
     def submit(self, request: Request) -> Obj | ApiError:
-        """Answer a request, alone or together with those of other threads. Waits a while for a leader of the store."""
+        """Execute a request and return its response. If etcd has no leader, wait for one until the timeout."""
         return self.finish(self.submit_all([request])[0])
 
     def submit_all(self, requests: Sequence[Request]) -> list[Submission]:
@@ -100,7 +102,7 @@ class Batcher:
         return self._attempt(requests, self.wall())
 
     def finish(self, submission: Submission) -> Obj | ApiError:
-        """Return the answer to a submitted request. If it is not final, wait and try again."""
+        """Return the final response to a submitted request, waiting for its commit or retrying it if necessary."""
         request = submission.request
         answer = self._retry(
             submission.began,
@@ -112,7 +114,7 @@ class Batcher:
         return answer
 
     def read(self, request: Request) -> Obj | ApiError:
-        """Answer a get or list, with the same patience."""
+        """Serve a get or list request. If etcd has no leader, retry until the timeout."""
         answer = self._retry(self.wall(), self.server.read(request), lambda: self.server.read(request))
         if isinstance(answer, NeedsWebhook):
             return self.submit(request)
@@ -121,10 +123,10 @@ class Batcher:
         return answer
 
     def _retry(self, began: float, answer: Obj | ApiError, ask: Callable[[], Obj | ApiError]) -> Obj | ApiError:
-        """Ask again until there is a leader, or what a controller was about to make is there, or patience ends.
+        """Retry a request with `ask` while etcd has no leader, or a controller has yet to create an object that it needs.
 
-        Only what certainly changed nothing is asked again. A write that no majority confirmed is answered at the end, too:
-        etcd waits for its request as long. Patience does not end while a busy server explains the error.
+        Only a request that certainly changed nothing is retried. A write without a quorum waits out the timeout, as in
+        etcd. The timeout is extended while the simulator itself is overloaded.
         """
         delay = self._begin_waiting() if self._timeout_for(answer) else None
         is_behind = delay is not None
@@ -145,13 +147,13 @@ class Batcher:
         return self._host_delay() if self._host_delay else None
 
     def _timeout_for(self, answer: Obj | ApiError) -> float:
-        """Seconds from its beginning for which a request with this answer waits; 0: the answer is final."""
+        """Return the total seconds for which a request with this response may wait, or 0 if the response is final."""
         if isinstance(answer, StoreTimeout):
             return 0.0 if isinstance(answer, Awaited) else self.timeout
         return min(CONTROLLER_TIMEOUT, self.timeout) if isinstance(answer, ApiError) and answer.premature else 0.0
 
     def _wait_for_commit(self, answer: Obj | ApiError) -> Obj | ApiError:
-        """Wait until a write in flight is committed or overdue. With the clock paused, wait as long as for a leader."""
+        """Wait until a pending write commits or times out, and return its response. A paused cluster gets `timeout`."""
         if not isinstance(answer, Awaited):
             return answer
         began, delay = self.wall(), self._begin_waiting()
@@ -168,9 +170,10 @@ class Batcher:
         return answer
 
     def _wait_for_webhooks(self, wait: WebhookWait, delay: HostDelay | None) -> Obj | ApiError:
-        """Return the request's next answer. Its calls time out early if a user has paused or slowed the clock.
+        """Wait for a request's webhook calls, run the request again, and return its response.
 
-        A busy server refuses the request instead, because a timeout would blame the webhook or even skip it.
+        The calls time out early if a user has paused or slowed the clock. An overloaded simulator refuses the request
+        instead, because a timeout would blame the webhook or even skip it.
         """
         server, began = self.server, self.wall()
         if not self._webhook_waits.acquire(blocking=False):
@@ -190,7 +193,9 @@ class Batcher:
         return answer
 
     def _sleep_until(self, time: float, began: float) -> bool:
-        """Sleep until the virtual `time` or an announcement. Return False if the request has waited too long."""
+        """Sleep toward the virtual `time`, until the next commit or poll. Return False if the request has waited too
+        long.
+        """
         cluster = Cluster.read(self.server.cluster_id)
         if self.wall() - began >= (self.timeout if cluster.stands else WAIT_MAX):
             return False
@@ -214,7 +219,7 @@ class Batcher:
         return mine
 
     def _execute_batch(self) -> None:
-        """Execute what is on the list, up to about one batch. The requests of this thread come first."""
+        """Execute one batch from the queue, starting with this thread's requests, and wake the waiting threads."""
         with self._lock:
             batch, others = list(self._queue.popleft()), []
             while self._queue and len(batch) < ApiServer.BATCH:

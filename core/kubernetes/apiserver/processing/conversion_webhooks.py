@@ -24,7 +24,7 @@ CallWebhooks = Callable[[Sequence[Post]], Sequence[Outcome]]
 
 
 def convert_with(call: CallWebhooks, row: CustomResource, objects: Sequence[Obj]) -> list[Obj]:
-    """Return the objects in the version of `row`, with one call. Raises ApiError."""
+    """Convert custom objects to the API version of `row`, with one call of the conversion webhook. Raises ApiError."""
     webhook = row.definition["spec"]["conversion"]["webhook"]
     version = next((each for each in webhook["conversionReviewVersions"] if each in ("v1", "v1beta1")), "v1")
     request = {"desiredAPIVersion": row.api_version, "objects": [without_record(each) for each in objects]}

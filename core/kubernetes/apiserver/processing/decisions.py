@@ -1,7 +1,7 @@
-"""What the requests of one transaction come to: the pipeline decides each, then etcd has the last word.
+"""Computes a provisional response to each request of a batch, and corrects it with the outcome of the write to etcd.
 
-A request is decided on what the cache shows, each seeing what those before it staged. Etcd compares when it applies: it may
-hold something newer (an entry of before, confirmed only now), or find no majority, and then the answer is another one.
+The pipeline works on the watch cache and on the writes that earlier requests staged. The write can still fail: etcd may
+have no quorum, or hold a newer version because an earlier entry committed late.
 """
 
 from collections.abc import Sequence
@@ -23,9 +23,9 @@ ATTEMPTS_MAX = 100  # of one request; a chain of webhooks needs one for each cal
 
 @dataclass(slots=True, eq=False)
 class Decision:
-    """One request, its answer so far, and how many operations of the batch are its own.
+    """A request, its provisional response, and the number of etcd operations that it staged.
 
-    is_outdated   etcd held something newer, and the request never said that it was made for what was there before
+    is_outdated   etcd held a newer version, and the request has no precondition, so it can be retried
     """
 
     request: Request
@@ -36,9 +36,10 @@ class Decision:
 
 
 def decide_all(traces: Sequence[Trace], batch: Batch, *, isolated: bool) -> list[Decision]:
-    """Decide the requests of these traces in order, up to the first that is deferred.
+    """Run the requests through the pipeline in order, and return their provisional responses.
 
-    The later ones keep their place behind it. They run too, but only to collect the work that they need.
+    The result ends before the first request that is deferred, such as for a webhook call. The later requests keep their
+    place behind it. They run too, but only to collect the calls that they need.
     """
     decisions: list[Decision] = []
     staged = None  # the number of operations before the first deferred request
@@ -89,7 +90,7 @@ def _decide(trace: Trace, batch: Batch, position: int) -> Decision:
 
 
 def apply_outcomes(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcome]) -> dict[int, Obj]:
-    """Put the answers right by what became of the batch's operations. Answers the objects that were stored, by revision."""
+    """Correct the responses with etcd's outcomes for the batch's writes. Return the stored objects by revision."""
     stored: dict[int, Obj] = {}
     authors = (decision for decision in decisions for _ in range(decision.writes))
     for decision, op, obj, outcome in zip(authors, batch.ops, batch.written, outcomes, strict=True):
@@ -101,7 +102,7 @@ def apply_outcomes(decisions: Sequence[Decision], batch: Batch, outcomes: Sequen
 
 
 def apply_outcome(decision: Decision, op: Op, obj: Obj | None, outcome: Outcome) -> None:
-    """Correct an answer by the outcome of one of its operations, which puts `obj`."""
+    """Update a response with the outcome of one etcd operation: set the resourceVersion, or report a conflict or timeout."""
     if isinstance(outcome, Change):
         decision.trace.revision = outcome.revision
         if obj is not None:
@@ -114,20 +115,22 @@ def apply_outcome(decision: Decision, op: Op, obj: Obj | None, outcome: Outcome)
 
 
 def has_consistent_read(decisions: Sequence[Decision]) -> bool:
-    """Whether any answer says how things are now, for which a majority must vouch."""
+    """Return whether any request needs a linearizable read, which etcd's quorum must confirm."""
     return any(decision.request.wants_newest for decision in decisions)
 
 
 def fail_consistent_reads(decisions: Sequence[Decision]) -> None:
-    """No majority vouches for what was read: there may be something newer, so nothing is said, as of a write."""
+    """Replace the responses to linearizable reads with a timeout, because no quorum has confirmed them."""
     for decision in decisions:
         if decision.request.wants_newest:
             decision.answer = StoreTimeout(is_untouched=True)
 
 
 def _fail_dependent_requests(decisions: Sequence[Decision]) -> None:
-    """Where a write was not confirmed, later requests of the batch were decided as if it had been: nothing may be said
-    of them (a "not found" after a delete that never happened)."""
+    """If a write timed out, time out every request from the batch's first write on.
+
+    Their responses assumed that the write succeeded, such as a NotFound after a deletion that never committed.
+    """
     first = next((position for position, decision in enumerate(decisions) if decision.writes), len(decisions))
     after = decisions[first:]
     if any(decision.writes and isinstance(decision.answer, StoreTimeout) for decision in after):
@@ -137,7 +140,9 @@ def _fail_dependent_requests(decisions: Sequence[Decision]) -> None:
 
 
 def _is_unconditional(request: Request) -> bool:
-    """Whether the request may be decided anew on the newest state: it did not say which state it was made for."""
+    """Return whether a request can be retried after a conflict: a patch, a delete, or an update without a
+    resourceVersion.
+    """
     if request.verb == "update":
         return is_unversioned(request.body)
     return request.verb in ("patch", "delete")

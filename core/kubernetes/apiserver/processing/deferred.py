@@ -33,7 +33,7 @@ class Call:
     error: Exception | None = None
 
     def run(self, pause: Callable[[], None]) -> int:
-        """Call the function and return its steps. An exception is kept for the handler, and fails only its request."""
+        """Call the function, store its result or exception, and return its cost in evaluation steps."""
         counter = StepCounter(pause)
         try:
             with counting(counter):
@@ -44,7 +44,7 @@ class Call:
 
 
 class Deferred(Exception):
-    """The request cannot be decided until these calls have run. Handlers let it pass."""
+    """Raised to suspend a request until these calls have run outside the transaction. Handlers must not catch it."""
 
     def __init__(self, *calls: Call | PendingCall) -> None:
         super().__init__()
@@ -53,7 +53,7 @@ class Deferred(Exception):
 
 @dataclass(slots=True)
 class Work:
-    """What a deferred request keeps from one attempt to the next.
+    """The state that a request keeps between attempts, while its webhooks and expressions run outside the transaction.
 
     seed, now   every attempt draws the same names and reads the same time, so that it passes the same arguments
     pending     the calls to run before the next attempt
@@ -75,7 +75,7 @@ class Work:
     timeout: float = WRITE_TIMEOUT
 
     def result_of(self, function: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
-        """Return or raise what the call did. Raises Deferred if it has not run."""
+        """Return the stored result of `function(*arguments)`, or raise its exception. Raises Deferred if it has not run."""
         for call in reversed(self.done):
             if call.function == function and call.arguments == arguments:
                 if call.error is not None:
@@ -90,7 +90,7 @@ class Work:
         return [outcome for post in posts if (outcome := self.webhook_calls[post].outcome) is not None]
 
     def take_webhook_calls(self, timeout: float = WRITE_TIMEOUT) -> list[PendingCall]:
-        """Return the webhook calls, which are all that `run` leaves pending. None outlasts the request's `timeout`."""
+        """Remove and return the pending webhook calls, with their timeouts capped at the time that the request has left."""
         calls = [call for call in self.pending if isinstance(call, PendingCall)]
         self.pending, self.timeout = (), min(timeout, WRITE_TIMEOUT)
         for call in calls:
@@ -98,14 +98,17 @@ class Work:
         return calls
 
     def record(self, calls: Sequence[PendingCall]) -> None:
-        """Keep webhook calls that ran in parallel and have ended."""
+        """Store the outcomes of parallel webhook calls, and fail the request if they have used up its timeout."""
         self.webhook_calls |= {call.requested or call.post: call for call in calls}
         self.waited += max((call.outcome.seconds for call in calls if call.outcome is not None), default=0.0)
         if self.waited >= self.timeout:
             self.refusal = ServerTimeout(TIMED_OUT)
 
     def run(self, allowed: int, pause: Callable[[], None]) -> int:
-        """Run the pending functions while fewer than `allowed` steps are spent, and return the steps. Hold no lock."""
+        """Run the pending functions within a budget of `allowed` evaluation steps, and return the steps spent.
+
+        A request that has functions left when the budget is spent gets status 429. Do not hold the cluster's lock.
+        """
         spent = 0
         for call in (each for each in self.pending if isinstance(each, Call)):
             if spent >= allowed:

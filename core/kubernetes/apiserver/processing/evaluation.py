@@ -1,4 +1,4 @@
-"""Decides where and how fast the functions of deferred requests run, so that a guest's expressions delay no other cluster.
+"""Throttles users' CEL expressions and patterns, so that one cluster on a shared server cannot delay the others.
 
 A web process slows an expensive evaluation down. A worker has one thread for all its clusters, so it starts that
 evaluation again in another thread, and the requests wait as they do for a webhook. The verdicts stay the same.
@@ -23,26 +23,26 @@ Evaluated = tuple[int, list[EvaluationWait]]
 
 
 class Evaluation:
-    """Runs the functions at once and at full speed."""
+    """Evaluates the expressions that requests are waiting for, in the calling thread and without throttling."""
 
     def run(self, requests: Sequence[Request], allowed: int) -> Evaluated:
-        """Start functions while fewer than `allowed` steps are spent. Hold no lock."""
+        """Evaluate the requests' pending expressions within a budget of `allowed` steps. Do not hold the cluster's lock."""
         return _run_all(_works_of(requests), allowed, _release_interpreter), []
 
 
 class ThrottledEvaluation(Evaluation):
-    """For a thread that may block."""
+    """Evaluates expressions in the calling thread, and sleeps to limit the CPU share of expensive ones."""
 
     def __init__(self, cluster_id: int) -> None:
         self._cluster_id = cluster_id
 
     def run(self, requests: Sequence[Request], allowed: int) -> Evaluated:
-        """Sleep between the steps of an expensive evaluation."""
+        """Evaluate the requests' pending expressions, sleeping between steps once they become expensive."""
         return _run_all(_works_of(requests), allowed, _Pause(self._cluster_id, _Throttle())), []
 
 
 class BackgroundEvaluation(Evaluation):
-    """For a worker. `now` returns the cluster's virtual time."""
+    """Moves expensive expressions to a background thread, so that a worker does not block. `now` returns virtual time."""
 
     def __init__(self, cluster_id: int, now: Callable[[], float]) -> None:
         self._cluster_id, self._now = cluster_id, now
@@ -50,7 +50,7 @@ class BackgroundEvaluation(Evaluation):
         self._queued: list[Future[int]] = []
 
     def run(self, requests: Sequence[Request], allowed: int) -> Evaluated:
-        """Move an expensive evaluation to the cluster's thread, if its senders can wait."""
+        """Evaluate the requests' pending expressions. Restart expensive ones in the background, if the clients can wait."""
         if not all(request.can_wait for request in requests):
             return super().run(requests, allowed)
         try:
@@ -66,11 +66,11 @@ class BackgroundEvaluation(Evaluation):
 
 
 class _Interrupted(BaseException):
-    """Not an Exception, which would count as the function's result."""
+    """Aborts an expensive evaluation. It is not an Exception, which `Call.run` would store as the function's result."""
 
 
 class _Pause:
-    """Runs between steps, and calls `when_expensive` once a guest's batch is expensive."""
+    """A callback between evaluation steps. It calls `when_expensive` once a guest's cluster has spent CHEAP_STEPS."""
 
     def __init__(self, cluster_id: int, when_expensive: Callable[[], None]) -> None:
         self._cluster_id, self._when_expensive = cluster_id, when_expensive
@@ -112,6 +112,6 @@ def _interrupt() -> None:
 
 
 def _release_interpreter() -> None:
-    """Let the threads that serve other clusters take the interpreter lock, and other writers a slice's locks."""
+    """Yield the GIL to other threads, and release the database locks if the worker has held them for too long."""
     store.release_if_due()  # a slice's budget does not limit users' expressions
     time.sleep(0)  # noqa: TID251

@@ -1,4 +1,4 @@
-"""Tells a client's request that waits for the cluster from one that waits for a busy server.
+"""Detects whether a request is slow because the simulator's host is overloaded, and not because of the simulated cluster.
 
 Clients wait in wall time, but elections take cluster time, and controllers need a worker. When the server falls behind, a
 timeout would look like a fault of the cluster. So the request waits on, and if that does not help, its error says why.
@@ -17,7 +17,7 @@ CONTROL_PLANE = "control-plane"
 
 
 class HostDelay:
-    """Created when a request begins to wait. `now` returns the cluster's virtual time."""
+    """Measures whether the simulation falls behind while a request waits. `now` returns the cluster's virtual time."""
 
     def __init__(self, cluster_id: int, now: Callable[[Cluster], float]) -> None:
         cluster = Cluster.read(cluster_id)
@@ -25,7 +25,7 @@ class HostDelay:
         self._began, self._revision = now(cluster), cluster.revision
 
     def has_lost_time(self, waited: float, tolerance: float = TOLERANCE) -> bool:
-        """Whether the clock has waited for a worker, and has not yet advanced as it should in `waited` wall seconds.
+        """Return whether a late worker has kept the virtual clock from advancing as it should in `waited` wall seconds.
 
         A clock that is faster than real time only has to keep up with real time.
         """
@@ -34,7 +34,7 @@ class HostDelay:
         return self._now(cluster) - self._began < expected and has_workers(cluster)
 
     def explains(self, error: ApiError, timeout: float) -> bool:
-        """Whether a server that keeps up might have avoided the error within `patience` seconds."""
+        """Return whether the error may be due to the simulation falling behind during the request's `timeout` seconds."""
         if isinstance(error, StoreTimeout):
             return self.has_lost_time(timeout, TIMEOUT_TOLERANCE)
         state = _control_plane(Cluster.read(self._cluster_id))
@@ -44,12 +44,12 @@ class HostDelay:
 
 
 def has_workers(cluster: Cluster) -> bool:
-    """Whether workers run the cluster: it is not paused, and does not run inline."""
+    """Return whether background worker processes are running the cluster, and it is not paused."""
     return _control_plane(cluster) is not None
 
 
 def blame_server(error: ApiError) -> ApiError:
-    """Add to the error's message that the server was behind."""
+    """Append to the error's message that the simulator's host was overloaded, and return the error."""
     error.message = f"{error.message} ({SERVER_BUSY})"
     return error
 

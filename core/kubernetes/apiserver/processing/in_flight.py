@@ -30,7 +30,8 @@ class Proposal(NamedTuple):
 
 
 class Awaited(StoreTimeout):
-    """
+    """A placeholder response to a request that is still waiting. Poll it with `ApiServer.follow_up`.
+
     check_at     the virtual time at which to follow up at the latest
     is_overdue   the request has timed out, and this is its answer
     """
@@ -41,7 +42,7 @@ class Awaited(StoreTimeout):
 
 
 class WebhookWait(Awaited):
-    """A request that is decided again when its `calls` have ended.
+    """A placeholder response to a request that waits for webhook `calls`, and runs again when they have ended.
 
     on_answer   receives the final answer if the host follows up, for a sender that cannot
     """
@@ -54,12 +55,12 @@ class WebhookWait(Awaited):
 
     @property
     def is_over(self) -> bool:
-        """Whether every call has its outcome."""
+        """Whether every webhook call has returned, failed or timed out."""
         return all(call.outcome is not None for call in self.calls)
 
 
 class EvaluationWait(WebhookWait):
-    """A request that is decided again when another thread has run its functions (`evaluation.py`)."""
+    """A placeholder response to a request that waits for a background thread to evaluate its expressions."""
 
     def __init__(self, request: Request, future: Future[int], now: float) -> None:
         super().__init__(request, (), now)
@@ -68,16 +69,16 @@ class EvaluationWait(WebhookWait):
 
     @property
     def is_over(self) -> bool:
-        """Whether the functions have run."""
+        """Whether the background evaluation has finished."""
         return self._future.done()
 
     def check_again(self, now: float) -> None:
-        """Set the next follow-up, because the thread does not wake the sender."""
+        """Schedule the next poll, because the background thread does not notify the caller when it finishes."""
         self.check_at = now + EVALUATION_CHECK
 
 
 class InFlight(Awaited):
-    """A write that etcd has accepted. `deadline` is the virtual time at which it times out."""
+    """A placeholder response to a write that etcd has not committed yet. It times out at the virtual time `deadline`."""
 
     def __init__(self, decision: Decision, proposals: Sequence[Proposal], now: float) -> None:
         super().__init__()
@@ -88,7 +89,7 @@ class InFlight(Awaited):
         self._answer = decision.answer
 
     def update(self, transaction: Transaction) -> bool:
-        """Set the decision's answer: the real one, or this object while an outcome is open. Return whether it is final."""
+        """Return whether etcd has finished the write. If so, set the final response; otherwise schedule the next poll."""
         outcomes = [transaction.outcome(each) if isinstance(each, Pending) else each for _, _, each in self._proposals]
         if any(isinstance(outcome, Pending) for outcome in outcomes):
             self.decision.answer = self
@@ -106,12 +107,12 @@ class InFlight(Awaited):
 
 
 def is_awaited(answer: Obj | ApiError) -> bool:
-    """Return whether the sender should follow up on this answer."""
+    """Return whether a response is only a placeholder, which the caller must poll with `ApiServer.follow_up`."""
     return isinstance(answer, Awaited) and not answer.is_overdue
 
 
 def track(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcome]) -> None:
-    """Answer each write of a batch of isolated requests, with an `InFlight` if it is not committed yet."""
+    """Set the response of each write in a batch: the final one if etcd has finished it, and otherwise an `InFlight`."""
     proposals = [Proposal(*each) for each in zip(batch.ops, batch.written, outcomes, strict=True)]
     start = 0
     for decision in decisions:

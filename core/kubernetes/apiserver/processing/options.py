@@ -1,4 +1,4 @@
-"""The options of a write, checked before anything else is looked at: in the real server's words, whoever asks."""
+"""Validates CreateOptions, UpdateOptions, PatchOptions and DeleteOptions, with kube-apiserver's error messages."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -34,7 +34,7 @@ NO_OBJECT = "preconditions must be an object"
 
 
 def check(request: Request) -> None:
-    """Raises Invalid, BadRequest."""
+    """Validate the options of a write, such as `dryRun` and `fieldManager`. Raises Invalid or BadRequest."""
     kind = KINDS.get(request.verb)
     if kind is None or not (request.options or request.is_apply):
         return

@@ -1,7 +1,7 @@
-"""A request's way through the stages, in order; what follows authorization depends on the verb or the subresource.
+"""Runs one API request through its stages. After authorization, the verb or the subresource selects the handler.
 
 authentication → authorization → then the verb's handler: decode → mutating admission → defaulting → validation →
-validating admission → the staged etcd operation. A handler answers the object and raises ApiError. Each stage leaves a
+validating admission → the staged etcd operation. A handler returns the object or raises ApiError. Each stage leaves a
 line in the request's trace.
 """
 
@@ -55,7 +55,7 @@ MEASURES: dict[str, Handler] = {"get": measuring.get, "list": measuring.list_met
 
 
 def decide(request: Request, view: Batch | ReadSource) -> Obj:
-    """Answer one request, staging what it changes; a `ReadSource` is enough for a read. Raises ApiError."""
+    """Authorize a request, run its handler, and return the response. Writes are staged in `view`. Raises ApiError."""
     row = authorize_request(request, view)
     handler = repeated.HANDLERS.get((request.verb, row.name, request.subresource)) or handler_of(row, request)
     options.check(request)
@@ -69,14 +69,14 @@ def decide(request: Request, view: Batch | ReadSource) -> Obj:
         raise
     except RecursionError:
         raise BadRequest(TOO_DEEP) from None
-    except Exception as error:  # our own mistake: this request's answer, and nobody else's misfortune
+    except Exception as error:  # a bug in a handler fails only this request, not the batch
         store.check()
         logger.exception("%s %s/%s %s failed", request.verb, request.resource, request.subresource, request.name)
         raise ApiError(INTERNAL.format(kind=type(error).__name__)) from error
 
 
 def authorize_request(request: Request, view: Batch | ReadSource) -> Resource:
-    """Who asks, and may they? Answers the resource's row. Raises NotFound, Forbidden."""
+    """Check that the user may make the request, and return the requested API resource. Raises NotFound or Forbidden."""
     row = REGISTRY.get(request.resource) or view.registry.find(request.resource, request.version)
     if row is None:
         raise NotFound
@@ -89,8 +89,9 @@ def authorize_request(request: Request, view: Batch | ReadSource) -> Resource:
 
 
 def handler_of(row: Resource, request: Request) -> Handler:
-    """What answers such a request. Raises NotFound for a part the resource has not, MethodNotAllowed for a verb it has
-    not.
+    """Return the handler for a request's verb and subresource.
+
+    Raises NotFound for an unknown subresource, and MethodNotAllowed for an unsupported verb.
     """
     if isinstance(row, CustomResource):
         check_request(row, request)

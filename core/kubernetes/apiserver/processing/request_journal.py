@@ -1,7 +1,7 @@
-"""Requests that wait: each is told once when it begins to wait and once when it is answered, however often it is tried.
+"""Journals API requests. A retried request is recorded once when it starts to wait, and once when it completes.
 
-The door (`batcher`) asks again for a request that found no leader, several times a second, and the control loops of
-components do the same every second. Those tries are nobody's requests: neither counts nor the picture know them.
+While etcd has no leader, `batcher` retries a request several times a second, and control loops retry every second.
+Neither the metrics nor the dashboard count those attempts as requests.
 """
 
 from dataclasses import replace
@@ -15,27 +15,27 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.lib.language import noted
 
-CONTROLLER_TIMEOUT = 1.0  # wall seconds for what a controller is about to make; admission tries ten times, every 100 ms
+CONTROLLER_TIMEOUT = 1.0  # wall seconds to wait for a controller's object; admission tries ten times, every 100 ms
 WAITING_MAX = 500  # requests of components that wait; beyond, the oldest are forgotten
 
 RequestKey = tuple[str, ...]
 
 
 def wait_reason(answer: Obj | ApiError) -> str:
-    """What a request with this answer waits for, if it may wait: etcd, or a controller; nothing: the answer is final."""
+    """Return what a request with this response has to wait for (etcd or a controller), or '' if the response is final."""
     if isinstance(answer, StoreTimeout):
         return "etcd"
     return noted("a controller") if isinstance(answer, ApiError) and answer.premature else ""
 
 
 class RequestJournal:
-    """Of one API server: which requests wait, and what is journaled of requests."""
+    """Journals the requests of one API server, and tracks waiting ones so that their retries are not recorded."""
 
     def __init__(self) -> None:
         self._of_components: dict[RequestKey, Waiting] = {}
 
     def record(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
-        """Journal, for whoever watches, that a request was answered, or that it waits. Whether it was answered."""
+        """Journal that a request has completed or started to wait, if a dashboard is open. Return whether it completed."""
         waiting = self._waiting(trace.request, answer)
         if waiting is None or not (reason := wait_reason(answer)):
             if waiting is not None and waiting.entry:
@@ -54,7 +54,10 @@ class RequestJournal:
         return False
 
     def _waiting(self, request: Request, answer: Obj | ApiError) -> Waiting | None:
-        """A component does not say that it will ask again, but it does: the same request is known by its name."""
+        """Return the state that a request shares with its earlier attempts, or None if it has not had to wait.
+
+        A component retries with a new `Request`, so its attempts are matched by user, verb and object.
+        """
         if request.waiting is not None:
             return request.waiting
         user = request.user.name
@@ -70,6 +73,6 @@ class RequestJournal:
 
 
 def record_end_of_wait(transaction: Transaction, event: RequestAnswered, waiting: Waiting) -> None:
-    """Journal the answer to a request that was told to wait."""
+    """Journal the final response to a request that was recorded as waiting, and how long it waited."""
     began = transaction.now if waiting.began is None else waiting.began
     transaction.record(replace(event, of=waiting.entry, waited=round(transaction.now - began, 3)))

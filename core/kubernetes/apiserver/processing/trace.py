@@ -1,7 +1,7 @@
-"""What each stage of a request's way said: the lines the inspector shows and the journal keeps.
+"""Records the result of each stage of an API request, for the journal and the dashboard.
 
-A line is (stage, verdict, who, microseconds since the line before). The stopwatch is handed in: a driven cluster uses one
-that stands still, so that the same seed and inputs give the same journal byte for byte.
+A line has the stage, its verdict, the plugin, rule or user concerned, and the microseconds since the previous line. The
+caller supplies the stopwatch. With `zero_stopwatch`, the same seed and inputs give the same journal byte for byte.
 """
 
 from collections.abc import Callable
@@ -21,13 +21,15 @@ MESSAGE_MAX = 2_000  # characters of an answer's message that are kept: some rep
 
 
 def zero_stopwatch() -> int:
-    """A stopwatch that stands still."""
+    """Always return 0, so that traces contain no wall-clock durations and are reproducible."""
     return 0
 
 
 class Stage(StrEnum):
-    """The stages of a request's way, in their order. `REGISTRY` compares it with what is stored: is it there, is it the one
-    that was meant? Of an update it does so before admission."""
+    """The stages of an API request, in order.
+
+    `REGISTRY` checks that the stored object exists and meets the preconditions. For an update, it precedes admission.
+    """
 
     AUTHENTICATION = "authentication"
     AUTHORIZATION = "authorization"
@@ -49,18 +51,18 @@ NEXT_STAGE = {
     Stage.VALIDATION: Stage.VALIDATING,
     Stage.VALIDATING: Stage.REGISTRY,
 }
-"""Whose turn it is once a stage has let a request pass."""
+"""The stage that a request enters after it has passed another."""
 
 
 @dataclass(slots=True)
 class Trace:
-    """The way of one request.
+    """The record of one request's passage through the API server's stages.
 
-    is_told   whether anybody wants to know: else nothing is taken down
-    at        the stage that has it now: what is refused without a word of a stage's own is refused there
-    refused   the stage that refused it
-    revision  the newest that it wrote
-    code, message   what was answered
+    is_recorded     whether to collect `lines`, which only an open dashboard needs
+    at              the current stage, to which an error is attributed by default
+    refused         the stage that rejected the request
+    revision        the latest revision that the request wrote
+    code, message   the HTTP status and the error message of the response
     """
 
     request: Request
@@ -79,7 +81,7 @@ class Trace:
         self._last = self.stopwatch()
 
     def note(self, stage: Stage, verdict: str, who: str = "") -> None:
-        """`stage` said `verdict`, and let the request pass; `who` is the plugin, rule or user it was said by or about."""
+        """Record that the request passed `stage` with `verdict`. `who` names the plugin, rule or user concerned."""
         if not self.is_recorded:
             return
         now = self.stopwatch()
@@ -88,17 +90,17 @@ class Trace:
         self.at = NEXT_STAGE.get(stage, stage)
 
     def refuse(self, stage: Stage, message: str, who: str = "") -> None:
-        """`stage` refused the request. Etcd has a line only where it was asked to write."""
+        """Record that `stage` rejected the request. An etcd error adds no line, because etcd's lines stand for writes."""
         self.refused = stage
         if stage is not Stage.ETCD:
             self.note(stage, REFUSED.format(message=shortened(message)), who)
 
     def withdraw(self, stage: Stage) -> None:
-        """`stage` said nothing after all."""
+        """Remove the lines of `stage` from the trace, such as after its writes were rolled back."""
         self.lines = [line for line in self.lines if line.stage is not stage]
 
     def conclude(self, answer: Obj | ApiError) -> None:
-        """Note what was answered."""
+        """Record the response's status code. For an error, also record its message and the stage that rejected it."""
         if not isinstance(answer, ApiError):
             self.code = self.request.code
             return
@@ -107,11 +109,11 @@ class Trace:
             self.refuse(self.at, answer.message)
 
     def reopen(self) -> None:
-        """Forget the conclusion of a request that was waiting for etcd."""
+        """Clear the provisional timeout error from the trace of a write that was waiting for etcd."""
         self.refused, self.message = None, ""
 
     def journal_event(self) -> RequestAnswered:
-        """As it is journaled."""
+        """Return the journal event that describes the request, its stages and its response."""
         request = self.request
         return RequestAnswered(
             actor=request.user.name,
@@ -132,5 +134,5 @@ class Trace:
 
 
 def shortened(message: str) -> str:
-    """As much of an answer's message as is kept."""
+    """Truncate an error message to MESSAGE_MAX characters."""
     return message if len(message) <= MESSAGE_MAX else f"{message[:MESSAGE_MAX]}…"

@@ -1,7 +1,7 @@
-"""What happens without the cluster's lock: reads, new watches, logs, what the door refused, and whom watches told outside.
+"""Buffers the traces of work that needs no transaction: reads, watches, logs, and requests that the HTTP layer rejects.
 
-A read must stay cheap and writes nothing. So these are remembered here, and journaled with the next transaction, or
-with one of their own when somebody watches and nothing is written.
+A read must stay cheap, so it does not write to the journal. The next transaction journals its trace. If a dashboard is
+open and nothing writes, `ApiServer.flush_traces` opens a transaction for that.
 """
 
 import threading
@@ -11,23 +11,23 @@ from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.store.watchcache import Event
 from core.kubernetes.etcd import Transaction
 
-TRACES_MAX = 50  # between two transactions; of more only the number is told
+TRACES_MAX = 50  # between two transactions; further ones are only counted
 
 
 class TraceBuffer:
-    """Those that no transaction has journaled yet."""
+    """A thread-safe buffer of request traces and watch deliveries that are not in the journal yet."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._traces: list[Trace] = []
         self._dropped = 0
-        self._delivered: dict[str, Event] = {}  # client → the newest change that a watch told it
+        self._delivered: dict[str, Event] = {}  # client → the newest change that a watch sent to it
 
     def __bool__(self) -> bool:
         return bool(self._traces or self._delivered)
 
     def add(self, trace: Trace) -> None:
-        """Remember an answered request."""
+        """Buffer the trace of a completed request. If the buffer is full, only count the request."""
         with self._lock:
             if len(self._traces) < TRACES_MAX:
                 self._traces.append(trace)
@@ -35,12 +35,12 @@ class TraceBuffer:
                 self._dropped += 1
 
     def add_watch_event(self, client: str, event: Event) -> None:
-        """Remember that a watch told the user `client` of a change, and of all it watches before."""
+        """Record the latest event that a watch has delivered to the user `client`."""
         with self._lock:
             self._delivered[client] = event
 
     def flush(self, transaction: Transaction, *, watched: bool) -> None:
-        """Have them journaled if somebody watches; they are nobody's news later."""
+        """Empty the buffer: into the journal if a dashboard is open (`watched`), and otherwise by discarding it."""
         with self._lock:
             traces, self._traces = self._traces, []
             dropped, self._dropped = self._dropped, 0

@@ -1,4 +1,4 @@
-"""Calls of admission webhooks: deferred work that takes virtual time.
+"""Dispatches calls to admission webhooks. The calls run outside the transaction, and take virtual time.
 
 Only the process that runs a cluster's nodes can reach its Pods. There, the engine installs a `Dispatcher` that connects to
 them. Every other process passes its calls to that one through the database, with a `StoredDispatcher`.
@@ -25,7 +25,7 @@ POLL_EVERY = 0.02  # wall seconds
 
 @dataclass(slots=True, eq=False)
 class PendingCall:
-    """One call. `row` is the primary key of its `WebhookCall`, if it has one."""
+    """One HTTP call to a webhook, and its outcome once known. `row` is the primary key of its `WebhookCall`, if any."""
 
     post: Post
     outcome: Outcome | None = None
@@ -33,12 +33,12 @@ class PendingCall:
     requested: Post | None = None  # the post before `shorten`
 
     def shorten(self, seconds: int) -> None:
-        """Time out after `seconds` at the latest."""
+        """Lower the call's timeout to at most `seconds`."""
         if seconds < self.post.timeout:
             self.requested, self.post = self.post, self.post._replace(timeout=seconds)
 
     def expire(self) -> None:
-        """Time out, unless there is an outcome."""
+        """Mark the call as timed out, unless it already has an outcome."""
         self.outcome = self.outcome or Outcome(self.post.timeout, DEADLINE_EXCEEDED)
 
 
@@ -46,20 +46,23 @@ class Dispatcher(Protocol):
     """Takes calls to the webhooks' Pods, and sets their outcomes. The cluster must not be locked."""
 
     def send(self, calls: Sequence[PendingCall]) -> None:
-        """Begin the calls. Some may end at once."""
+        """Start the webhook calls without blocking. Some may complete at once."""
 
     def poll(self, calls: Sequence[PendingCall]) -> None:
-        """Set the outcomes that have arrived."""
+        """Set the outcome of each webhook call that has completed."""
 
     def finish(self, calls: Sequence[PendingCall]) -> None:
-        """End the calls now if that is possible here, because their sender cannot be suspended."""
+        """Complete the webhook calls synchronously if this process can, for a caller that cannot poll later."""
 
     def cancel(self, calls: Sequence[PendingCall]) -> None:
         """Let the calls that have no outcome time out now."""
 
 
 class StoredDispatcher:
-    """With `may_block`, the thread may sleep until a call ends. A worker may not, because it serves other clusters."""
+    """Passes webhook calls through the database to the worker process that runs the cluster's Pods.
+
+    With `may_block`, the thread may sleep until a call ends. A worker may not, because it serves other clusters.
+    """
 
     def __init__(self, group: Group, *, may_block: bool = False) -> None:
         self._group, self._may_block = group, may_block
@@ -79,7 +82,7 @@ class StoredDispatcher:
         announce(transaction, also=frozenset({WEBHOOK_CALLS}))
 
     def poll(self, calls: Sequence[PendingCall]) -> None:
-        """Read the stored outcomes, and delete their rows."""
+        """Set the outcomes of the calls that the worker has completed, and delete their database rows."""
         waiting = {call.row: call for call in calls if call.outcome is None and call.row is not None}
         rows = WebhookCall.objects.filter(pk__in=list(waiting), outcome__isnull=False)
         ended = dict(rows.values_list("pk", "outcome"))
@@ -88,9 +91,10 @@ class StoredDispatcher:
         _delete(list(ended))
 
     def finish(self, calls: Sequence[PendingCall]) -> None:
-        """Wait for as many wall seconds as the longest timeout has virtual ones, and longer for a worker.
+        """Block until the webhook calls complete or time out. Without `may_block`, do nothing.
 
-        A worker reports a timeout itself, so if it has not, it is late.
+        The longest timeout counts in wall seconds. A worker gets extra time: it reports timeouts itself, so it is only
+        late.
         """
         if not self._may_block:
             return
@@ -103,7 +107,7 @@ class StoredDispatcher:
         self.cancel(calls)
 
     def cancel(self, calls: Sequence[PendingCall]) -> None:
-        """Delete the rows too."""
+        """Time out the unfinished webhook calls, and delete their database rows."""
         _delete([call.row for call in calls if call.outcome is None and call.row is not None])
         for call in calls:
             call.expire()

@@ -7,7 +7,7 @@ from core.lib.kube.requests import Request
 
 
 class WriteFilter(Protocol):
-    """Its methods run inside the transaction of the request."""
+    """Hooks that can skip admission for a request or reject its writes. They run inside the request's transaction."""
 
     def skips_admission(self, resource: str, name: str, request: Request) -> bool:
         """Return whether an admission policy or a webhook configuration does not apply to a request."""

@@ -1,8 +1,8 @@
 """Shorter paths for the writes that components repeat most: the Pods of one template, Events and status updates.
 
 The first Pod of a template and the first Event of a namespace take the general path (`writing.py`). Later ones reuse its
-result from `processing/admission_cache.py`, and do only what differs between them. The responses, stored objects, traces and random
-draws equal those of the general path, which also handles every request that is unusual or invalid.
+result from `processing/admission_cache.py`, and do only what differs between them. The responses, stored objects, traces
+and random draws equal those of the general path, which also handles every request that is unusual or invalid.
 """
 
 from collections.abc import Callable, Hashable

@@ -19,6 +19,10 @@ are lost. Because it has forgotten entries that it acknowledged, it does not cam
 its log. In a real cluster, you get the same effect by removing the member and adding it as a learner. A new member
 starts with an empty log, and learns the configuration from the leader.
 
+Upstream: etcd-io/raft (`raft.go`, `log.go`, `tracker` and `quorum`). Here, messages carry no payloads, so there is no
+flow control. Membership changes by one member at a time, without joint consensus. Followers do not forward proposals or
+reads, CheckQuorum is always on, and `ready` needs no `Advance`.
+
 Start with: `node.py`.
 """
 

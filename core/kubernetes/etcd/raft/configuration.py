@@ -1,39 +1,39 @@
-"""Who belongs to a group, and the steps by which that changes: one member at a time.
+"""The membership of a Raft group, which changes by one member at a time.
 
-Where two sets of voters differ by one member, any majority of the one shares somebody with any of the other: so nobody can
-be elected or commit anything beside the rest, whichever of the two a member lives by (thesis §4.1). That is why a change
-must be committed before the next one begins.
+If two sets of voters differ by one member, every majority of one overlaps every majority of the other. So two leaders
+cannot be elected in one term, whichever configuration each member uses (thesis §4.1). That is why a change must be
+committed before the next one begins.
 """
 
 from typing import NamedTuple
 
 
 class Configuration(NamedTuple):
-    """Ids of members. Voters make majorities; learners are sent everything, and count for nothing until promoted."""
+    """The member IDs of a Raft group. Voters count toward the quorum, and learners only replicate the log."""
 
     voters: tuple[int, ...] = ()
     learners: tuple[int, ...] = ()
 
     @property
     def members(self) -> tuple[int, ...]:
-        """All whom a leader sends to."""
+        """The IDs of all voters and learners."""
         return self.voters + self.learners
 
     def with_learner(self, id: int) -> "Configuration":
-        """After `id` has joined."""
+        """Return a copy with `id` added as a learner."""
         return Configuration(self.voters, (*self.learners, id))
 
     def with_voter(self, id: int) -> "Configuration":
-        """After the learner `id` was promoted."""
+        """Return a copy in which `id` is a voter, and no longer a learner."""
         return Configuration(tuple(sorted((*self.voters, id))), _without(self.learners, id))
 
     def without(self, id: int) -> "Configuration":
-        """After `id` was removed."""
+        """Return a copy with the member `id` removed."""
         return Configuration(_without(self.voters, id), _without(self.learners, id))
 
 
 ConfigurationEntry = tuple[int, Configuration]
-"""The index of the entry that brought a configuration, and the configuration. Index 0: the group began with it."""
+"""The log index of a membership change, and the resulting configuration. The initial one has index 0."""
 
 
 def _without(ids: tuple[int, ...], gone: int) -> tuple[int, ...]:

@@ -1,4 +1,4 @@
-"""A member's log: a snapshot's end, then runs of equal terms; and the configurations that its entries brought.
+"""A member's Raft log: the position of its snapshot, the entries after it, and the membership changes among them.
 
 Invariant: runs are contiguous from `snapshot_index + 1`, their terms never fall, and nothing at or below `commit` is ever
 replaced. The first of `configurations` is the one that the snapshot ends with, or that the group began with.
@@ -13,7 +13,7 @@ NO_MEMBERS = Configuration()
 
 
 class Log:
-    """What one member holds. `runs` are stretches of entries of one term; the entries themselves are in the store."""
+    """One member's Raft log, without payloads. `runs` are ranges of consecutive entries that have the same term."""
 
     __slots__ = ("commit", "configurations", "runs", "snapshot_index", "snapshot_term")
 
@@ -34,17 +34,19 @@ class Log:
 
     @property
     def last_index(self) -> int:
-        """Of the last entry held, in the snapshot if it is compacted away; 0 for an empty log."""
+        """The index of the last entry, even if it is compacted into the snapshot. It is 0 for an empty log."""
         return self.runs[-1][2] if self.runs else self.snapshot_index
 
     @property
     def last_term(self) -> int:
-        """The term that `last_index` was written in: by both, logs are compared when there is a vote."""
+        """The term of the last entry. Voters compare logs by this term, and then by the last index."""
         return self.runs[-1][0] if self.runs else self.snapshot_term
 
     @property
     def configuration(self) -> Configuration:
-        """The newest that is committed: a change counts from then on, as in etcd, not from its append. Empty if unknown."""
+        """The latest committed membership, or an empty one if none is known. As in etcd, an uncommitted one has no
+        effect.
+        """
         for index, held in reversed(self.configurations):
             if index <= self.commit:
                 return held
@@ -74,9 +76,10 @@ class Log:
         return (term, index) >= (self.last_term, self.last_index)
 
     def merge(self, entries: Iterable[Run], configurations: Sequence[ConfigurationEntry] = ()) -> list[Run]:
-        """Take in a leader's entries after a match; returns what is new. Entries already held are left alone.
+        """Append the leader's entries to a follower's log, and return those that it did not have.
 
-        Only a real conflict truncates: a late append must not cut off what a newer one brought (§5.3).
+        The caller has checked that the preceding entry matches. Only a conflicting term truncates the log, because a
+        delayed append must not remove entries that a newer one added (§5.3).
         """
         new: list[Run] = []
         for term, first, last in entries:
@@ -93,14 +96,14 @@ class Log:
                 self.truncate(index - 1)
             new.append((term, index, last))
             self._extend((term, index, last))
-        # Logs that share an entry share all before it: who knows of one change knows of the earlier ones.
+        # Logs that share an entry share all before it: a log with one change has the earlier ones too.
         if configurations:
             known = self.configurations[-1][0] if self.configurations else -1
             self.configurations += [placed for placed in configurations if placed[0] > known]
         return new
 
     def slice(self, first: int, last: int) -> tuple[Run, ...]:
-        """The runs of entries `first` to `last`, both included."""
+        """Return the entries from index `first` through `last`, as (term, first index, last index) ranges."""
         found: tuple[Run, ...] = ()
         for term, start, end in reversed(self.runs):
             if end < first:
@@ -110,13 +113,13 @@ class Log:
         return found
 
     def configurations_since(self, index: int) -> tuple[ConfigurationEntry, ...]:
-        """Those that came with the entry at `index` or later: mostly none."""
+        """Return the membership changes at log index `index` or later."""
         if not self.configurations or self.configurations[-1][0] < index:
             return ()
         return tuple(placed for placed in self.configurations if placed[0] >= index)
 
     def find_conflict_by_term(self, index: int, term: int) -> int:
-        """The newest own entry at or below `index` of at most `term`: the next place worth probing (§5.3)."""
+        """Return the highest index up to `index` whose term is at most `term`: where two logs may still match (§5.3)."""
         index = min(index, self.last_index)
         for own, first, last in reversed(self.runs):
             if first <= index and own <= term:
@@ -124,12 +127,12 @@ class Log:
         return min(index, self.snapshot_index)
 
     def truncate(self, last: int) -> None:
-        """Drop everything after `last`."""
+        """Remove the entries and membership changes after index `last`."""
         self.runs = [(term, start, min(end, last)) for term, start, end in self.runs if start <= last]
         self.configurations = [placed for placed in self.configurations if placed[0] <= last]
 
     def compact(self, index: int) -> None:
-        """Forget entries up to `index`; they are in the snapshot."""
+        """Discard the entries up to `index`, which the snapshot covers from now on."""
         term = self.term(index)
         if term is None or index <= self.snapshot_index:
             return

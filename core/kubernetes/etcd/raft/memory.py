@@ -1,8 +1,8 @@
-"""What a member knows only while it runs: a crash takes it away, and any `Raft` may begin without it.
+"""The volatile state of a Raft member, which it loses in a crash.
 
-The owner that puts a running member down, between two of its own processes or transactions, saves its `Memory` and gives
-it to the `Raft` that goes on. So roles stay this package's own affair: whoever holds a `Memory` can read it, not change it.
-Reads that are under way are not in it. They are asked for again, as after a lost message.
+To unload a running member between transactions, save its `Memory`, and pass that to the next `Raft`. Treat it as
+read-only, because only this package changes roles. Pending ReadIndex requests are not included: the client retries them,
+as after a lost message.
 """
 
 from collections.abc import Mapping
@@ -13,7 +13,7 @@ from core.kubernetes.etcd.raft.progress import Progress
 
 
 class Role(StrEnum):
-    """What a member takes itself for. Others may know better: a leader that was cut off leads in its own eyes."""
+    """A member's Raft role, in its own view. A partitioned leader keeps its role until it steps down."""
 
     FOLLOWER = "follower"
     PRE_CANDIDATE = "pre-candidate"
@@ -22,7 +22,10 @@ class Role(StrEnum):
 
 
 class Timers(NamedTuple):
-    """Ticks since it heard a leader or won, since it last sent heartbeats, until it stands; and how often that was drawn."""
+    """A member's timers, in ticks: the time elapsed on the election and heartbeat timers, and the election timeout.
+
+    `draws` counts how often the timeout was randomized, and is part of the seed for the next one.
+    """
 
     election_elapsed: int
     heartbeat_elapsed: int
@@ -31,8 +34,12 @@ class Timers(NamedTuple):
 
 
 class Memory(NamedTuple):
-    """`leader` and the keys are members' ids, 0 is nobody; `votes` are a candidate's answers,
-    and those that made a leader one; `progress` is a leader's view, and `transferee` the member that it hands over to."""
+    """The volatile Raft state of a running member. In the member IDs, 0 means none.
+
+    votes        the responses to its campaign, which it keeps after winning
+    progress     a leader's view of each member's log
+    transferee   the target of a leadership transfer
+    """
 
     role: Role
     leader: int

@@ -1,7 +1,7 @@
-"""What members say to one another, and the run: how a stretch of the log travels.
+"""The messages that Raft members exchange, like etcd's `raftpb`.
 
-(index, term) names one entry for ever (log matching, §5.3), so a stretch of the log is a list of runs of equal terms. The
-payloads stay where they are stored, once per cluster; a run is the reference to them.
+An index and a term identify an entry (log matching, §5.3). So a message carries no payloads, only *runs*: ranges of
+consecutive entries with the same term. The payloads are stored once for the whole cluster.
 """
 
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ Run = tuple[int, int, int]  # term, first index, last index
 
 
 class Type(StrEnum):
-    """By etcd's names. To each question there is one answer; a snapshot is answered as an append is."""
+    """The types of Raft messages, with etcd's names. The response to a snapshot is a `MsgAppResp`."""
 
     PRE_VOTE = "MsgPreVote"
     PRE_VOTE_RESP = "MsgPreVoteResp"
@@ -30,13 +30,13 @@ class Type(StrEnum):
 FROM_LEADER = frozenset({Type.APP, Type.HEARTBEAT, Type.SNAP})
 
 
-@dataclass(slots=True)  # not frozen, as that would make each three times as dear
+@dataclass(slots=True)  # not frozen, which would triple the cost of creating one
 class Message:
-    """One message. What `index` and `log_term` name depends on the type:
+    """One Raft message. The entry that `index` and `log_term` refer to depends on the type:
 
     vote, pre-vote   the candidate's last entry
     append           the entry before `entries`
-    append response  the last entry now held, or the rejected one; `hint`, `hint_term`: where the logs may meet
+    append response  the last entry now held, or the rejected one; `hint`, `hint_term`: where the logs may match
     snapshot         the last entry the snapshot covers
 
     `configurations` are those that the entries brought, or the one that a snapshot ends with. `context` numbers a round of

@@ -1,8 +1,7 @@
-"""The state of one member, its duties by the clock, and the only places where its role changes.
+"""The state of one Raft member, with its timers, elections and log replication. `step` handles incoming messages.
 
-A role changes in `become_follower`, `become_pre_candidate`, `become_candidate`, `become_leader` and nowhere else; a member
-that only goes on (`memory`) has the one it had. What a message does is in `step`. Who belongs to the group is in the log,
-and a member lives by the newest configuration that it knows to be committed (`adopt`).
+The role changes only in `become_follower`, `become_pre_candidate`, `become_candidate` and `become_leader`. Membership is
+stored in the log, and a member uses the latest configuration that it knows to be committed (`switch_to_config`).
 """
 
 import random
@@ -22,12 +21,12 @@ ELECTION_TICKS = 10  # the least election timeout; the drawn one is below twice 
 
 
 class Member:
-    """One member. Ids are from 1; 0 stands for nobody. `seed` decides its timeouts.
+    """The Raft state machine of one member. IDs start at 1, and 0 means none. `seed` determines its election timeouts.
 
-    voters   whom the group began with, for a log that does not say who belongs to it; nobody, for a member that joins later
-    memory   of a member that goes on where it was put down; without it, one starts
+    voters   the initial voters, if the log has no configuration; empty for a member that joins later
+    memory   the volatile state to resume from; without it, the member starts as a follower
 
-    Set `pre_vote` to False for a member that starts elections without asking first.
+    Set `pre_vote` to False to start elections without the PreVote phase.
     """
 
     def __init__(
@@ -48,7 +47,7 @@ class Member:
         if voters and not self.log.configurations:
             self.log.configurations = [(0, Configuration(tuple(sorted(voters))))]
         self.configuration = self.log.configuration
-        self.voters = self.configuration.voters  # who make majorities, by the configuration it lives by
+        self.voters = self.configuration.voters
         self.term = term
         self.vote = vote
         self.blank = blank
@@ -74,30 +73,34 @@ class Member:
             self.votes, self.progress = dict(memory.votes), dict(memory.progress)
             self.election_elapsed, self.heartbeat_elapsed, self.timeout, self.draws = memory.timers
 
-    # -- What the owner asks ------------------------------------------------------------------------------------------
+    # -- Public interface ---------------------------------------------------------------------------------------------
 
     @property
     def hard_state(self) -> HardState:
-        """What has to be on disk before anything that follows from it is sent (§5, figure 2: persistent state)."""
+        """The state that must be on disk before the member sends messages that depend on it (§5, figure 2)."""
         return HardState(self.term, self.vote, self.log.commit, self.blank)
 
     @property
     def memory(self) -> Memory:
-        """All that a crash would take away; read it when nothing is left to send."""
+        """The member's volatile state: its role, votes, progress and timers. Read it only after taking the last `Ready`."""
         timers = Timers(self.election_elapsed, self.heartbeat_elapsed, self.timeout, self.draws)
         return Memory(self.role, self.leader, self.votes, self.progress, timers, self.transferee)
 
     @property
     def ticks_until_timeout(self) -> int | None:
-        """Ticks until it stands for election, should it hear no leader before; None where it may not stand. A leader counts
-        then whether a majority still answers."""
+        """The ticks until the member campaigns, or None if it cannot. For a leader, the ticks until its next quorum
+        check.
+        """
         if self.role is Role.LEADER:
             return ELECTION_TICKS - self.election_elapsed
         return None if self.blank or self.id not in self.voters else self.timeout - self.election_elapsed
 
     def tick(self) -> None:
-        """One tick of virtual time passed. A learner's timer never restarts by itself, or it would stay loyal to a dead
-        leader and ignore the candidates that already count it as a voter."""
+        """Advance the member's timers by one tick, which can trigger heartbeats or an election.
+
+        A learner's timer never restarts by itself. Otherwise it would keep the lease of a dead leader, and ignore
+        candidates that already count it as a voter.
+        """
         self.election_elapsed += 1
         if self.role is Role.LEADER:
             self._tick_heartbeat()
@@ -105,16 +108,19 @@ class Member:
             self.time_out()
 
     def time_out(self) -> None:
-        """The election timer has expired."""
+        """Handle an election timeout: reset the timer and start a campaign."""
         self.election_elapsed = 0
         self.campaign()
 
     def expire_lease(self) -> None:
-        """The leader has been silent for the shortest election timeout, so this follower answers other candidates."""
+        """Treat the leader as silent for the minimum election timeout, so that this follower responds to vote requests."""
         self.election_elapsed = max(self.election_elapsed, ELECTION_TICKS)
 
     def campaign(self, *, transfer: bool = False) -> None:
-        """Stand for election: ask first whether one could win (PreVote, thesis §9.6), so that no term is wasted."""
+        """Start an election, if this member is eligible.
+
+        A PreVote round comes first (thesis §9.6), unless PreVote is off or this is a leadership transfer.
+        """
         if self.blank or self.role is Role.LEADER or self.id not in self.voters:
             return
         if transfer or not self.pre_vote:
@@ -124,7 +130,7 @@ class Member:
         self._request_votes(transfer=transfer)
 
     def propose(self, count: int = 1) -> Run | None:
-        """Append `count` entries; None if this member is not the leader or is handing over."""
+        """Append and replicate `count` entries, and return their range. Return None on a non-leader or during a transfer."""
         if self.role is not Role.LEADER or self.transferee:
             return None
         run = self.append(count)
@@ -132,10 +138,11 @@ class Member:
         return run
 
     def reconfigure(self, configuration: Configuration) -> Run | None:
-        """Append a change by one member; None where `propose` refuses, or while it is not certain who belongs to the group.
+        """Propose a membership change of one member. Return its log entry, or None if the proposal is dropped.
 
-        That is so while another change is open, and until a leader has committed in its own term: one of an older term may
-        be open elsewhere, and two changes at once need not share a majority (Ongaro on raft-dev, 2015).
+        It is dropped where `propose` would be, while another change is uncommitted, and until the leader has committed
+        in its own term. A change from an older term may be pending elsewhere, and the majorities of two concurrent
+        changes need not overlap (Ongaro on raft-dev, 2015).
         """
         if self.role is not Role.LEADER or self.transferee or self.log.is_changing or not self._has_committed_in_term():
             return None
@@ -157,9 +164,9 @@ class Member:
         return True
 
     def transfer_leader(self, to: int) -> None:
-        """Hand the leadership to `to` once it holds the whole log (thesis §3.10).
+        """Transfer the leadership to the voter `to`, once it has the whole log (thesis §3.10).
 
-        Asking again for what is under way changes nothing: it must not put off the check of the quorum.
+        Repeating the request has no effect, because it must not postpone the quorum check.
         """
         if self.role is not Role.LEADER or to in (self.id, self.transferee) or to not in self.voters:
             return
@@ -171,7 +178,7 @@ class Member:
             self.send_append(to)
 
     def ready(self) -> Ready | None:
-        """The duties since the last call, or None."""
+        """Return the state to persist, the messages to send and the entries to apply since the last call, or None."""
         before, commit = self._hard, self.log.commit
         is_changed = (self.term, self.vote, commit, self.blank) != before
         if not (is_changed or self._messages or self._entries or self._reads or self._snapshot):
@@ -194,11 +201,11 @@ class Member:
     # -- Roles --------------------------------------------------------------------------------------------------------
 
     def become_follower(self, term: int, leader: int) -> None:
-        """Of `leader`, or of nobody yet for 0. In a new `term` the vote is free again."""
+        """Become a follower of `leader`, or 0 if none is known. A new `term` clears the member's vote."""
         self._reset(Role.FOLLOWER, term, leader)
 
     def become_pre_candidate(self) -> None:
-        """Neither term nor vote change: asking binds nobody."""
+        """Enter the PreVote phase of an election, which changes neither the term nor the vote."""
         assert self.role is not Role.LEADER
         self.role = Role.PRE_CANDIDATE
         self.leader = 0
@@ -206,13 +213,13 @@ class Member:
         self.reset_election_timeout()
 
     def become_candidate(self) -> None:
-        """Open the next term and vote for itself in it: whatever comes of it, this term's vote is gone."""
+        """Become a candidate: increment the term, and vote for this member."""
         assert self.role is not Role.LEADER
         self._reset(Role.CANDIDATE, self.term + 1, 0)
         self.vote = self.id
 
     def become_leader(self) -> None:
-        """A no-op entry opens the term: only through it do older entries become committed (§5.4.2, §8)."""
+        """Become the leader, and append a no-op entry, whose commit also commits entries of older terms (§5.4.2, §8)."""
         assert self.role is Role.CANDIDATE
         votes = self.votes
         self._reset(Role.LEADER, self.term, self.id)
@@ -232,7 +239,7 @@ class Member:
         self.reset_election_timeout()
 
     def reset_election_timeout(self) -> None:
-        """Randomised so that two members rarely stand at once (§5.2); drawn from the seed so that runs repeat."""
+        """Pick a new random election timeout, which makes split votes rare (§5.2). The seed makes it reproducible."""
         self.draws += 1
         draw = random.Random(f"{self.seed}:{self.id}:{self.term}:{self.draws}")
         self.timeout = draw.randrange(ELECTION_TICKS, 2 * ELECTION_TICKS)
@@ -255,7 +262,7 @@ class Member:
                 )
 
     def poll(self, voter: int, *, granted: bool) -> bool:
-        """Count one answer; whether it decided the round."""
+        """Record a vote or pre-vote, and change role if that wins or loses the round. Return whether it did."""
         self.votes.setdefault(voter, granted)
         result = quorum.vote_result(self.voters, self.votes)
         if result is quorum.VoteResult.LOST:
@@ -270,14 +277,14 @@ class Member:
     # -- Replication --------------------------------------------------------------------------------------------------
 
     def append(self, count: int) -> Run:
-        """As the leader: `count` entries of its own term. It holds them at once, which is one voice for their commit."""
+        """Append `count` entries to the leader's own log, and count the leader as having acknowledged them."""
         run = self.log.append(self.term, count)
         self._entries.append(run)
         self.progress[self.id].maybe_update(run[2])
         return run
 
     def merge(self, entries: Sequence[Run], configurations: Sequence[ConfigurationEntry]) -> None:
-        """A follower takes in the leader's entries, and the configurations they brought."""
+        """Add the leader's entries and membership changes to this follower's log, and queue the new ones for persisting."""
         new = self.log.merge(entries, configurations)
         if new:
             start = new[0][1]
@@ -285,20 +292,23 @@ class Member:
             self._entries = kept + new
 
     def restore(self, index: int, term: int, configurations: Sequence[ConfigurationEntry]) -> None:
-        """A follower takes in the leader's snapshot."""
+        """Replace this follower's log and configuration with the leader's snapshot."""
         self.log.restore(index, term, configurations)
         self._entries = []
         self._snapshot = (index, term)
         self.switch_to_config()
 
     def commit_to(self, index: int) -> None:
-        """Never backwards, and never beyond what is held: a heartbeat may tell of entries that have not come yet."""
+        """Raise the commit index to `index`, but not beyond the end of the log, and apply committed membership changes."""
         if index > self.log.commit:
             self.log.commit = min(index, self.log.last_index)
         self.switch_to_config()
 
     def maybe_commit(self) -> bool:
-        """Commit what a majority holds, if it is of this term: an older entry might still be replaced (Figure 8)."""
+        """Commit the highest entry that a majority has, and return whether the commit index advanced.
+
+        The entry must be of the current term, because an older one can still be overwritten (figure 8).
+        """
         index = quorum.committed_index([self.progress[voter].match for voter in self.voters])
         if index <= self.log.commit or self.log.term(index) != self.term:
             return False
@@ -306,7 +316,10 @@ class Member:
         return True
 
     def advance_commit(self) -> bool:
-        """Commit what can be, and whether that is news. All are told, who leaves too, before the leader lives by it."""
+        """Advance the leader's commit index if possible, notify the followers, and return whether it advanced.
+
+        A committed membership change takes effect after the broadcast, so that a removed member also learns of it.
+        """
         if not self.maybe_commit():
             return False
         self.broadcast_append()
@@ -314,12 +327,12 @@ class Member:
         return True
 
     def replicate(self) -> None:
-        """Send everybody what was appended, or that it is committed already."""
+        """Send the newly appended entries to all followers, committing them first if the leader alone is a majority."""
         if not self.advance_commit():
             self.broadcast_append()
 
     def switch_to_config(self) -> None:
-        """Live by the newest configuration that is committed. A leader that is no voter in it steps down (thesis §4.2.2)."""
+        """Switch to the latest committed membership. A leader that is no longer a voter steps down (thesis §4.2.2)."""
         if (configuration := self.log.configuration) is self.configuration:
             return
         self.configuration, self.voters = configuration, configuration.voters
@@ -337,16 +350,16 @@ class Member:
         }
         for member in self.progress.keys() - known.keys():
             self.send_append(member)
-        self.advance_commit()  # who left may have been the one that was waited for
+        self.advance_commit()  # a smaller quorum may already have the pending entries
 
     def broadcast_append(self) -> None:
-        """Send each other member what it lacks, or the new commit index where it lacks nothing."""
+        """Send each follower the entries that it lacks, and the current commit index."""
         for member in self.progress:
             if member != self.id:
                 self.send_append(member)
 
     def send_append(self, to: int) -> None:
-        """Everything the follower lacks, or a snapshot if that is no longer in the log."""
+        """Send a follower the entries that it lacks, or a snapshot if they are compacted, unless sending to it is paused."""
         progress = self.progress[to]
         if progress.is_paused():
             return
@@ -370,14 +383,14 @@ class Member:
         progress.sent_entries(last)
 
     def broadcast_heartbeat(self, context: int = 0) -> None:
-        """A heartbeat commits no further than the follower is known to match."""
+        """Send each follower a heartbeat, whose commit index is capped at what that follower is known to have."""
         for member, progress in self.progress.items():
             if member != self.id:
                 commit = min(progress.match, self.log.commit)
                 self.send(Type.HEARTBEAT, member, commit=commit, context=context)
 
     def confirm_reads(self) -> None:
-        """Release the reads a majority has confirmed, and with them all older ones."""
+        """Add the ReadIndex requests that a majority has confirmed, and all older ones, to the next `Ready`."""
         enough = quorum.needed(len(self.voters))
         done = [context for context, (_, acks) in self.reads.items() if len(acks.intersection(self.voters)) >= enough]
         if not done:
@@ -387,10 +400,10 @@ class Member:
             self._reads.append(ReadState(context, index))
 
     def _has_committed_in_term(self) -> bool:
-        """Whether the leader has committed in its own term: before, others may have committed more than it knows (§8)."""
+        """Return whether the leader has committed an entry of its term. Until then, its commit index can be stale (§8)."""
         return self.log.term(self.log.commit) == self.term
 
-    # -- Time at the leader -------------------------------------------------------------------------------------------
+    # -- The leader's timers------------------------------------------------------------------------------------------
 
     def _tick_heartbeat(self) -> None:
         self.heartbeat_elapsed += 1
@@ -405,7 +418,9 @@ class Member:
             self.broadcast_heartbeat(max(self.reads, default=0))
 
     def _check_quorum(self) -> bool:
-        """CheckQuorum (thesis §6.2): a leader that hears no majority for an election timeout steps down."""
+        """Return whether a majority has responded since the last check, and start a new period (CheckQuorum, thesis
+        §6.2).
+        """
         heard = sum(self.progress[voter].active for voter in self.voters if voter != self.id)
         for progress in self.progress.values():
             progress.active = False
@@ -414,7 +429,6 @@ class Member:
     # -- Sending ------------------------------------------------------------------------------------------------------
 
     def send(self, type: Type, to: int, *, term: int | None = None, **fields: Any) -> None:
-        """Lay a message into the next `Ready`, in this member's `term` unless one asks or answers for another. `said` are
-        fields of `Message`."""
+        """Queue a message with these `fields` for the next `Ready`. `term` defaults to the member's current term."""
         term = self.term if term is None else term
         self._messages.append(Message(type, self.id, to, term, blank=self.blank, **fields))

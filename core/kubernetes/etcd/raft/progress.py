@@ -1,7 +1,7 @@
-"""What the leader believes about one follower.
+"""Tracks the leader's replication progress for one follower, like etcd's `tracker.Progress`.
 
-PROBE      it does not know where the logs meet: one append at a time, then wait for the answer
-REPLICATE  they meet: appends are sent optimistically
+PROBE      the last matching index is unknown: send one append at a time, and wait for the response
+REPLICATE  the logs match: appends are sent optimistically
 SNAPSHOT   the follower needs entries that are compacted away: wait until the snapshot is in
 
 Simplified: no in-flight window and no size limit, since an append is a few runs however many entries it stands for.
@@ -12,7 +12,7 @@ from enum import StrEnum
 
 
 class ProgressState(StrEnum):
-    """How the leader sends to one follower; see above."""
+    """How the leader replicates to a follower: by probing for a matching index, by streaming entries, or by snapshot."""
 
     PROBE = "probe"
     REPLICATE = "replicate"
@@ -21,7 +21,7 @@ class ProgressState(StrEnum):
 
 @dataclass(slots=True)
 class Progress:
-    """match: highest index known to be held; next: first index to send. match < next always."""
+    """The leader's view of one follower's log: `match` is the highest replicated index, and `next` the first to send."""
 
     match: int
     next: int
@@ -31,32 +31,32 @@ class Progress:
     active: bool = False  # heard from since the last check of the quorum
 
     def become_probe(self) -> None:
-        """Look for the place where the logs meet, from behind what it holds; a snapshot that was sent is taken for held."""
+        """Start probing for the last matching entry, from after `match` or after the snapshot that was sent."""
         self.next = max(self.match, self.pending if self.state is ProgressState.SNAPSHOT else 0) + 1
         self.state, self.waiting, self.pending = ProgressState.PROBE, False, 0
 
     def become_replicate(self) -> None:
-        """The logs meet at `match`: send from there on without waiting for answers."""
+        """Start streaming the entries after `match` without waiting for acknowledgments."""
         self.state, self.waiting, self.pending = ProgressState.REPLICATE, False, 0
         self.next = self.match + 1
 
     def become_snapshot(self, index: int) -> None:
-        """A snapshot up to `index` is on its way: nothing else is sent until it is answered."""
+        """Record that a snapshot up to `index` was sent, and pause replication until the follower responds."""
         self.state, self.waiting, self.pending = ProgressState.SNAPSHOT, False, index
 
     def is_paused(self) -> bool:
-        """Whether to wait for an answer before sending anything more."""
+        """Return whether the leader must wait for the follower's response before it sends more entries."""
         return self.state is ProgressState.SNAPSHOT or (self.state is ProgressState.PROBE and self.waiting)
 
     def sent_entries(self, last: int) -> None:
-        """An append up to `last` went out."""
+        """Record that the leader has sent the follower the entries up to index `last`."""
         if self.state is ProgressState.REPLICATE:
             self.next = last + 1
         else:
             self.waiting = True
 
     def maybe_update(self, index: int) -> bool:
-        """The follower holds everything up to `index`; whether that is news."""
+        """Record that the follower has acknowledged the entries up to `index`. Return whether `match` advanced."""
         has_advanced = index > self.match
         if has_advanced:
             self.match, self.waiting = index, False
@@ -65,7 +65,10 @@ class Progress:
         return has_advanced
 
     def maybe_decrease_to(self, index: int, match_hint: int) -> bool:
-        """The follower refused the append after `index`; probe at `meet` next. False if the answer is stale."""
+        """Lower `next` because the follower rejected the append after `index`. Return False if the rejection is stale.
+
+        `match_hint` is the highest index at which the logs may match.
+        """
         if self.state is ProgressState.REPLICATE:
             if index <= self.match:
                 return False
@@ -78,6 +81,6 @@ class Progress:
         return True
 
     def reset(self) -> None:
-        """The follower's disk was replaced: nothing known of it holds."""
+        """Start probing from the beginning of the log, because the follower's disk was wiped."""
         self.match, self.next = 0, 1
         self.state, self.waiting, self.pending = ProgressState.PROBE, False, 0

@@ -1,4 +1,4 @@
-"""Majorities: pure functions over sets of members."""
+"""Quorum arithmetic: pure functions that count votes, find the commit index, and decide who can be elected."""
 
 from collections.abc import Collection, Mapping
 from enum import Enum
@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class VoteResult(Enum):
-    """How an election stands: it is decided as soon as the votes that are out cannot change it."""
+    """The result of an election, which is pending until the outstanding votes cannot change it."""
 
     PENDING = "pending"
     WON = "won"
@@ -14,12 +14,12 @@ class VoteResult(Enum):
 
 
 def needed(members: int) -> int:
-    """The size of a majority. Any two majorities share a member: that is the whole of Raft's safety."""
+    """Return the quorum size for this number of voters. Raft is safe because any two majorities share a member."""
     return members // 2 + 1
 
 
 def vote_result(voters: Collection[int], votes: Mapping[int, bool]) -> VoteResult:
-    """What the answers so far decide: won by a majority of yes, lost once yes can no longer reach it."""
+    """Return WON if a majority has granted its vote, LOST if that is no longer possible, and otherwise PENDING."""
     yes = sum(votes.get(voter) is True for voter in voters)
     no = sum(votes.get(voter) is False for voter in voters)
     if yes >= needed(len(voters)):
@@ -35,10 +35,10 @@ def committed_index(matches: Collection[int]) -> int:
 
 
 class Voter(NamedTuple):
-    """What of one member decides who can be elected.
+    """The state of one voting member that determines who can win an election.
 
-    hears    ids of those it can talk with, itself included; empty while it does not run
-    blank    its disk was replaced: it neither stands nor votes until a leader has filled it
+    hears    the IDs of the voters that it reaches, including itself; empty while it does not run
+    blank    its disk was replaced: it neither campaigns nor votes until a leader has restored its log
     log      (term, index) of its last entry
     slow     those of `hears` that would not respond within its first election timeout as the leader
     stalled  those of `slow` whose disks block them for so long that even an established leader steps down
@@ -54,10 +54,10 @@ class Voter(NamedTuple):
 
 
 def followers(candidate: int, members: Mapping[int, Voter]) -> frozenset[int]:
-    """Whom a member leads, or would lead after an election, itself included; nobody when it cannot have a majority.
+    """Return the members that `candidate` leads or could lead, including itself. Empty if it cannot get a majority.
 
-    Votes are given by those that remember, to a log that holds all that theirs holds (§5.4.1). A leader fills a blank
-    member with its first append, so whoever leads already may count it.
+    A member votes only if its disk is intact and the candidate's log is at least as up to date as its own (§5.4.1). An
+    existing leader also counts members with a wiped disk, because its first append restores their logs.
     """
     own = members[candidate]
     enough = needed(len(members))
@@ -70,7 +70,7 @@ def followers(candidate: int, members: Mapping[int, Voter]) -> frozenset[int]:
 
 
 def _is_deposed_while_stalled(candidate: int, members: Mapping[int, Voter]) -> bool:
-    """Whether its disk would silence it as a new leader, while the others are enough to start the next term."""
+    """Return whether the candidate's slow disk would block its heartbeats until the others elect another leader."""
     others = [one for id, one in members.items() if id != candidate]
     is_stalled = any(candidate in one.stalled for one in others)
     return is_stalled and any(len(one.hears - {candidate}) >= needed(len(members)) for one in others)

@@ -1,4 +1,4 @@
-"""One batch of duties that the core hands to its owner."""
+"""The output of a Raft member, like etcd's `Ready`: state to persist, messages to send, and entries to apply."""
 
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -8,7 +8,7 @@ from core.kubernetes.etcd.raft.messages import Message, Run
 
 
 class HardState(NamedTuple):
-    """What must survive a crash besides the log. `blank`: the disk was replaced and is not caught up yet."""
+    """The Raft state that survives a crash, besides the log. `blank` means that a wiped disk has not caught up yet."""
 
     term: int
     vote: int
@@ -18,7 +18,7 @@ class HardState(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class ReadState:
-    """The read `context` may be answered from a state that has applied `index`."""
+    """A confirmed ReadIndex request: the read with the ID `context` can be served once log index `index` is applied."""
 
     context: int
     index: int
@@ -26,11 +26,13 @@ class ReadState:
 
 @dataclass(slots=True)  # not frozen, which would triple the cost of making one
 class Ready:
-    """In this order: make `snapshot`, `entries` and `hard_state` durable; send `messages`; apply `committed`.
+    """The work that a Raft member hands to its caller.
+
+    In this order: persist `snapshot`, `entries` and `hard_state`, send `messages`, and apply `committed`.
 
     entries          new entries; they replace everything from their first index on
     snapshot         (index, term) of a snapshot that replaces the whole log
-    configurations   all that the log knows of now: durable with either of these
+    configurations   the log's membership changes; persist them with the entries or the snapshot
     must_sync        whether an fsync is needed; a new commit index alone needs none
     committed        (first, last) index that became committed
     """

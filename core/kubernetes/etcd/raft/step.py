@@ -1,7 +1,7 @@
-"""What each message does, by role: one small handler per cell of the table.
+"""Handles incoming Raft messages, with one handler for each role and message type.
 
-`Raft.step` checks terms for everybody first, then looks the handler up. A message without a cell means nothing to that
-role and is dropped, as Raft allows: whatever matters is sent again.
+`Raft.step` compares terms first, and then looks up the handler. It drops a message that the current role has no handler
+for. That is safe, because Raft tolerates lost messages.
 """
 
 from collections.abc import Callable
@@ -15,10 +15,10 @@ VOTES = frozenset({Type.VOTE, Type.PRE_VOTE})
 
 
 class Raft(Member):
-    """One member with ears: see `Member` for what it holds and what its owner may ask."""
+    """A complete Raft member: the state machine of `Member`, plus the handling of incoming messages."""
 
     def step(self, message: Message) -> None:
-        """Take in one message."""
+        """Process one Raft message from another member."""
         if message.term > self.term and not self._handle_newer_term(message):
             return
         if message.term < self.term:
@@ -27,14 +27,14 @@ class Raft(Member):
         if message.type in VOTES:
             self._handle_vote(message)
         elif self.role is Role.LEADER and message.sender not in self.progress:
-            return  # an answer of somebody who was removed meanwhile
+            return  # a response from a member that has been removed
         elif handler := HANDLERS[self.role].get(message.type):
             handler(self, message)
 
     def _handle_newer_term(self, message: Message) -> bool:
-        """Join the newer term, where the message says there is one; False: the message is ignored."""
+        """Become a follower in a message's higher term, except for a pre-vote. Return False to ignore the message."""
         if message.type in VOTES and not message.transfer and self._in_lease():
-            return False  # leader stickiness: who hears a leader helps nobody to depose it (thesis §4.2.3)
+            return False  # leader stickiness: a member with a live leader ignores candidates (thesis §4.2.3)
         hypothetical = message.type is Type.PRE_VOTE or (message.type is Type.PRE_VOTE_RESP and not message.reject)
         if not hypothetical:
             self.become_follower(message.term, message.sender if message.type in FROM_LEADER else 0)
@@ -51,9 +51,12 @@ class Raft(Member):
         return self.leader != 0 and self.election_elapsed < ELECTION_TICKS
 
     def _handle_vote(self, message: Message) -> None:
-        """One vote per term, first come first served, for a log at least as new as one's own (§5.2, §5.4.1)."""
+        """Respond to a vote or pre-vote request.
+
+        A member grants one vote per term, to the first candidate whose log is at least as up to date (§5.2, §5.4.1).
+        """
         pre = message.type is Type.PRE_VOTE
-        # Free: given to this one already, or to nobody while no leader is known. A yes to a pre-vote gives nothing away.
+        # The member can repeat its vote, or cast it while it knows no leader. A pre-vote does not use up the vote.
         free = (
             self.vote == message.sender or (self.vote == 0 and self.leader == 0) or (pre and message.term > self.term)
         )
@@ -73,10 +76,10 @@ class Raft(Member):
 
 
 def handle_append_entries(raft: Raft, message: Message) -> None:
-    """The consistency check (§5.3): the entry before the new ones must be the leader's, else refuse with a hint."""
+    """Append the leader's entries if the preceding entry matches, and otherwise reject them with a hint (§5.3)."""
     _follow(raft, message)
     log = raft.log
-    if message.index < log.commit:  # an old append; all it says is already certain
+    if message.index < log.commit:  # a stale append, which starts within the committed entries
         raft.send(Type.APP_RESP, message.sender, index=log.commit)
         return
     if log.term(message.index) != message.log_term:
@@ -95,14 +98,14 @@ def handle_append_entries(raft: Raft, message: Message) -> None:
 
 
 def handle_heartbeat(raft: Raft, message: Message) -> None:
-    """The leader lives, and tells how far to commit: never further than it knows this member's log to match its own."""
+    """Reset the follower's election timer, advance its commit index, and acknowledge the leader's heartbeat."""
     _follow(raft, message)
     raft.commit_to(message.commit)
     raft.send(Type.HEARTBEAT_RESP, message.sender, context=message.context)
 
 
 def handle_snapshot(raft: Raft, message: Message) -> None:
-    """Take the leader's state in place of a log that lacks too much (§7), unless it is already held."""
+    """Replace the follower's log with the leader's snapshot (§7), unless it already has those entries."""
     _follow(raft, message)
     if message.index > raft.log.commit:
         if raft.log.term(message.index) == message.log_term:
@@ -113,7 +116,7 @@ def handle_snapshot(raft: Raft, message: Message) -> None:
 
 
 def handle_timeout_now(raft: Raft, message: Message) -> None:
-    """The leader hands over: stand at once, and say so, that nobody's loyalty to it is in the way."""
+    """Start an election at once for a leadership transfer. Voters respond even though they still have a leader."""
     raft.campaign(transfer=True)
 
 
@@ -128,7 +131,7 @@ def _follow(raft: Raft, message: Message) -> None:
 
 
 def handle_vote_response(raft: Raft, message: Message) -> None:
-    """Count it; a majority makes a leader, or a candidate out of one who only asked."""
+    """Count a vote or pre-vote. With a majority, a candidate becomes the leader, and a pre-candidate a candidate."""
     raft.poll(message.sender, granted=not message.reject)
 
 
@@ -136,7 +139,7 @@ def handle_vote_response(raft: Raft, message: Message) -> None:
 
 
 def handle_append_response(raft: Raft, message: Message) -> None:
-    """Learn how far a follower's log matches; commit, send on, or look further back for where the logs meet."""
+    """Update a follower's progress. After a success, commit and send more; after a rejection, retry at an earlier index."""
     progress = raft.progress[message.sender]
     progress.active = True
     if message.reject:
@@ -155,7 +158,7 @@ def handle_append_response(raft: Raft, message: Message) -> None:
         return
     if (
         progress.state is ProgressState.PROBE or progress.match >= progress.pending > 0
-    ):  # the logs meet, or the snapshot is in
+    ):  # the logs match, or the snapshot has arrived
         progress.become_replicate()
     if not raft.advance_commit() and (was_paused or progress.next <= raft.log.last_index):
         raft.send_append(message.sender)
@@ -164,7 +167,7 @@ def handle_append_response(raft: Raft, message: Message) -> None:
 
 
 def handle_heartbeat_response(raft: Raft, message: Message) -> None:
-    """The follower is alive: let a stuck probe go on, and count it for the reads that wait."""
+    """Mark the follower as active, resend the entries that it lacks, and count it toward pending ReadIndex requests."""
     progress = raft.progress[message.sender]
     progress.active = True
     progress.waiting = False

@@ -1,7 +1,8 @@
 """The writes that open dashboards cause.
 
 They mark a cluster as watched, so that fine events are journaled, and as in use, so that it is not suspended. They also
-journal the requests that only read, which have no transaction of their own (`core.kubernetes.apiserver.processing.trace_buffer`).
+journal the requests that only read, which have no transaction of their own
+(`core.kubernetes.apiserver.processing.trace_buffer`).
 
 A writer has to queue, so a broadcast that wrote would wait behind the rollouts of all clusters. One scribe writes for all.
 """
