@@ -244,7 +244,6 @@ RENAMED = {
     },
     "simulator.engine.loop.drive": {"Deed": "LoopWrite"},
     "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker"},
-    "simulator.faults.acts": {"Act.section": "transaction"},
     "simulator.faults.experiments.parsing": {
         "ACTS_MAX": "ACTIONS_MAX",
         "UNDONE": "UNDO_VERBS",

@@ -112,7 +112,7 @@ async def test_a_picture_lives_on_while_nothing_can_be_written(monkeypatch: pyte
     def refuse(server: ApiServer) -> None:
         raise NotWritable(READ_ONLY)
 
-    monkeypatch.setattr(ApiServer, "tell_asides", refuse)
+    monkeypatch.setattr(ApiServer, "flush_traces", refuse)
     _, communicator = await watched_world()
     for _ in range(2):
         assert await told(communicator, lambda message: message["t"] == "tick")

@@ -13,7 +13,7 @@ class NothingToDo(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Act:
-    """What somebody wants done, and the transaction it happens in."""
+    """A request to inject or heal a fault, and the transaction in which it runs."""
 
     transaction: Transaction
     verb: str
@@ -22,8 +22,13 @@ class Act:
     by: str = ""
 
     @property
+    def section(self) -> Transaction:
+        """The released name of `transaction`, which fault handlers written for earlier releases use."""
+        return self.transaction
+
+    @property
     def cluster(self) -> Cluster:
-        """That of the transaction."""
+        """The cluster's row, which the transaction has locked."""
         return self.transaction.cluster
 
     @property
