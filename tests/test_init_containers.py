@@ -5,7 +5,7 @@ import pytest
 from core.kubernetes.controllers.batch.job.books import ended_at
 from core.kubernetes.controllers.network.endpointfacts import target_port
 from core.kubernetes.controllers.pods.podstate import restarts_of
-from core.kubernetes.kubelet.eviction.outofmemory import adjustment
+from core.kubernetes.kubelet.eviction.oom import oom_score_adjust
 from core.lib.kube.errors import ApiError
 from core.lib.kube.pods import host_ports
 from tests.kubelet.pods import make_pod
@@ -38,7 +38,7 @@ def test_the_restarts_and_the_end_of_a_sidecar_count():
 
 def test_the_oom_killer_scores_sidecars_and_ephemeral_containers():
     pod = make_pod(inits=[SIDECAR | {"resources": MEMORY}])
-    assert [adjustment(pod, name, 4 << 30) for name in ("s", "debugger")] == [750, 999]
+    assert [oom_score_adjust(pod, name, 4 << 30) for name in ("s", "debugger")] == [750, 999]
 
 
 @pytest.mark.django_db

@@ -2,12 +2,12 @@
 
 from types import SimpleNamespace
 
-from core.kubernetes.kubelet.addresses import Addresses
+from core.kubernetes.kubelet.ipam import IPAllocator
 from core.kubernetes.kubelet.pod.actions import Wait
-from core.kubernetes.kubelet.pod.look import look_at
-from core.kubernetes.kubelet.pod.perform import Performer
+from core.kubernetes.kubelet.pod.context import sync_context
+from core.kubernetes.kubelet.pod.executor import Executor
 from core.kubernetes.kubelet.pod.plan import has_work, plan
-from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.rules.termination import termination_of
 from core.kubernetes.kubelet.pod.status import pod_status
 from tests.kernel.node import START, Node, Running
 from tests.kubelet.pod.looks import pod
@@ -18,21 +18,21 @@ class Worker:
 
     def __init__(self, programs=None, *, strict=True, **more):
         self.node, self.pod, self.events = Node(programs, strict=strict), pod(**more), []
-        addresses = Addresses(self.node.disk, lambda: {"spec": {"podCIDR": "10.244.1.0/24"}})
-        self.hands = Performer(self.node.runtime, addresses, SimpleNamespace(normal=self._tell, warning=self._tell))
+        addresses = IPAllocator(self.node.disk, lambda: {"spec": {"podCIDR": "10.244.1.0/24"}})
+        self.executor = Executor(self.node.runtime, addresses, SimpleNamespace(normal=self._tell, warning=self._tell))
         self.sync()
 
     def sync(self):
         while True:
-            self.look = look_at(self.pod, self.node.disk, self.node.now, lambda *_: None, tuple)
+            self.look = sync_context(self.pod, self.node.disk, self.node.now, lambda *_: None, tuple)
             actions = plan(self.look)
             if not has_work(actions):
                 break
             for action in actions:
-                self.hands.perform(self.look, action)
+                self.executor.execute(self.look, action)
             self.node.run()
-        self.status = pod_status(self.look, actions, None if actions else end_of(self.look))
-        self.hands.report(self.look)
+        self.status = pod_status(self.look, actions, None if actions else termination_of(self.look))
+        self.executor.mark_reported(self.look)
         timers = (each.until for each in actions if isinstance(each, Wait) and each.needs_timer)
         self.due = min(filter(None, timers), default=None)
 
@@ -57,7 +57,7 @@ class Worker:
 
     def running(self, name="c") -> Running:
         """The newest attempt of a container."""
-        return Running(self.node, self.look.slot(name).record.id)
+        return Running(self.node, self.look.container(name).record.id)
 
     def container(self, name="c"):
         lists = (value for key, value in self.status.items() if key.endswith("ontainerStatuses"))

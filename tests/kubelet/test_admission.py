@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.admission import Occupancy, Rejection, admit, demand_of
+from core.kubernetes.kubelet.admission import AdmittedPods, Rejection, admit, pod_requests
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import requests_of
 
@@ -32,10 +32,10 @@ def test_sidecar_counts_with_the_containers_and_beside_later_init_containers() -
 
 
 def test_what_is_held_counts_until_it_is_released() -> None:
-    held = Occupancy()
+    held = AdmittedPods()
     big = pod(asks("3"))
     assert refusal(big, None, held) is None
-    held.take(big, demand_of(big))
+    held.take(big, pod_requests(big))
     rejection = refusal(pod(asks("2")), None, held)
     assert rejection
     assert rejection.reason == "OutOfcpu"
@@ -52,8 +52,8 @@ def test_taint_that_is_not_tolerated_keeps_a_pod_off() -> None:
     assert refusal(pod(asks("1"), tolerations=[{"operator": "Exists"}]), node) is None
 
 
-def refusal(wanted: Obj, on: Obj | None = None, held: Occupancy | None = None) -> Rejection | None:
-    return admit(wanted, demand_of(wanted), on, ROOM, held or Occupancy())
+def refusal(wanted: Obj, on: Obj | None = None, held: AdmittedPods | None = None) -> Rejection | None:
+    return admit(wanted, pod_requests(wanted), on, ROOM, held or AdmittedPods())
 
 
 def node(*, labels: dict[str, str] | None = None, taints: list[Obj] | None = None, **allocatable: str) -> Obj:
@@ -82,28 +82,28 @@ def port(number: int, **more: object) -> Obj:
     ],
 )
 def test_who_is_admitted_beside_a_pod_with_a_host_port(wanted: Obj, on: Obj, reason: str) -> None:
-    held, first = Occupancy(), pod(port(8080))
+    held, first = AdmittedPods(), pod(port(8080))
     first["metadata"] = {**first["metadata"], "name": "first", "uid": "first"}
-    held.take(first, demand_of(first))
+    held.take(first, pod_requests(first))
     rejection = refusal(wanted, on, held)
     assert (rejection.reason if rejection else "") == reason
 
 
 def test_a_full_node_takes_no_more_pods() -> None:
-    held = Occupancy()
+    held = AdmittedPods()
     for number in range(3):
         each = pod()
         each["metadata"] = {**each["metadata"], "name": f"p{number}", "uid": f"u{number}"}
-        held.take(each, demand_of(each))
+        held.take(each, pod_requests(each))
     rejection = refusal(pod(), None, held)
     assert rejection
     assert rejection.message == "Node didn't have enough resource: pods, requested: 1, used: 3, capacity: 3"
 
 
 def test_a_namesake_frees_what_its_forerunner_held() -> None:
-    held = Occupancy()
+    held = AdmittedPods()
     big = pod(asks("3"))
-    held.take(big, demand_of(big))
+    held.take(big, pod_requests(big))
     held.release_others("default/p", "u")
     assert held.used["cpu"] == 3000
     held.release_others("default/p", "another")

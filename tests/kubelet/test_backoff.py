@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.backoff import next_backoff, pull_delay, restart_delay, spoken, times
+from core.kubernetes.kubelet.backoff import go_duration, next_backoff, pull_delay, restart_delay, times
 
 
 def test_back_off_doubles_to_five_minutes() -> None:
@@ -14,7 +14,7 @@ def test_back_off_doubles_to_five_minutes() -> None:
     assert restart_delay(300, 0, 601) == 0
     assert next_backoff(300, 0, 601) == 10
     assert [pull_delay(number) for number in (1, 2, 3, 9)] == [10, 20, 40, 300]
-    assert [spoken(seconds) for seconds in (10, 80, 300)] == ["10s", "1m20s", "5m0s"]
+    assert [go_duration(seconds) for seconds in (10, 80, 300)] == ["10s", "1m20s", "5m0s"]
 
 
 @pytest.mark.parametrize(("number", "words"), [(1, "once"), (2, "twice"), (3, "3 times")])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.given import files_in
+from core.kubernetes.kubelet.pod.projected import files_in
 from core.lib.kube.errors import ApiError
 from core.models import Cluster, VolumeContent
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.environment import ConfigError, expand, given_variables, own_variables
+from core.kubernetes.kubelet.environment import ConfigError, default_variables, expand, own_variables
 from core.kubernetes.runtime.service_links import links_of, service_variables
 from core.linux.network.pod_files import hostname_of
 from tests.kubelet.test_admission import pod
@@ -17,7 +17,7 @@ def test_expansion(text: str, expanded: str) -> None:
 
 
 def environment(pod, container, find, ip=""):
-    given = given_variables(hostname_of(pod), "")
+    given = default_variables(hostname_of(pod), "")
     return {**given, **own_variables(pod, container, find, given, ip, "")}
 
 

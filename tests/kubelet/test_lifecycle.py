@@ -268,10 +268,10 @@ def test_a_namesake_hears_of_its_missing_volume_anew() -> None:
     assert events(world).count("FailedMount") == told + 2, (
         "at once and after half a second, whatever its forerunner did"
     )
-    hands = world.host.units.loops[LoopId("kubelet", "worker-1", "pod-workers")].hands
+    executor = world.host.units.loops[LoopId("kubelet", "worker-1", "pod-workers")].executor
     world.api("delete", "pods", "default", "web", options={"gracePeriodSeconds": 0})
     world.run(1)
-    assert not hands._said, "nothing is remembered of pods that are gone"
+    assert not executor._early_events, "nothing is remembered of pods that are gone"
 
 
 @pytest.mark.parametrize("grace", [30, 0], ids=["graceful", "forced"])

@@ -225,5 +225,5 @@ def test_a_node_at_ease_is_not_looked_at(world):
     world.create("pods", make_pod())
     world.run(25)
     (workers,) = [loop for loop in world.host.units.loops.values() if loop.name == "pod-workers"]
-    assert workers.evictions.next_look(world.now) is None
+    assert workers.evictions.next_check(world.now) is None
     assert "worker-1" not in workers.queue._delayed

@@ -171,7 +171,7 @@ def test_lazy_exec_probe_notices_a_deleted_file_at_the_next_period():
     worker.running().exec("rm", "/tmp/ok")
     worker.run(8)
     assert worker.times("Unhealthy") == [0, 1010]
-    checks = checks_of(worker.look, worker.look.slot("c"), 4)["readiness"]
+    checks = checks_of(worker.look, worker.look.container("c"), 4)["readiness"]
     assert [(check.at - START, check.has_succeeded) for check in checks] == [
         (980, True),
         (990, True),

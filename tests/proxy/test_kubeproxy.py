@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.proxy.rulebook import Rulebook
+from core.kubernetes.proxy.rule_cache import RuleCache
 from core.kubernetes.runtime.records import Portals, Rules
 from core.simulator.faults import act
 from tests.builders import make_service, make_slice
@@ -67,8 +67,8 @@ def test_nothing_is_written_when_nothing_changed(world):
 
 
 def test_proxies_of_a_process_share_one_rulebook(world):
-    book = world.host.informers.once(Rulebook)
-    assert book is world.host.informers.once(Rulebook)
+    book = world.host.informers.once(RuleCache)
+    assert book is world.host.informers.once(RuleCache)
     assert book.table("worker-1").text is book.table("worker-2").text
 
 

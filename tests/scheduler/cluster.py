@@ -7,7 +7,7 @@ from core.kubernetes.scheduler.cache import Cache
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.kubernetes.scheduler.profile import Profile
-from core.kubernetes.scheduler.scheduling import Cycle, Decision
+from core.kubernetes.scheduler.schedule_one import Cycle, ScheduleResult
 from core.lib.kube.objects import Obj
 from tests.builders import NodeBuilder, PodBuilder, make_node
 
@@ -50,14 +50,14 @@ class Cluster:
         self.cache.add_pod(info, info.spec["nodeName"])
         return info
 
-    def decide(self, pod: PodBuilder) -> Decision:
-        return self.cycle.decide(pod_info(pod.obj()))
+    def decide(self, pod: PodBuilder) -> ScheduleResult:
+        return self.cycle.schedule_pod(pod_info(pod.obj()))
 
     def schedule(self, pod: PodBuilder) -> str:
         """Decide, and count the pod on its node."""
         decision = self.decide(pod)
         if decision.winner:
-            self.cache.assume(decision.pod, decision.winner)
+            self.cache.assume_pod(decision.pod, decision.winner)
         return decision.winner
 
     def fits(self, pod: PodBuilder) -> list[str]:

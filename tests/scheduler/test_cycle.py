@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.scheduler.scheduling import TOLD_MAX, worth_scoring
+from core.kubernetes.scheduler.schedule_one import RECORDED_MAX, num_nodes_to_find
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 
@@ -73,13 +73,13 @@ def test_same_inputs_give_the_same_decisions():
     ("nodes", "enough"), [(1, 1), (99, 99), (100, 100), (125, 100), (1000, 420), (5000, 500), (10000, 500)]
 )
 def test_large_clusters_are_looked_at_in_part(nodes, enough):
-    assert worth_scoring(nodes) == enough
+    assert num_nodes_to_find(nodes) == enough
 
 
 def test_next_cycle_starts_where_the_last_one_ended():
     cluster = Cluster(300)
     first, second = ({node.name for node in cluster.decide(make_pod()).feasible} for _ in range(2))
-    assert len(first) == worth_scoring(300)
+    assert len(first) == num_nodes_to_find(300)
     assert len(first | second) == min(2 * len(first), 300)
 
 
@@ -90,7 +90,7 @@ def test_zones_are_looked_at_in_turn():
 
 def test_record_says_why_for_each_node():
     cluster = Cluster([make_node("node-1"), make_node("node-2"), make_node("node-3").cordoned()])
-    told = cluster.decide(make_pod("web").asks(cpu="2", memory="4Gi")).told()
+    told = cluster.decide(make_pod("web").asks(cpu="2", memory="4Gi")).journal_event()
     assert (told.pod, told.winner) == ("default/web", "node-1")
     assert told.nodes == (
         ("node-1", 150, ""),
@@ -105,9 +105,9 @@ def test_record_says_why_for_each_node():
 
 def test_record_of_a_large_cluster_is_bounded_and_has_the_winner():
     cluster = Cluster(200)
-    for _ in range(2 * TOLD_MAX):  # equals take turns
-        told = cluster.decide(make_pod()).told()
-        assert len(told.nodes) == len(told.scores) == TOLD_MAX
+    for _ in range(2 * RECORDED_MAX):  # equals take turns
+        told = cluster.decide(make_pod()).journal_event()
+        assert len(told.nodes) == len(told.scores) == RECORDED_MAX
         assert told.nodes[0].name == told.winner
 
 
@@ -140,9 +140,9 @@ def test_failed_binding_leaves_no_trace():
     cluster = Cluster(1)
     before = dict(cluster.cache.nodes["node-1"].requested)
     decision = cluster.decide(make_pod().asks(cpu="1"))
-    cluster.cache.assume(decision.pod, "node-1")
+    cluster.cache.assume_pod(decision.pod, "node-1")
     assert cluster.cache.nodes["node-1"].requested != before
-    cluster.cache.forget(decision.pod.uid)
+    cluster.cache.forget_pod(decision.pod.uid)
     assert cluster.cache.nodes["node-1"].requested == before
     assert not cluster.cache.pods
 
@@ -150,7 +150,7 @@ def test_failed_binding_leaves_no_trace():
 def test_confirmed_pod_is_not_forgotten():
     cluster = Cluster(1)
     decision = cluster.decide(make_pod().asks(cpu="1"))
-    cluster.cache.assume(decision.pod, "node-1")
+    cluster.cache.assume_pod(decision.pod, "node-1")
     assert cluster.cache.confirm(make_pod().asks(cpu="1").on("node-1").obj())
-    cluster.cache.forget(decision.pod.uid)
+    cluster.cache.forget_pod(decision.pod.uid)
     assert len(cluster.cache.pods) == 1

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from core.kubernetes.scheduler.scheduling import Decision
+from core.kubernetes.scheduler.schedule_one import ScheduleResult
 from tests.builders import make_node, make_pod
 from tests.scenarios import transcript
 from tests.scheduler.cluster import Cluster
@@ -63,7 +63,7 @@ class Stage:
             builder.apart(HOST, app=wish.apart)
         decision = self.cluster.decide(builder)
         if decision.winner:
-            self.cluster.cache.assume(decision.pod, decision.winner)
+            self.cluster.cache.assume_pod(decision.pod, decision.winner)
         return told(decision)
 
     def gone(self, words: list[str]) -> str:
@@ -72,8 +72,8 @@ class Stage:
         return ""
 
 
-def told(decision: Decision) -> str:
-    record = decision.told()
+def told(decision: ScheduleResult) -> str:
+    record = decision.journal_event()
     lines = []
     for node, total, reason in record.nodes:
         line = f"{node}: {reason or 'fits'}"

@@ -33,9 +33,9 @@ def decisions(seed, keeps_results):
             cache.remove_pod(rng.choice(list(cache.pods)))
         pod = make_pod(f"pod-{number}").label("app", "web").image("web:1").asks(cpu=rng.choice(["100m", "900m"]))
         decision = cluster.decide(pod)
-        yield decision.told()
+        yield decision.journal_event()
         if decision.winner:
-            cache.assume(decision.pod, decision.winner)
+            cache.assume_pod(decision.pod, decision.winner)
 
 
 @pytest.mark.parametrize("seed", range(4))
@@ -47,7 +47,7 @@ def test_a_cycle_checks_the_resources_of_changed_nodes_only(monkeypatch):
     cluster = Cluster(50)
     winner = cluster.schedule(make_pod("first"))
     checked = []
-    insufficient = noderesources.insufficient
+    insufficient = noderesources.insufficient_resources
     monkeypatch.setattr(
         noderesources, "insufficient", lambda pod, node: checked.append(node.name) or insufficient(pod, node)
     )

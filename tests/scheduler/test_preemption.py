@@ -109,7 +109,7 @@ def test_promised_room_is_not_given_to_others():
     cluster.cache.nominate(promised, "node-1")
     assert cluster.fits(make_pod("small").asks(cpu="1")) == []
     assert cluster.fits(make_pod("vital").asks(cpu="1").priority(2000)) == ["node-1"]
-    cluster.cache.withdraw(promised.key)
+    cluster.cache.clear_nomination(promised.key)
     assert cluster.fits(make_pod("small").asks(cpu="1")) == ["node-1"]
 
 

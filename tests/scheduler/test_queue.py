@@ -5,7 +5,7 @@ import pytest
 from core.kubernetes.client import Agenda
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, ClusterEvent
 from core.kubernetes.scheduler.podinfo import pod_info
-from core.kubernetes.scheduler.queue import SchedulingQueue, Where
+from core.kubernetes.scheduler.queue import SchedulingQueue, SubQueue
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 
@@ -139,7 +139,7 @@ def test_event_wakes_only_pods_it_may_help(queue, plugin, event, is_woken):
 def test_gated_pod_enters_when_its_gate_is_gone(queue):
     queue.add(pod_info(make_pod("web").gated("quota").obj()), 1)
     assert drain(queue) == []
-    assert queue.pods["default/web"].where is Where.GATED
+    assert queue.pods["default/web"].where is SubQueue.GATED
     queue.update(pod_info(make_pod("web").obj()), ClusterEvent(THIS_POD, Action.GATES), 2)
     assert drain(queue) == ["web"]
 

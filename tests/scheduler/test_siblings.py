@@ -2,11 +2,11 @@
 
 from types import SimpleNamespace
 
-from core.kubernetes.scheduler.siblings import REMEMBERED_MAX, Siblings
+from core.kubernetes.scheduler.default_selector import REMEMBERED_MAX, DefaultSelector
 
 
 def test_cache_is_bounded_when_every_pod_has_a_new_owner():
-    siblings = Siblings({"services": SimpleNamespace(by_index=lambda index, namespace: [])})
+    siblings = DefaultSelector({"services": SimpleNamespace(by_index=lambda index, namespace: [])})
     for number in range(2 * REMEMBERED_MAX + 1):
         owner = {"kind": "Job", "name": f"job-{number}", "uid": f"u{number}", "controller": True}
         pod = SimpleNamespace(namespace="default", labels={}, pod={"metadata": {"ownerReferences": [owner]}})

@@ -13,7 +13,7 @@ from core.analysis.why.questions import QUESTIONS
 from core.analysis.why.rollout import LOOPS as KEPT_UP
 from core.analysis.why.subjects import UnknownSubject, named
 from core.analysis.why.undeleted import FINALIZERS
-from core.kubernetes.scheduler.messages import reasons_of, unavailable
+from core.kubernetes.scheduler.messages import fit_error, reasons_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
 from core.web.dashboard.inspect.controller.facts import LOOPS
@@ -117,7 +117,7 @@ def test_terminal_has_a_line_for_each_clause_and_each_proof() -> None:
 
 def test_reasons_of_the_scheduler_are_read_as_they_were_written() -> None:
     reasons = {"Insufficient cpu": 3, "node(s) had untolerated taint {node.kubernetes.io/unreachable: }": 12}
-    assert reasons_of(f"{unavailable(15, reasons)} preemption: 0/15 nodes are available: 15 Not helpful.") == reasons
+    assert reasons_of(f"{fit_error(15, reasons)} preemption: 0/15 nodes are available: 15 Not helpful.") == reasons
     assert reasons_of("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.") == {}
 
 

@@ -9,7 +9,7 @@ from core.journal.terms import TERMS
 from core.journal.traffic import RECOVERED, REFUSAL_MILLIS, REFUSALS
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.etcd.raft import Role, Type
-from core.kubernetes.scheduler.queue import Where
+from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.impairments import IMPAIRMENTS
 from core.models import State
 from core.web.dashboard.views.miniature import SIGNS
@@ -19,7 +19,7 @@ WORDS: dict[str, Iterable[str]] = {
     "STATES": State,
     "MESSAGES": Type,
     "STAGES": Stage,
-    "QUEUES": Where,
+    "QUEUES": SubQueue,
     "SIGNS": SIGNS,
     "DEEDS": describing.Translated({verb: deed.now for verb, deed in FAULT_VERBS.items()}),
     "TERMS": describing.Translated(dict(sorted(TERMS.items()))),

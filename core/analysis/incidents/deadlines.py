@@ -6,7 +6,7 @@ object alone: they are the same in the past, and show nothing that `kubectl get 
 """
 
 from core.analysis.readmodel.pod_states import queue_of, tone_of
-from core.kubernetes.scheduler.queue import Where
+from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.nodes import pressures, readiness
 from core.lib.kube.objects import Obj, condition, controller_of, is_deleting, is_true
 from core.lib.kube.pods import containers_of, is_finished, is_ready
@@ -32,7 +32,7 @@ def pod_deadline(pod: Obj, summary: Summary) -> float | None:
         return None
     if summary.restarts or _was_ready(pod):
         return NOW
-    if queue_of(pod) == Where.UNSCHEDULABLE:
+    if queue_of(pod) == SubQueue.UNSCHEDULABLE:
         return created(pod) + SETTLE_SECONDS
     return max(created(pod), _time(pod.get("status", {}).get("startTime"))) + _start_seconds(pod["spec"])
 

@@ -18,7 +18,7 @@ from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
 from core.kubernetes.cloud.service import wants_load_balancer
 from core.kubernetes.controllers.batch.job.ends import is_finished
-from core.kubernetes.scheduler.queue import Where
+from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.events import failed_creation
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.nodes import pressures, readiness, word_of
@@ -145,7 +145,7 @@ def _symptom(resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
 
 
 def _reason(pod: Obj) -> str:
-    if queue_of(pod) == Where.UNSCHEDULABLE:
+    if queue_of(pod) == SubQueue.UNSCHEDULABLE:
         return "Unschedulable"
     if is_ready(pod):
         return tr("keeps restarting")

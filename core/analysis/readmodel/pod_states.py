@@ -3,12 +3,12 @@
 The word itself is `core.lib.kube.podsummary`. It goes beside the colour everywhere, so that colour is never the only sign.
 """
 
-from core.kubernetes.scheduler.queue import Where
+from core.kubernetes.scheduler.queue import SubQueue
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Obj, condition
 from core.lib.kube.pods import lasting_containers, node_of
 
-QUEUES = {"SchedulingGated": Where.GATED, "Unschedulable": Where.UNSCHEDULABLE}
+QUEUES = {"SchedulingGated": SubQueue.GATED, "Unschedulable": SubQueue.UNSCHEDULABLE}
 """Why a pod has no node → the queue it is in."""
 
 # word → tone; what is not named here and not in FAILED is waiting
@@ -70,4 +70,4 @@ def queue_of(pod: Obj) -> str:
     ours = Scheduler.scheduler_name
     if node_of(pod) or pod["spec"].get("schedulerName", ours) != ours:
         return ""
-    return QUEUES.get((condition(pod, "PodScheduled") or {}).get("reason", ""), Where.ACTIVE)
+    return QUEUES.get((condition(pod, "PodScheduled") or {}).get("reason", ""), SubQueue.ACTIVE)

@@ -14,7 +14,7 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import RequestsCounted
 from core.journal.traffic import SLOW_MILLIS, WINDOW, is_troubled
-from core.kubernetes.kubelet.backoff import FORGIVEN_AFTER
+from core.kubernetes.kubelet.backoff import RESET_AFTER
 from core.lib.kube.controlplane import APISERVER, STATIC_PODS
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.language import marked, tr, trc
@@ -119,7 +119,7 @@ def _rates(view: View, service: str) -> list[Client]:
 def _oom_kills(view: View, pod: Obj) -> Iterator[Clause]:
     for container in reported(pod):
         end = container.last_end
-        if end.get("reason") == OOM_KILLED and (view.age(end.get("finishedAt")) or 0.0) <= FORGIVEN_AFTER:
+        if end.get("reason") == OOM_KILLED and (view.age(end.get("finishedAt")) or 0.0) <= RESET_AFTER:
             yield restarting.ended(view, Thing(f"pod/{key_of(pod)}", "pods", obj=pod), container, Verdict.FAILS)
 
 

@@ -8,7 +8,7 @@ from core.analysis.why.kubelets import look_of, then, wait_for
 from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.images import latest_pull
 from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN
 from core.kubernetes.runtime.references import BadReference, parse_reference
@@ -27,16 +27,16 @@ def why(view: View, pod: Thing) -> Answer | None:
     lacking = next((one for one in reported(pod.obj) if one.waiting.get("reason") in REASONS), None)
     if lacking is None:
         return None
-    look = look_of(view, pod.obj)
-    wait = wait_for(look, lacking.name)
+    sync = look_of(view, pod.obj)
+    wait = wait_for(sync, lacking.name)
     nothing = Next(tr("this does not resolve on its own: correct the image name"), None, pod.address)
-    tries = tuple(then(look, wait, tr("the kubelet tries to pull {image} again", image=lacking.spec["image"])))
+    tries = tuple(then(sync, wait, tr("the kubelet tries to pull {image} again", image=lacking.spec["image"])))
     named = lacking.waiting["reason"] != INVALID_IMAGE_NAME
     return answer(
         in_status(summary(pod.obj).word),
         fails(missing(pod, lacking), pod.address, f"spec.containers[{lacking.name}].image"),
         *assumed(pod, lacking),
-        *asked(look, lacking),
+        *asked(sync, lacking),
         then=tries if named else (nothing,),
     )
 
@@ -72,10 +72,10 @@ def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
         yield holds(tr("In this cluster, only images that are in the catalog or described exist"), *shown)
 
 
-def asked(look: Look | None, container: Reported) -> tuple[Clause, ...]:
+def asked(sync: SyncContext | None, container: Reported) -> tuple[Clause, ...]:
     """How often the registry said no."""
-    pull = latest_pull(look, look.slot(container.name)) if look is not None else None
-    if look is None or pull is None or not pull.failures:
+    pull = latest_pull(sync, sync.container(container.name)) if sync is not None else None
+    if sync is None or pull is None or not pull.failures:
         return ()
     if pull.failures == 2:
         often = tr("The pull has failed twice, and the back-off grows with each failure")
@@ -85,4 +85,4 @@ def asked(look: Look | None, container: Reported) -> tuple[Clause, ...]:
             "The pull has failed {count} times, and the back-off grows with each failure",
             pull.failures,
         )
-    return (holds(often, f"component/runtime/{look.node}", trc("a proof", "its CRI calls"), pull.done_at),)
+    return (holds(often, f"component/runtime/{sync.node}", trc("a proof", "its CRI calls"), pull.done_at),)

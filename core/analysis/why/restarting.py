@@ -16,10 +16,10 @@ from core.analysis.why.unknown_image import assumptions
 from core.analysis.why.view import View
 from core.journal.events import Intervened
 from core.journal.sentences import sentence
-from core.kubernetes.kubelet.backoff import FORGIVEN_AFTER, MOST
-from core.kubernetes.kubelet.pod.look import Look, policy_of
+from core.kubernetes.kubelet.backoff import MAX_BACKOFF, RESET_AFTER
+from core.kubernetes.kubelet.pod.context import SyncContext, restart_policy
 from core.kubernetes.kubelet.pod.rules.probes import PROBE_KILLED
-from core.kubernetes.kubelet.pod.rules.restart import restarts
+from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.kubelet.pod.rules.stop import KILLING
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import START_ERROR
@@ -55,14 +55,14 @@ def why(view: View, pod: Thing) -> Answer | None:
         end = container.last_end
         if not end or (container.ended and not end.get("exitCode")):
             continue  # it never ended, or did what it was made for
-        look, verdict = look_of(view, pod.obj), Verdict.FAILS
+        sync, verdict = look_of(view, pod.obj), Verdict.FAILS
         symptom = in_status(summary(pod.obj).word)
         if not container.ended and not container.waiting:
             symptom, verdict = RESTARTED, Verdict.HOLDS
-            if (view.age(end.get("finishedAt")) or 0.0) > FORGIVEN_AFTER:
+            if (view.age(end.get("finishedAt")) or 0.0) > RESET_AFTER:
                 continue  # so does its kubelet begin anew
         clauses = (ended(view, pod, container, verdict), *last_words(view, pod, container), *who(view, pod, container))
-        return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(look, pod, container))
+        return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(sync, pod, container))
     return None
 
 
@@ -126,7 +126,7 @@ def who(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
     events = _events(view, pod)
     for event in events:
         kind = _killing_probe(event, events, container.name)
-        if kind and end - happened_at(event) < FORGIVEN_AFTER:
+        if kind and end - happened_at(event) < RESET_AFTER:
             yield holds(
                 tr("The kubelet killed it because its {kind} probe failed", kind=kind),
                 pod.address,
@@ -172,14 +172,17 @@ def _failure(view: View, pod: Thing) -> Clause | None:
     return None
 
 
-def upcoming(look: Look | None, pod: Thing, container: Reported) -> Iterator[Next]:
+def upcoming(sync: SyncContext | None, pod: Thing, container: Reported) -> Iterator[Next]:
     """The next start, or that there is none."""
-    if look is None or not (container.waiting or container.ended):
+    if sync is None or not (container.waiting or container.ended):
         return
-    slot = look.slot(container.name)
-    if not restarts(look, slot):
+    info = sync.container(container.name)
+    if not should_restart(sync, info):
         yield Next(
-            tr("the container is not restarted because its restartPolicy is {policy}", policy=policy_of(look, slot)),
+            tr(
+                "the container is not restarted because its restartPolicy is {policy}",
+                policy=restart_policy(sync, info),
+            ),
             None,
             pod.address,
         )
@@ -187,6 +190,6 @@ def upcoming(look: Look | None, pod: Thing, container: Reported) -> Iterator[Nex
     again = tr(
         "the kubelet restarts container {name}; the back-off doubles each time, up to {span}",
         name=container.name,
-        span=span(MOST),
+        span=span(MAX_BACKOFF),
     )
-    yield from then(look, wait_for(look, container.name), again)
+    yield from then(sync, wait_for(sync, container.name), again)

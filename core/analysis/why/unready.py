@@ -9,8 +9,8 @@ from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
-from core.kubernetes.kubelet.pod.look import Look, Slot
-from core.kubernetes.kubelet.pod.rules.attachment import attach
+from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
+from core.kubernetes.kubelet.pod.rules.attachment import wait_for_attach
 from core.kubernetes.kubelet.pod.rules.probes import health
 from core.kubernetes.kubelet.pod.rules.sandbox import sandbox_error
 from core.kubernetes.kubelet.pod.rules.volumes import missing_volume
@@ -39,17 +39,17 @@ def why(view: View, pod: Thing) -> Answer | None:
     """A probe that fails, a gate that is closed, or what its kubelet has come to."""
     if not node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj) or is_ready(pod.obj):
         return None
-    word, look = summary(pod.obj).word, look_of(view, pod.obj)
+    word, sync = summary(pod.obj).word, look_of(view, pod.obj)
     symptom = NOT_READY if word == RUNNING else in_status(word)
     if found := partly_finished(pod, symptom):
         return found
-    if look is None:
+    if sync is None:
         return remembered(view, pod, symptom)
     return (
-        probed(view, pod, look, symptom)
-        or stored(pod, look, symptom)
+        probed(view, pod, sync, symptom)
+        or stored(pod, sync, symptom)
         or gated(pod, symptom)
-        or made(pod, look, symptom)
+        or made(pod, sync, symptom)
     )
 
 
@@ -80,25 +80,25 @@ def remembered(view: View, pod: Thing, symptom: Symptom) -> Answer | None:
     return answer(symptom, fails(text, pod.address, tr("the Event {reason}", reason=last.get("reason", ""))))
 
 
-def probed(view: View, pod: Thing, look: Look, symptom: Symptom) -> Answer | None:
+def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """A container runs, and its startup or readiness probe has not been content yet."""
-    for slot in look.slots:
-        for kind, verdict in health(look, slot).verdicts:
+    for info in sync.containers:
+        for kind, verdict in health(sync, info).verdicts:
             if kind not in (STARTUP, READINESS) or verdict.success:
                 continue
             again = tr("the {kind} probe runs again", kind=kind)
-            step = Next(again, verdict.next_at(look.now) - look.now, f"component/kubelet/{look.node}")
+            step = Next(again, verdict.next_at(sync.now) - sync.now, f"component/kubelet/{sync.node}")
             if verdict.failed_at is None:
-                text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=slot.name)
+                text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=info.name)
                 return answer(symptom, waits(text, pod.address, tr(PLAN)), then=(step,))
             found = verdict.message
             short = next((tr(words) for end, words in SHORT.items() if end in found), quoted(found))
             text = tr(
-                "The {kind} probe of container {name} is failing: {reason}", kind=kind, name=slot.name, reason=short
+                "The {kind} probe of container {name} is failing: {reason}", kind=kind, name=info.name, reason=short
             )
             clauses = (
                 fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy")),
-                *unanswered(pod, look, slot, kind),
+                *unanswered(pod, sync, info, kind),
                 *impairments.of_pod(view, str(pod.key)),
                 *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in SHORT) else ()),
             )
@@ -106,18 +106,18 @@ def probed(view: View, pod: Thing, look: Look, symptom: Symptom) -> Answer | Non
     return None
 
 
-def unanswered(pod: Thing, look: Look, slot: Slot, kind: str) -> tuple[Clause, ...]:
+def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo, kind: str) -> tuple[Clause, ...]:
     """What the process does instead of answering the probe."""
-    record, probe = slot.record, slot.spec[f"{kind}Probe"]
+    record, probe = info.record, info.spec[f"{kind}Probe"]
     if record is None or record.started_at is None or record.task is None or "exec" in probe:
         return ()
-    shown = f"container/{pod.key}/{slot.name}", trc("a proof", "its process")
-    action = next(probe[way] for way in prober.WAYS if way in probe)
+    shown = f"container/{pod.key}/{info.name}", trc("a proof", "its process")
+    action = next(probe[way] for way in prober.HANDLER_TYPES if way in probe)
     if action.get("host"):
         return ()
-    tasks = (each.record.task for each in look.slots if each.record is not None and each.record.task is not None)
+    tasks = (each.record.task for each in sync.containers if each.record is not None and each.record.task is not None)
     listeners = [each for task in tasks for each in task.listeners if each.protocol == TCP]
-    number = prober.port_of(slot.spec, action)
+    number = prober.port_of(info.spec, action)
     if not isinstance(number, int) or not any(each.accepts(number) for each in listeners):
         if ports := some([str(one) for one in sorted({each.port for each in listeners if each.port})]):
             text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=number, ports=ports)
@@ -125,21 +125,21 @@ def unanswered(pod: Thing, look: Look, slot: Slot, kind: str) -> tuple[Clause, .
             text = tr("Nothing is listening on port {port}; the container has no open ports", port=number)
         return (
             fails(text, *shown),
-            *slow_start.clauses(pod, record, look.now, Verdict.WAITS),
+            *slow_start.clauses(pod, record, sync.now, Verdict.WAITS),
             *port_assumption(pod.obj),
         )
     if record.task.refusal == Errno.ECONNREFUSED:
-        age = span(look.now - record.started_at)
+        age = span(sync.now - record.started_at)
         return (waits(tr("Its process has been running for {span} and is still starting up", span=age), *shown),)
     return (fails(tr("Its process is running but has stopped responding"), *shown),) if record.task.refusal else ()
 
 
-def stored(pod: Thing, look: Look, symptom: Symptom) -> Answer | None:
+def stored(pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """Its volumes come first."""
-    if look.sandbox is not None:
+    if sync.sandbox is not None:
         return None
-    if any(attach(look)):
-        found = {name: look.find(CLAIMS, name) for name in claims_of(pod.obj).values()}
+    if any(wait_for_attach(sync)):
+        found = {name: sync.find(CLAIMS, name) for name in claims_of(pod.obj).values()}
         name = min(found, key=lambda name: (claim := found[name]) is not None and is_bound(claim))
         address = address_of(CLAIMS, Key(pod.key.namespace, name))
         text = tr(
@@ -148,14 +148,14 @@ def stored(pod: Thing, look: Look, symptom: Symptom) -> Answer | None:
             claim=name,
         )
         return answer(symptom, waits(text, address, "status"), because=address)
-    if missing := missing_volume(pod.obj, look.find):
+    if missing := missing_volume(pod.obj, sync.find):
         text = tr(
             "{subject} cannot start because a volume cannot be mounted: {message}",
             subject=pod.first,
             message=missing.rpartition(" : ")[2],
         )
-        due = next((wait.until for wait in waits_of(look) if wait.until), look.now)
-        again = Next(tr("the kubelet retries the mount"), max(0.0, due - look.now), f"component/kubelet/{look.node}")
+        due = next((wait.until for wait in waits_of(sync) if wait.until), sync.now)
+        again = Next(tr("the kubelet retries the mount"), max(0.0, due - sync.now), f"component/kubelet/{sync.node}")
         return answer(symptom, fails(text, pod.address, "spec.volumes"), then=again)
     return None
 
@@ -170,33 +170,33 @@ def gated(pod: Thing, symptom: Symptom) -> Answer | None:
     return answer(symptom, waits(text, pod.address, "spec.readinessGates"))
 
 
-def made(pod: Thing, look: Look, symptom: Symptom) -> Answer:
+def made(pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
     """Its kubelet is at it: what it waits for, or that something cannot be made."""
-    if error := sandbox_error(look):
+    if error := sandbox_error(sync):
         text = tr("The container runtime cannot create the Pod's sandbox: {reason}", reason=quoted(error))
         return answer(symptom, fails(text, pod.address, "spec"))
-    pending = waits_of(look)
+    pending = waits_of(sync)
     refused = next((wait for wait in pending if wait.reason), None)
     if refused is not None:
         reason = quoted(refused.message) if refused.message else retold(refused.why)
         text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
-        again = tuple(then(look, refused, tr("the kubelet retries")))
+        again = tuple(then(sync, refused, tr("the kubelet retries")))
         return answer(symptom, fails(text, pod.address, "status.containerStatuses"), then=again)
     if not pending:
         return answer(
             symptom,
             waits(
-                tr("The kubelet on {node} is starting {object}", node=look.node, object=pod.it), pod.address, tr(PLAN)
+                tr("The kubelet on {node} is starting {object}", node=sync.node, object=pod.it), pod.address, tr(PLAN)
             ),
         )
     text = tr(
         "The kubelet on {node} is starting {object}: {what}",
-        node=look.node,
+        node=sync.node,
         object=pod.it,
         what=retold(pending[0].why),
     )
     return answer(
         symptom,
         waits(text, pod.address, tr(PLAN)),
-        then=then(look, pending[0], tr("the kubelet continues with the next step")),
+        then=then(sync, pending[0], tr("the kubelet continues with the next step")),
     )

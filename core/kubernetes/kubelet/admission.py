@@ -40,7 +40,7 @@ class Rejection:
 
 
 @dataclass(frozen=True, slots=True)
-class Demand:
+class PodRequests:
     """What a pod takes of its node: millicores, bytes and numbers by resource, and ports of the host."""
 
     requests: Mapping[str, int]
@@ -48,15 +48,15 @@ class Demand:
 
 
 @dataclass(slots=True)
-class Occupancy:
+class AdmittedPods:
     """What the admitted pods of a node hold, kept up pod by pod."""
 
-    pods: dict[str, Demand] = field(default_factory=dict)  # by uid
+    pods: dict[str, PodRequests] = field(default_factory=dict)  # by uid
     used: dict[str, int] = field(default_factory=dict)
     uids: dict[str, str] = field(default_factory=dict)  # by `namespace/name`
     on_release: Callable[[], None] = lambda: None
 
-    def take(self, pod: Obj, demand: Demand) -> None:
+    def take(self, pod: Obj, demand: PodRequests) -> None:
         """The pod is admitted; taking twice takes once."""
         uid = pod["metadata"]["uid"]
         if uid in self.pods:
@@ -74,7 +74,7 @@ class Occupancy:
             self.used[name] -= value
         self.on_release()
 
-    def resize(self, pod: Obj, demand: Demand) -> None:
+    def resize(self, pod: Obj, demand: PodRequests) -> None:
         """Change what an admitted Pod holds."""
         if self.pods[pod["metadata"]["uid"]] != demand:
             self.release(pod["metadata"]["uid"])
@@ -88,9 +88,9 @@ class Occupancy:
             self.release(known)
 
 
-def demand_of(pod: Obj) -> Demand:
+def pod_requests(pod: Obj) -> PodRequests:
     """What the pod's spec asks for."""
-    return Demand(size_of(pod["spec"]).requests, host_ports(pod["spec"]))
+    return PodRequests(size_of(pod["spec"]).requests, host_ports(pod["spec"]))
 
 
 def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | None:
@@ -107,10 +107,10 @@ def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | Non
 
 def admit(
     pod: Obj,
-    demand: Demand,
+    demand: PodRequests,
     node: Obj | None,
     machine: Mapping[str, str],
-    held: Occupancy,
+    held: AdmittedPods,
     allows: Allows = allows_nothing,
 ) -> Rejection | None:
     """Why the pod cannot run here; None when it can.
@@ -123,14 +123,14 @@ def admit(
     if (pod["spec"].get("os") or {}).get("name", "linux") != "linux" and not allows(KUBELET_ADMISSION):
         return Rejection("PodOSNotSupported", WRONG_OS_FIELD)
     allocatable = {**(((node or {}).get("status") or {}).get("allocatable") or {}), **machine}
-    room, asked = counts(allocatable), demand.requests
-    if len(held.pods) + 1 > room["pods"]:
-        return _not_enough("pods", 1, len(held.pods), room["pods"])
-    for name in sorted(name for name in asked if name in allocatable or not is_extended(name)):
-        if asked[name] and held.used.get(name, 0) + asked[name] > room.get(name, 0):
-            return _not_enough(name, asked[name], held.used.get(name, 0), room.get(name, 0))
+    limits, requests = counts(allocatable), demand.requests
+    if len(held.pods) + 1 > limits["pods"]:
+        return _not_enough("pods", 1, len(held.pods), limits["pods"])
+    for name in sorted(name for name in requests if name in allocatable or not is_extended(name)):
+        if requests[name] and held.used.get(name, 0) + requests[name] > limits.get(name, 0):
+            return _not_enough(name, requests[name], held.used.get(name, 0), limits.get(name, 0))
     taken = (port for other in held.pods.values() for port in other.ports) if demand.ports else ()
-    if any(_clash(port, other) for other in taken for port in demand.ports):
+    if any(_ports_conflict(port, other) for other in taken for port in demand.ports):
         return Rejection("NodePorts", NODE_PORTS)
     if node is not None:
         if not is_wanted_node(pod["spec"], node):
@@ -148,6 +148,6 @@ def _not_enough(resource: str, requested: int, used: int, capacity: int) -> Reje
     return Rejection(f"OutOf{resource}", message)
 
 
-def _clash(one: HostPort, other: HostPort) -> bool:
+def _ports_conflict(one: HostPort, other: HostPort) -> bool:
     same_address = one[0] == other[0] or ANY_ADDRESS in (one[0], other[0])
     return same_address and one[1:] == other[1:]

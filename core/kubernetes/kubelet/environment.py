@@ -27,7 +27,7 @@ class ConfigError(Exception):
     """Something the environment names is not there; the message is the container's, while it waits."""
 
 
-def given_variables(host: str, links: str) -> Mapping[str, str]:
+def default_variables(host: str, links: str) -> Mapping[str, str]:
     """The variables that a container gets without asking for them: its hostname, and the addresses of Services."""
     return {"HOSTNAME": host, **service_variables(links)}
 

@@ -13,17 +13,17 @@ from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.kubelet.node import (
     BY_NAME,
     CONDITIONS,
-    PRESSED,
+    UNDER_PRESSURE,
     by_name,
     disk_driver,
-    gets_range,
     new_csi_node,
     new_lease,
     new_node,
     node_info,
     node_reference,
     node_status,
-    range_of,
+    pod_cidr,
+    pod_cidr_changed,
     without_cloud,
 )
 from core.kubernetes.runtime import NodeContext
@@ -41,20 +41,20 @@ from core.lib.kube.wellknown import NODE_LEASES
 LEASE_EVERY = 10.0  # seconds; a quarter of leaseDurationSeconds
 STATUS_EVERY = 300.0  # seconds; nodeStatusReportFrequency
 STATUS_TRIES = 5  # nodeStatusUpdateRetry
-MOMENT = 1e-3  # seconds; times are written in microseconds
-FIRST_WORD = 1.0
+TIME_TOLERANCE = 1e-3  # seconds; times are written in microseconds
+POD_CIDR_WAIT = 1.0
 """Seconds for which a new kubelet waits for its pods' addresses before it complains that it has none: they are given at
 once, and a node that was not ready for a moment would be tainted, and the taints taken off again."""
 RETRY, RETRY_MAX = 0.4, 7.0  # seconds; the first and the longest pause while the API server does not answer
 
-SAID = {
+MESSAGES = {
     # reason of an Event → what it says
     "Starting": "Starting kubelet.",
     "NodeAllocatableEnforced": "Updated Node Allocatable limit across pods",
     "Rebooted": "Node {node} has been rebooted, boot id: {boot}",
 }
 STATUS_IS_NOW = "Node {node} status is now: {reason}"  # of every other reason
-TURNS = {
+READY_EVENTS = {
     # (whether it was ready, whether it is) → what is said of it
     (False, True): "NodeReady",
     (True, False): "NodeNotReady",
@@ -100,7 +100,7 @@ class NodeHeartbeat(Reconciler):
 
     def _on_node(self, event: WatchEvent) -> None:
         """With them the network can be set up, and the node is ready."""
-        if gets_range(event):
+        if pod_cidr_changed(event):
             self.enqueue(self.node, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
@@ -112,13 +112,15 @@ class NodeHeartbeat(Reconciler):
             known = self.nodes.get("", key)
             node, before = (known, known) if known else await self._register()
             if not self.announced:
-                self._announce(before)
-            if not self.reported and not range_of(node) and self.now < self.started + FIRST_WORD:
-                return again(self.started + FIRST_WORD - self.now)
+                self._record_start(before)
+            if not self.reported and not pod_cidr(node) and self.now < self.started + POD_CIDR_WAIT:
+                return again(self.started + POD_CIDR_WAIT - self.now)
             is_up = self.now >= ready_at  # as told; when the writes have been answered it may be later than that
-            await self._report(node, ready=is_up and self.disk.serving and self.disk.has_cni and bool(range_of(node)))
-            await self._renew(node)
-            await self._describe_storage(node)
+            await self._sync_status(
+                node, ready=is_up and self.disk.serving and self.disk.has_cni and bool(pod_cidr(node))
+            )
+            await self._renew_lease(node)
+            await self._ensure_csi_node(node)
         except ApiError as error:
             self.failures += 1
             return again(backoff(RETRY, RETRY_MAX, self.failures), error.message)
@@ -137,7 +139,7 @@ class NodeHeartbeat(Reconciler):
             node = await self.client.get("nodes", "", self.node)
             return node, node
 
-    async def _describe_storage(self, node: Obj) -> None:
+    async def _ensure_csi_node(self, node: Obj) -> None:
         """Say at each start which storage drivers the node has: that of the cloud's disks, and what others registered."""
         if self.has_csi_node:
             return
@@ -152,40 +154,42 @@ class NodeHeartbeat(Reconciler):
                 await self.client.update(CSI_NODES, {**known, "spec": spec})
         self.has_csi_node = True
 
-    def _announce(self, known: Obj) -> None:
+    def _record_start(self, known: Obj) -> None:
         """Say that the kubelet starts; what it found on a new node, or that the node was rebooted since it was `known`."""
         self.announced = True
-        self._say("Starting")
+        self._record_event("Starting")
         for notice in self.disk.settings.notices:
             self.events.warning(self.reference, "NotSimulated", notice)
         boot = node_info(self.node, self.disk.boot)["bootID"]
         before = ((known.get("status") or {}).get("nodeInfo") or {}).get("bootID")
         if not before:
             for reason in (*(reason for *_, reason in CONDITIONS), "NodeAllocatableEnforced"):
-                self._say(reason)
+                self._record_event(reason)
         elif before != boot:
-            self._say("Rebooted", boot=boot)
+            self._record_event("Rebooted", boot=boot)
 
-    def _say(self, reason: str, **words: str) -> None:
+    def _record_event(self, reason: str, **fields: str) -> None:
         """An Event about the node."""
-        say = self.events.warning if reason == "Rebooted" else self.events.normal
-        say(self.reference, reason, SAID.get(reason, STATUS_IS_NOW).format(node=self.node, reason=reason, **words))
+        emit = self.events.warning if reason == "Rebooted" else self.events.normal
+        emit(
+            self.reference, reason, MESSAGES.get(reason, STATUS_IS_NOW).format(node=self.node, reason=reason, **fields)
+        )
 
-    async def _report(self, node: Obj, *, ready: bool) -> None:
+    async def _sync_status(self, node: Obj, *, ready: bool) -> None:
         """Tell the status if it is news. Somebody else's write in between (a taint, a label) is read, and the news told
         again at once: waiting for the next heartbeat would leave a new node NotReady for up to ten seconds."""
         for _ in range(STATUS_TRIES - 1):
             try:
-                return await self._tell(node, ready=ready)
+                return await self._try_update_status(node, ready=ready)
             except Conflict:
                 node = await self.client.get("nodes", "", self.node)
-        return await self._tell(node, ready=ready)
+        return await self._try_update_status(node, ready=ready)
 
-    async def _tell(self, node: Obj, *, ready: bool) -> None:
+    async def _try_update_status(self, node: Obj, *, ready: bool) -> None:
         """Write the status if it is due, or says something new. Raises Conflict."""
         old = node.get("status") or {}
-        told = node_status(self.node, self.disk, old, self.now, ready=ready)
-        new = {**{name: value for name, value in old.items() if name != "images"}, **told}
+        current = node_status(self.node, self.disk, old, self.now, ready=ready)
+        new = {**{name: value for name, value in old.items() if name != "images"}, **current}
         if self.reported is None:
             beat = (condition(node, "Ready") or {}).get("lastHeartbeatTime")
             self.reported = parse_timestamp(beat) if beat else 0.0
@@ -194,25 +198,25 @@ class NodeHeartbeat(Reconciler):
             return
         await self.client.update_status("nodes", {**node, "status": new})
         self.reported = self.now
-        if turned := TURNS.get((is_true(node, "Ready"), ready)):
-            self._say(turned)
+        if reason := READY_EVENTS.get((is_true(node, "Ready"), ready)):
+            self._record_event(reason)
         for kind, _, _, relief in CONDITIONS:
             if (now := is_true({"status": new}, kind)) != is_true(node, kind):
-                self._say(PRESSED[kind][-1] if now else relief)
+                self._record_event(UNDER_PRESSURE[kind][-1] if now else relief)
 
-    async def _renew(self, node: Obj) -> None:
+    async def _renew_lease(self, node: Obj) -> None:
         """Renew the Lease, once in each ten seconds."""
-        moment = micro_timestamp(self.now)
+        stamp = micro_timestamp(self.now)
         if self.lease is None:
             try:
                 self.lease = await self.client.get(LEASES, NODE_LEASES, self.node)
             except NotFound:
-                self.lease = await self.client.create(LEASES, new_lease(node, moment))
+                self.lease = await self.client.create(LEASES, new_lease(node, stamp))
         if not self.renews_at_once and self._is_renewed(self.lease):
             return
-        fresh = {**self.lease, "spec": {**(self.lease.get("spec") or {}), "renewTime": moment}}
+        fresh = {**self.lease, "spec": {**(self.lease.get("spec") or {}), "renewTime": stamp}}
         try:
-            if (self.lease.get("spec") or {}).get("renewTime") != moment:
+            if (self.lease.get("spec") or {}).get("renewTime") != stamp:
                 self.lease = await self.client.update(LEASES, fresh)
         except (Conflict, NotFound):
             self.lease = None  # somebody changed or deleted it: the retry reads or creates it
@@ -222,7 +226,7 @@ class NodeHeartbeat(Reconciler):
     def _is_renewed(self, lease: Obj) -> bool:
         """Whether it was renewed since the last full ten seconds."""
         renewed = (lease.get("spec") or {}).get("renewTime")
-        return renewed is not None and self.now - parse_timestamp(renewed) < self.now % LEASE_EVERY + MOMENT
+        return renewed is not None and self.now - parse_timestamp(renewed) < self.now % LEASE_EVERY + TIME_TOLERANCE
 
 
 def _without_heartbeats(status: Obj) -> Obj:

@@ -9,9 +9,9 @@ from posixpath import basename, normpath
 from typing import NamedTuple
 
 from core.kubernetes.kubelet.environment import Find
-from core.kubernetes.kubelet.eviction.outofmemory import adjustment_of
-from core.kubernetes.kubelet.pod.given import Files, files_in, files_of, is_service_account, sources_of
-from core.kubernetes.kubelet.pod.refusals import security_of
+from core.kubernetes.kubelet.eviction.oom import adjustment_of
+from core.kubernetes.kubelet.pod.projected import Files, files_in, files_of, is_service_account, sources_of
+from core.kubernetes.kubelet.pod.validation import security_of
 from core.kubernetes.kubelet.redaction import redacted
 from core.kubernetes.kubelet.stats import node_stats
 from core.kubernetes.runtime import oci
@@ -35,7 +35,7 @@ from core.linux.kernel.inodes import DIRECTORY
 GROUPS = ("containers", "initContainers", "ephemeralContainers")
 
 
-class Lying(NamedTuple):
+class MountedVolume(NamedTuple):
     """A volume that the container has mounted at `path`: its name in the pod, and the files in it, each with its bytes; None
     where nobody knows them."""
 
@@ -66,7 +66,7 @@ class Inspection:
     cpu_stat: dict[str, int]
     calls: list[Syscall]
     usage: Usage
-    mounts: tuple[Lying, ...]
+    mounts: tuple[MountedVolume, ...]
 
 
 def inspect(
@@ -107,7 +107,7 @@ def projected_paths(container: Container, volumes: Volumes) -> Iterator[str]:
             yield from (normpath(f"{mount.path}/{to_text(name)}") for name in _files_of(container, index, volumes))
 
 
-def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterator[Lying]:
+def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterator[MountedVolume]:
     """Yield the container's volumes with their files. The service account's token is not issued, so it has no size."""
     accounts = {each["name"]: each for each in pod["spec"].get("volumes") or () if is_service_account(each)}
     for index, mount in enumerate(made.config.volume_mounts):
@@ -118,7 +118,7 @@ def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterato
             files = _files_of(made, index, volumes)
         sizes = {to_text(name) or basename(mount.path): len(each.data) + each.zeros for name, each in files.items()}
         known = {name: None if volume and not size else size for name, size in sizes.items()}
-        yield Lying(mount.path, mount.name, known)
+        yield MountedVolume(mount.path, mount.name, known)
 
 
 def _files_of(container: Container, index: int, volumes: Volumes) -> Files:

@@ -4,7 +4,7 @@ import hashlib
 from typing import Any
 
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.kubelet.eviction.thresholds import EVERY, allocatable
+from core.kubernetes.kubelet.eviction.thresholds import MONITORING_INTERVAL, allocatable
 from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.machine import capacity
 from core.kubernetes.runtime.records import Pressures
@@ -41,7 +41,7 @@ CONDITIONS = (
     ("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure", "NodeHasNoDiskPressure"),
     ("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available", "NodeHasSufficientPID"),
 )
-PRESSED = {
+UNDER_PRESSURE = {
     # type → the same while it is short of that
     "MemoryPressure": (
         "KubeletHasInsufficientMemory",
@@ -60,14 +60,14 @@ NOT_READY = ("KubeletNotReady", NETWORK_DOWN)
 RUNTIME_DOWN = ("KubeletNotReady", "container runtime is down")
 
 
-def range_of(node: Obj | None) -> str:
+def pod_cidr(node: Obj | None) -> str:
     """The addresses for its pods; empty before the node IPAM controller gave it any."""
     return str(((node or {}).get("spec") or {}).get("podCIDR") or "")
 
 
-def gets_range(event: WatchEvent) -> bool:
+def pod_cidr_changed(event: WatchEvent) -> bool:
     """Whether a change of a Node is that it got addresses for pods: only then can its kubelet set the network up."""
-    return event.old is not None and range_of(event.object) != range_of(event.old)
+    return event.old is not None and pod_cidr(event.object) != pod_cidr(event.old)
 
 
 BY_NAME = "metadata.name"  # as the field selector of a real kubelet's watch
@@ -119,23 +119,23 @@ def node_status(name: str, disk: Disk, old: Obj, now: float, *, ready: bool) -> 
     What somebody else advertised in the capacity (`example.com/dongle: "4"`) stays, and can be allocated like the rest; the
     machine's own numbers are the kubelet's (kubelet `nodestatus/setters.go`, MachineInfo). Its addresses are the cloud's.
     """
-    has = {**(old.get("capacity") or {}), **node_capacity(disk)}
+    resources = {**(old.get("capacity") or {}), **node_capacity(disk)}
     known = {condition["type"]: condition for condition in old.get("conditions", ())}
     pressures = pressures_of(disk, now)
     conditions = [
-        _condition(kind, "True", *PRESSED[kind][:2], known, now)
+        _condition(kind, "True", *UNDER_PRESSURE[kind][:2], known, now)
         if kind in pressures
         else _condition(kind, "False", reason, message, known, now)
         for kind, reason, message, _ in CONDITIONS
     ]
     why = READY if ready else NOT_READY if disk.serving else RUNTIME_DOWN
     conditions.append(_condition("Ready", "True" if ready else "False", *why, known, now))
-    told = known | {condition["type"]: condition for condition in conditions}  # others' stay, and so does the order
+    merged = known | {condition["type"]: condition for condition in conditions}  # others' stay, and so does the order
     return {
         "addresses": old.get("addresses") or [{"type": "Hostname", "address": name}],
-        "capacity": has,
-        "allocatable": allocatable(has, disk.settings),
-        "conditions": list(told.values()),
+        "capacity": resources,
+        "allocatable": allocatable(resources, disk.settings),
+        "conditions": list(merged.values()),
         "daemonEndpoints": {"kubeletEndpoint": {"Port": 10250}},
         "nodeInfo": node_info(name, disk.boot, disk.settings.version),
         **({"images": found} if (found := images(disk, now)) else {}),  # Go leaves an empty list out
@@ -151,7 +151,9 @@ def node_capacity(disk: Disk) -> dict[str, str]:
 def pressures_of(disk: Disk, now: float) -> list[str]:
     """The conditions that hold: what the eviction manager saw lately."""
     noted = disk.note(Pressures)
-    lasts = max(disk.settings.pressure_transition, EVERY + 1)  # at least until the eviction manager looks again
+    lasts = max(
+        disk.settings.pressure_transition, MONITORING_INTERVAL + 1
+    )  # at least until the eviction manager looks again
     return [kind for kind, at in noted.seen.items() if now - at < lasts] if noted else []
 
 
@@ -208,8 +210,8 @@ def disk_driver(node: str) -> Obj:
 
 
 def _condition(kind: str, status: str, reason: str, message: str, known: dict[str, Obj], now: float) -> Obj:
-    moment = timestamp(now)
-    return renewed(new_condition(kind, status, moment, reason, message, lastHeartbeatTime=moment), known.get(kind))
+    stamp = timestamp(now)
+    return renewed(new_condition(kind, status, stamp, reason, message, lastHeartbeatTime=stamp), known.get(kind))
 
 
 def _uuid(digits: str) -> str:

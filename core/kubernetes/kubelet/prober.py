@@ -22,7 +22,7 @@ from core.linux.programs.kubelet import HOOK, PROBER
 STARTUP, LIVENESS, READINESS = KINDS = "startup", "liveness", "readiness"
 POST_START, PRE_STOP = "postStart", "preStop"
 PERIOD, TIMEOUT, SUCCESS_THRESHOLD, FAILURE_THRESHOLD = 10, 1, 1, 3
-WAYS = "exec", "httpGet", "tcpSocket", "grpc", "sleep"
+HANDLER_TYPES = "exec", "httpGet", "tcpSocket", "grpc", "sleep"
 SUCCESS, WARNING, FAILURE = "success", "warning", "failure"
 
 
@@ -166,7 +166,7 @@ def port_of(spec: Obj, action: Obj) -> int | str:
 def probed_ports(spec: Obj) -> Iterator[int]:
     """Yield the container's own ports that its probes and hooks connect to."""
     for handler in (*(spec.get(f"{kind}Probe") for kind in KINDS), hook_of(spec, POST_START), hook_of(spec, PRE_STOP)):
-        for action in (handler[way] for way in WAYS if way in handler) if handler else ():
+        for action in (handler[way] for way in HANDLER_TYPES if way in handler) if handler else ():
             if isinstance(action.get("port"), int) and not action.get("host"):
                 yield action["port"]
 
@@ -176,7 +176,7 @@ def _period(probe: Obj) -> int:
 
 
 def _handler(task: Task, spec: Obj, handler: Obj) -> dict[str, Any]:
-    way = next((way for way in WAYS if way in handler), "")
+    way = next((way for way in HANDLER_TYPES if way in handler), "")
     action = handler.get(way) or {}
     action = {**action, "port": port_of(spec, action)} if "port" in action else action
     return {"way": way, "action": _as_bytes(action), "source": internal_ip(task.pod.node)}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.backoff import restart_delay, spoken
+from core.kubernetes.kubelet.backoff import go_duration, restart_delay
 from core.kubernetes.kubelet.startup.start import STANDALONE, runtime_error
 from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.records import Container, Sandbox
@@ -39,7 +39,7 @@ def pod_entries(disk: Disk, since: float) -> Iterator[Entry]:
                 yield _failure(sandbox, name, pull.reason, pull.message, max(since, pull.done_at))
         for container in {each.name: each for each in disk.containers.of_pod(sandbox.pod)}.values():
             if container.exits_at is not None and (delay := _delay(container, container.exits_at)):
-                message = f"back-off {spoken(delay)} restarting failed container={container.name}"
+                message = f"back-off {go_duration(delay)} restarting failed container={container.name}"
                 yield _failure(sandbox, container.name, "CrashLoopBackOff", message, max(since, container.exits_at))
 
 

@@ -7,7 +7,7 @@ decide what is hidden. After `envFrom` with a Secret, that is every variable wit
 from collections.abc import Collection
 from dataclasses import replace
 
-from core.kubernetes.kubelet.environment import REFERENCE, Find, expand, given_variables
+from core.kubernetes.kubelet.environment import REFERENCE, Find, default_variables, expand
 from core.kubernetes.runtime.records import Config
 from core.lib.kube.objects import Obj
 
@@ -18,7 +18,7 @@ def redacted(config: Config, container: Obj, find: Find) -> Config:
     """Return the configuration with stars for secret values. `container` is its entry in the Pod's spec."""
     hidden = _secret_names(config, container, find)
     env = {name: STAR * len(value.encode()) if name in hidden else value for name, value in config.env.items()}
-    variables = {**given_variables(config.hostname, config.services), **env}
+    variables = {**default_variables(config.hostname, config.services), **env}
 
     def words(field: str) -> tuple[str, ...]:
         templates = container.get(field) or ()

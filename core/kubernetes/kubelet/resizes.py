@@ -8,10 +8,10 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from core.kubernetes.client.recorder import Recorder
-from core.kubernetes.kubelet.admission import NOT_ENOUGH, Occupancy, Rejection, demand_of
+from core.kubernetes.kubelet.admission import NOT_ENOUGH, AdmittedPods, Rejection, pod_requests
 from core.kubernetes.kubelet.pod.actions import Action, Wait
 from core.kubernetes.kubelet.pod.allocation import as_allocated, resources_in, sandbox_of
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.resizing import resize_error, still_applied
 from core.kubernetes.runtime.disk import Disk
 from core.lib.kube.conditions import new_condition, renewed
@@ -27,13 +27,13 @@ NO_CAPACITY = "Node didn't have enough capacity: {resource}, requested: {request
 RETRY = 12.0  # seconds until a resize that failed is applied again: the Pod worker's back-off with its jitter
 
 
-class Resizes:
+class ResizeManager:
     """`wake` has the Pod with the given key synced."""
 
     def __init__(
         self,
         disk: Disk,
-        occupancy: Occupancy,
+        occupancy: AdmittedPods,
         allocatable: Mapping[str, str],
         events: Recorder,
         wake: Callable[[str], None],
@@ -55,27 +55,27 @@ class Resizes:
                 allocated = pod
             else:
                 condition = self._postpone(pod, rejection, now)
-        self.occupancy.resize(pod, demand_of(allocated))
+        self.occupancy.resize(pod, pod_requests(allocated))
         return _with_condition(allocated, RESIZE_PENDING, condition)
 
-    def track(self, look: Look, waits: list[Action]) -> tuple[Look, list[Action]]:
+    def track(self, sync: SyncContext, waits: list[Action]) -> tuple[SyncContext, list[Action]]:
         """Record how far a resize has been applied. Return the arguments with PodResizeInProgress and a retry added."""
-        pod, sandbox, condition = look.pod, look.sandbox, None
+        pod, sandbox, condition = sync.pod, sync.sandbox, None
         if sandbox is not None and sandbox.applied is not None:
-            generation, applied, error = sandbox.resize_generation, still_applied(look), resize_error(look)
+            generation, applied, error = sandbox.resize_generation, still_applied(sync), resize_error(sync)
             if applied != sandbox.applied:
                 sandbox = self.disk.sandboxes.put(replace(sandbox, applied=applied))
             if applied is None:
                 self.events.normal(pod, "ResizeCompleted", _message("completed", pod, generation))
             else:
-                condition = _condition(pod, RESIZE_IN_PROGRESS, generation, look.now, error and "Error", error)
+                condition = _condition(pod, RESIZE_IN_PROGRESS, generation, sync.now, error and "Error", error)
             if condition and error:
-                waits = [*waits, Wait(look.now + RETRY, error)]
+                waits = [*waits, Wait(sync.now + RETRY, error)]
                 self._warn_once(pod, condition, _message("error", pod, generation, error))
-        return replace(look, pod=_with_condition(pod, RESIZE_IN_PROGRESS, condition), sandbox=sandbox), waits
+        return replace(sync, pod=_with_condition(pod, RESIZE_IN_PROGRESS, condition), sandbox=sandbox), waits
 
     def _check_fit(self, pod: Obj) -> Rejection | None:
-        capacity, desired = counts(self.allocatable), demand_of(pod).requests
+        capacity, desired = counts(self.allocatable), pod_requests(pod).requests
         held = self.occupancy.pods[pod["metadata"]["uid"]].requests
         growing = [name for name in ("cpu", "memory") if desired.get(name, 0) > held.get(name, 0)]
         deferral = None

@@ -40,15 +40,15 @@ def container_id(pod: Obj, name: str, *, previous: bool = False) -> str:
     if previous:
         if not earlier:
             raise BadRequest(NO_PREVIOUS.format(**words))
-        return _bare(earlier)
+        return _strip_scheme(earlier)
     if "running" in state:
-        return _bare(status["containerID"])
+        return _strip_scheme(status["containerID"])
     ended = state.get("terminated")
     if ended is not None or last is not None:
         found = (ended.get("containerID") if ended else "") or earlier
         if not found:
             raise BadRequest(TERMINATED.format(**words))
-        return _bare(found)
+        return _strip_scheme(found)
     reason = (state.get("waiting") or {}).get("reason", "")
     if not reason:
         raise BadRequest(NO_LOGS.format(**words))
@@ -74,6 +74,6 @@ def _statuses(pod: Obj) -> Iterator[Obj]:
         yield from (pod.get("status") or {}).get(group) or ()
 
 
-def _bare(reference: str) -> str:
+def _strip_scheme(reference: str) -> str:
     """The id without the name of the runtime: `containerd://…`."""
     return reference.rpartition("/")[2]

@@ -65,37 +65,39 @@ def window_stats(disk: Disk, volumes: Volumes, now: float) -> NodeStats:
     return _summed(disk, uses, volumes.own_sizes(disk.node), now)
 
 
-def at_worst(disk: Disk, volumes: Volumes, until: float = NEVER) -> NodeStats:
+def peak_stats(disk: Disk, volumes: Volumes, until: float = NEVER) -> NodeStats:
     """The usage at `until` if the annotations' growth goes on and every running container's log is full."""
     peaks = {each.id: usage(each, until) for each in disk.containers}
     peaks |= {each.id: replace(peaks[each.id], log_bytes=LOG_MAX) for each in disk.containers if each.exits_at is None}
     return _summed(disk, peaks, volumes.own_sizes(disk.node), until)
 
 
-def _summed(disk: Disk, uses: dict[str, Usage], lying: Mapping[str, int], now: float) -> NodeStats:
-    has, taken = counts(capacity(disk.node)), disk.note(Taken)
+def _summed(disk: Disk, uses: dict[str, Usage], sizes: Mapping[str, int], now: float) -> NodeStats:
+    totals, taken = counts(capacity(disk.node)), disk.note(Taken)
     outside = taken.amounts if taken else {}
-    used = _contended(disk, uses, has["cpu"])
+    used = _contended(disk, uses, totals["cpu"])
     every = (SYSTEM, *used.values())
     layers = {layer.digest: layer.size for image in disk.images for layer in image.layers if layer.done_at <= now}
     files = SYSTEM_FILES + IMAGE_FILES * len(disk.images) + CONTAINER_FILES * len(used)
-    room = has["ephemeral-storage"]
-    in_memory = sum(size for key, size in lying.items() if key.startswith(IN_MEMORY))
+    room = totals["ephemeral-storage"]
+    in_memory = sum(size for key, size in sizes.items() if key.startswith(IN_MEMORY))
     return NodeStats(
         cpu_millis=sum(each.cpu_millis for each in every),
-        memory=Amount(has["memory"], sum(each.memory_bytes for each in every) + in_memory + outside.get("memory", 0)),
+        memory=Amount(
+            totals["memory"], sum(each.memory_bytes for each in every) + in_memory + outside.get("memory", 0)
+        ),
         disk=Amount(
             room,
             sum(each.disk_bytes for each in every)
-            + sum(lying.values())
+            + sum(sizes.values())
             - in_memory
             + sum(layers.values())
             + outside.get("disk", 0),
         ),
         inodes=Amount(room // BYTES_PER_INODE, files),
         processes=Amount(PID_MAX, sum(each.processes for each in every) + outside.get("pids", 0)),
-        containers=_with_files_in_memory(disk, used, lying) if in_memory else used,
-        volumes=lying,
+        containers=_with_files_in_memory(disk, used, sizes) if in_memory else used,
+        volumes=sizes,
     )
 
 

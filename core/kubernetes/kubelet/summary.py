@@ -21,7 +21,7 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.times import timestamp
 
 
-class Claimed(NamedTuple):
+class ClaimedVolume(NamedTuple):
     """A claim's disk as a pod has it: the volume's name there, the claim's, and how many bytes the disk has."""
 
     volume: str
@@ -29,7 +29,7 @@ class Claimed(NamedTuple):
     capacity: int
 
 
-ClaimsOf = Callable[[str], Mapping[str, Claimed]]
+ClaimsOf = Callable[[str], Mapping[str, ClaimedVolume]]
 """`namespace/name` of a pod → its disks, by the keys of their volumes."""
 
 NANO, NANOS_PER_MILLI = 1_000_000_000, 1_000_000
@@ -48,17 +48,17 @@ def use_of(disk: Disk, volumes: Volumes, now: float) -> NodeUse:
 
 def summary(disk: Disk, volumes: Volumes, now: float, claims: ClaimsOf = lambda pod: {}) -> Obj:
     """The whole document."""
-    stats, moment = window_stats(disk, volumes, now), timestamp(now)
+    stats, stamp = window_stats(disk, volumes, now), timestamp(now)
     running = [container for container in disk.containers if container.state(now) is State.RUNNING]
     by_pod = groupby(sorted(running, key=lambda container: container.pod), key=lambda container: container.pod)
     return {
         "node": {
             "nodeName": disk.node,
-            "cpu": {"time": moment, "usageNanoCores": int(stats.cpu_millis * NANOS_PER_MILLI)},
-            "memory": _memory(stats.memory.used, moment) | {"availableBytes": stats.memory.available},
-            "fs": _filesystem(stats, moment),
-            "runtime": {"imageFs": _filesystem(stats, moment)},
-            "rlimit": {"time": moment, "maxpid": stats.processes.capacity, "curproc": stats.processes.used},
+            "cpu": {"time": stamp, "usageNanoCores": int(stats.cpu_millis * NANOS_PER_MILLI)},
+            "memory": _memory(stats.memory.used, stamp) | {"availableBytes": stats.memory.available},
+            "fs": _filesystem(stats, stamp),
+            "runtime": {"imageFs": _filesystem(stats, stamp)},
+            "rlimit": {"time": stamp, "maxpid": stats.processes.capacity, "curproc": stats.processes.used},
         },
         "pods": [
             _pod(pod, list(containers), stats, now, list(_disks(claims(pod), volumes, now)))
@@ -67,30 +67,30 @@ def summary(disk: Disk, volumes: Volumes, now: float, claims: ClaimsOf = lambda 
     }
 
 
-def _disks(claims: Mapping[str, Claimed], volumes: Volumes, now: float) -> Iterator[Obj]:
+def _disks(claims: Mapping[str, ClaimedVolume], volumes: Volumes, now: float) -> Iterator[Obj]:
     """What lies on disks that the pod has claimed."""
     for key, claimed in claims.items():
-        room = Amount(claimed.capacity, volumes.size(key))
+        space = Amount(claimed.capacity, volumes.size(key))
         namespace, _, name = claimed.claim.partition("/")
         reference = {"pvcRef": {"name": name, "namespace": namespace}}
-        yield {"name": claimed.volume} | _room(room, timestamp(now)) | {"usedBytes": room.used} | reference
+        yield {"name": claimed.volume} | _space(space, timestamp(now)) | {"usedBytes": space.used} | reference
 
 
 def _pod(pod: str, containers: list[Container], stats: NodeStats, now: float, disks: list[Obj]) -> Obj:
     namespace, _, name = pod.partition("/")
     used = [_since_start(each, stats.containers[each.id], now) for each in containers]
-    moment, uid = timestamp(now), containers[0].pod_uid
+    stamp, uid = timestamp(now), containers[0].pod_uid
     sizes = {key: size for key, size in stats.volumes.items() if f"/{uid}/" in key}
     on_disk = sum(size for key, size in sizes.items() if key.startswith(OWN))
-    lying = [*(_volume(key, size, stats, moment) for key, size in sizes.items()), *disks]
+    volumes = [*(_volume(key, size, stats, stamp) for key, size in sizes.items()), *disks]
     return {
         "podRef": {"name": name, "namespace": namespace, "uid": uid},
         "startTime": timestamp(min(container.started_at or now for container in containers)),
         "containers": list(_containers(containers, used, stats, now)),
-        "cpu": {"time": moment, "usageNanoCores": int(sum(each.cpu_millis for each in used) * NANOS_PER_MILLI)},
-        "memory": _memory(sum(each.memory_bytes for each in used), moment),
-        "ephemeral-storage": _room(stats.disk, moment) | {"usedBytes": on_disk + sum(each.disk_bytes for each in used)},
-        **({"volume": lying} if lying else {}),
+        "cpu": {"time": stamp, "usageNanoCores": int(sum(each.cpu_millis for each in used) * NANOS_PER_MILLI)},
+        "memory": _memory(sum(each.memory_bytes for each in used), stamp),
+        "ephemeral-storage": _space(stats.disk, stamp) | {"usedBytes": on_disk + sum(each.disk_bytes for each in used)},
+        **({"volume": volumes} if volumes else {}),
         "process_stats": {"process_count": sum(each.processes for each in used)},
     }
 
@@ -104,37 +104,37 @@ def _since_start(container: Container, used: Usage, now: float) -> Usage:
     return replace(used, cpu_millis=min(millis, container.config.cpu_limit or millis))
 
 
-def _volume(key: str, size: int, stats: NodeStats, moment: str) -> Obj:
+def _volume(key: str, size: int, stats: NodeStats, stamp: str) -> Obj:
     """One that lies in memory has as much room as that."""
-    room = stats.disk if key.startswith(OWN) else stats.memory
-    return {"name": key.rpartition("/")[2]} | _room(room, moment) | {"usedBytes": size}
+    space = stats.disk if key.startswith(OWN) else stats.memory
+    return {"name": key.rpartition("/")[2]} | _space(space, stamp) | {"usedBytes": size}
 
 
 def _containers(containers: list[Container], used: list[Usage], stats: NodeStats, now: float) -> Iterator[Obj]:
-    moment = timestamp(now)
+    stamp = timestamp(now)
     for container, each in zip(containers, used, strict=True):
         yield {
             "name": container.name,
             "startTime": timestamp(container.started_at or now),
             "cpu": {
-                "time": moment,
+                "time": stamp,
                 "usageNanoCores": int(each.cpu_millis * NANOS_PER_MILLI),
                 "usageCoreNanoSeconds": int(counted(container, now).used * NANO),
             },
-            "memory": _memory(each.memory_bytes, moment),
-            "rootfs": _room(stats.disk, moment) | {"usedBytes": each.layer_bytes},
-            "logs": _room(stats.disk, moment) | {"usedBytes": each.log_bytes},
+            "memory": _memory(each.memory_bytes, stamp),
+            "rootfs": _space(stats.disk, stamp) | {"usedBytes": each.layer_bytes},
+            "logs": _space(stats.disk, stamp) | {"usedBytes": each.log_bytes},
         }
 
 
-def _memory(used: int, moment: str) -> Obj:
-    return {"time": moment, "usageBytes": used, "workingSetBytes": used, "rssBytes": used}
+def _memory(used: int, stamp: str) -> Obj:
+    return {"time": stamp, "usageBytes": used, "workingSetBytes": used, "rssBytes": used}
 
 
-def _room(disk: Amount, moment: str) -> Obj:
-    return {"time": moment, "availableBytes": disk.available, "capacityBytes": disk.capacity}
+def _space(disk: Amount, stamp: str) -> Obj:
+    return {"time": stamp, "availableBytes": disk.available, "capacityBytes": disk.capacity}
 
 
-def _filesystem(stats: NodeStats, moment: str) -> Obj:
+def _filesystem(stats: NodeStats, stamp: str) -> Obj:
     files = {"inodes": stats.inodes.capacity, "inodesFree": stats.inodes.available, "inodesUsed": stats.inodes.used}
-    return _room(stats.disk, moment) | {"usedBytes": stats.disk.used} | files
+    return _space(stats.disk, stamp) | {"usedBytes": stats.disk.used} | files

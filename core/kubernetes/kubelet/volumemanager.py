@@ -12,8 +12,8 @@ from posixpath import normpath
 from typing import Any
 
 from core.kubernetes.client import Client, Informers, Recorder
-from core.kubernetes.kubelet.pod.given import TOKEN, files_in, key_in, renewed_at, sources_of, written_for
-from core.kubernetes.kubelet.pod.look import Find
+from core.kubernetes.kubelet.pod.context import Find
+from core.kubernetes.kubelet.pod.projected import TOKEN, files_in, key_in, projected_volumes, renewed_at, sources_of
 from core.kubernetes.kubelet.pod.rules.attachment import volumes_needed
 from core.kubernetes.kubelet.pod.rules.volumes import FAILED_MOUNT
 from core.kubernetes.runtime.volumes import Content
@@ -77,7 +77,7 @@ class VolumeManager:
         """Those that belong into the pod's volumes, by `volume/path`: as they lie there, or new ones for what is missing or
         old. Raises ApiError."""
         found = {}
-        for volume in written_for(pod) if not is_deleting(pod) else ():
+        for volume in projected_volumes(pod) if not is_deleting(pod) else ():
             for source in sources_of(volume):
                 if source.kind != TOKEN:
                     continue
@@ -104,12 +104,12 @@ class VolumeManager:
         request |= {"metadata": {"namespace": meta["namespace"]}, "spec": spec}
         account = pod["spec"].get("serviceAccountName") or "default"
         try:
-            answer = await self.client.create("serviceaccounts", request, name=account, subresource="token")
+            response = await self.client.create("serviceaccounts", request, name=account, subresource="token")
         except ApiError as error:
             if old:
                 return old
             why = FAILED_MOUNT.format(volume=volume, why=NO_TOKEN.format(why=error.message))
             self.events.warning(pod, "FailedMount", why)
             raise
-        token: str = answer["status"]["token"]
+        token: str = response["status"]["token"]
         return token

@@ -168,9 +168,9 @@ class _Writer:
         if self.everywhere:
             used_everywhere = not internal or port.is_external
             if used_everywhere:
-                self._picker(self.cluster_chain, self.everywhere)
+                self._service_chain(self.cluster_chain, self.everywhere)
             if self.here:
-                self._picker(self.local_chain, self.here)
+                self._service_chain(self.local_chain, self.here)
             if port.is_external:
                 self._external_chain()
             used = self.everywhere if used_everywhere else self.here
@@ -244,7 +244,7 @@ class _Writer:
         if self.here:
             rules.own.append(f"-A {chain} -j {self.local_chain}")
 
-    def _picker(self, chain: str, endpoints: Sequence[Endpoint]) -> None:
+    def _service_chain(self, chain: str, endpoints: Sequence[Endpoint]) -> None:
         """One endpoint each with the same probability; a client that was here before goes where it went."""
         port, rules = self.port, self.rules
         rules.chains.append(chain)

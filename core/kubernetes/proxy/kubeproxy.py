@@ -12,7 +12,7 @@ process: what it then holds in memory (`Portals`) is kept beside the rules, for 
 from core.kubernetes.client import DONE, Reconciler, Result, again
 from core.kubernetes.proxy import userspace
 from core.kubernetes.proxy.iptables import count_rules
-from core.kubernetes.proxy.rulebook import Rulebook, Table
+from core.kubernetes.proxy.rule_cache import RuleCache, Table
 from core.kubernetes.runtime import NodeContext
 from core.kubernetes.runtime.latencies import PROFILES
 from core.kubernetes.runtime.records import Portals, Rules
@@ -45,8 +45,8 @@ class KubeProxy(Reconciler):
     def start(self) -> None:
         """Listens to the rule book of its process rather than to informers, so that its nodes share the work."""
         self.next_sync = self.now
-        self.book = self.informers.once(Rulebook)
-        self.listen(lambda: self.book.subscribe(self.id.target, self._wake))
+        self.cache = self.informers.once(RuleCache)
+        self.listen(lambda: self.cache.subscribe(self.id.target, self._wake))
         self.enqueue(self.node)
 
     async def reconcile(self, key: str) -> Result | None:
@@ -55,7 +55,7 @@ class KubeProxy(Reconciler):
         if self.in_userspace and not self._address():
             return again(SYNC_PERIOD_MIN, noted("waiting for the node's IP address"))
         table, portals = (
-            self._proxied() if self.in_userspace else (self.book.table(self.node, self.id.target), NO_PORTALS)
+            self._userspace_rules() if self.in_userspace else (self.cache.table(self.node, self.id.target), NO_PORTALS)
         )
         disk = self.disk
         if (disk.note(Portals) or NO_PORTALS) != portals:
@@ -74,9 +74,9 @@ class KubeProxy(Reconciler):
             )
         )
 
-    def _proxied(self) -> tuple[Table, Portals]:
+    def _userspace_rules(self) -> tuple[Table, Portals]:
         """In userspace mode: rules that lead to this process, and where it passes connections on to."""
-        listens = userspace.proxy_ports(self.book.ports(self.id.target))
+        listens = userspace.proxy_ports(self.cache.ports(self.id.target))
         text = userspace.table_text(listens, self._address())
         services = {port.cluster_ip for port in listens.values()}
         portals = Portals(

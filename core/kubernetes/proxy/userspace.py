@@ -69,14 +69,14 @@ def table_text(listens: Mapping[int, ServicePort], address: str) -> str:
     portals: list[str] = []
     for number, port in listens.items():
         for destination in (port.cluster_ip, *port.load_balancer_ips):
-            portals += _both_ways("PORTALS", f"-d {destination}/32 ", port, port.port, f"{address}:{number}")
+            portals += _portal_rules("PORTALS", f"-d {destination}/32 ", port, port.port, f"{address}:{number}")
         if port.node_port:
-            portals += _both_ways("NODEPORT", "", port, port.node_port, f"{address}:{number}")
+            portals += _portal_rules("NODEPORT", "", port, port.node_port, f"{address}:{number}")
             open_ports.append(f"-A KUBE-NODEPORT-NON-LOCAL {_matching(port, number)} -m state --state NEW -j ACCEPT")
     return "\n".join([*HEAD, *open_ports, "COMMIT", *HEAD_NAT, *HOOKS, *portals, "COMMIT", ""])
 
 
-def _both_ways(chain: str, destination: str, port: ServicePort, number: int, proxy: str) -> tuple[str, str]:
+def _portal_rules(chain: str, destination: str, port: ServicePort, number: int, proxy: str) -> tuple[str, str]:
     """What comes from a container is redirected to the interface it came in by, what the host sends to its own address:
     otherwise the answers would come from another one than was asked."""
     match = destination + _matching(port, number)

@@ -1,9 +1,9 @@
 """kube-scheduler, which assigns pending Pods to nodes.
 
-It consists of a queue, a cache and a framework of plugins. `scheduling.py` is one scheduling cycle: filter, score and
+It consists of a queue, a cache and a framework of plugins. `schedule_one.py` is one scheduling cycle: filter, score and
 select. `scheduler.py` binds the Pod to the selected node.
 
-Start with: `scheduling.py`.
+Start with: `schedule_one.py`.
 """
 
 from core.kubernetes.client import Reconciler

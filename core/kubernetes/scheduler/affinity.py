@@ -45,7 +45,7 @@ def _compiled(text: bytes) -> Selector:
 
 
 @dataclass(frozen=True, slots=True)
-class Term:
+class AffinityTerm:
     """A pod (anti-)affinity term: pods that `selector` matches in some namespaces, counted by `topology_key`."""
 
     topology_key: str
@@ -66,9 +66,9 @@ class PodAffinity:
     """`spec.affinity.podAffinity` and `podAntiAffinity` of one template in one namespace. Equal when `text` is."""
 
     text: str
-    required: tuple[Term, ...] = field(compare=False)
-    anti_required: tuple[Term, ...] = field(compare=False)
-    preferred: tuple[Term, ...] = field(compare=False)  # anti-affinity with a negative weight
+    required: tuple[AffinityTerm, ...] = field(compare=False)
+    anti_required: tuple[AffinityTerm, ...] = field(compare=False)
+    preferred: tuple[AffinityTerm, ...] = field(compare=False)  # anti-affinity with a negative weight
 
 
 def pod_affinity(namespace: str, affinity: Mapping[str, Any] | None) -> PodAffinity | None:
@@ -99,12 +99,12 @@ def _pod_affinity(text: bytes, namespace: str) -> PodAffinity:
     )
 
 
-def _term(namespace: str, term: Mapping[str, Any], weight: int = 0) -> Term:
+def _term(namespace: str, term: Mapping[str, Any], weight: int = 0) -> AffinityTerm:
     # Neither namespaces nor a selector of namespaces: the pod's own namespace.
     named = frozenset(term.get("namespaces") or ())
     if not named and term.get("namespaceSelector") is None:
         named = frozenset((namespace,))
-    return Term(
+    return AffinityTerm(
         term["topologyKey"],
         named,
         label_selector(term.get("namespaceSelector")),

@@ -12,13 +12,13 @@ from itertools import zip_longest
 
 from core.kubernetes.scheduler.memo import NodeMemo
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.pod_counts import PodCounts
 from core.kubernetes.scheduler.podinfo import PodInfo
-from core.kubernetes.scheduler.tallies import Tallies
 from core.lib.kube.objects import Obj
 
 
 @dataclass(slots=True)
-class Placed:
+class PodState:
     """A pod that counts on a node; `is_assumed` until the informer has told of its binding."""
 
     info: PodInfo
@@ -31,8 +31,8 @@ class Cache:
 
     def __init__(self) -> None:
         self.nodes: dict[str, NodeInfo] = {}
-        self.pods: dict[str, Placed] = {}  # by uid
-        self.tallies = Tallies(self._placed)
+        self.pods: dict[str, PodState] = {}  # by uid
+        self.tallies = PodCounts(self._assigned_pods)
         self.memo = NodeMemo()
         self.image_nodes: dict[str, int] = {}  # image name → nodes that have it
         self.nominated: dict[str, dict[str, PodInfo]] = {}  # node → pods that were promised room there, by key
@@ -80,12 +80,12 @@ class Cache:
 
     # Pods.
 
-    def assume(self, info: PodInfo, node: str) -> None:
+    def assume_pod(self, info: PodInfo, node: str) -> None:
         """Count a pod on the node it was just given, before the API server has heard of it."""
-        self.pods[info.uid] = Placed(info, node, is_assumed=True)
-        self._place(info, node)
+        self.pods[info.uid] = PodState(info, node, is_assumed=True)
+        self._add_to_node(info, node)
 
-    def forget(self, uid: str) -> None:
+    def forget_pod(self, uid: str) -> None:
         """The binding failed. Nothing happens when the informer has confirmed it meanwhile: then it took effect."""
         placed = self.pods.get(uid)
         if placed is not None and placed.is_assumed:
@@ -104,14 +104,14 @@ class Cache:
         """Count a pod that is bound, in the place of what was known of it."""
         if info.uid in self.pods:
             self.remove_pod(info.uid)
-        self.pods[info.uid] = Placed(info, node, is_assumed=False)
-        self._place(info, node)
+        self.pods[info.uid] = PodState(info, node, is_assumed=False)
+        self._add_to_node(info, node)
 
-    def remove_pod(self, uid: str) -> Placed | None:
+    def remove_pod(self, uid: str) -> PodState | None:
         """Count it no longer; where it was, None if it was nowhere."""
         placed = self.pods.pop(uid, None)
         if placed is not None:
-            self._displace(placed.info, placed.node)
+            self._remove_from_node(placed.info, placed.node)
             node = self.nodes[placed.node]
             if node.node is None and not node.pods:
                 del self.nodes[placed.node]
@@ -121,29 +121,29 @@ class Cache:
     def without(self, victims: Sequence[PodInfo], node: str) -> Iterator[None]:
         """As if `victims` were gone from `node`: what preemption tries."""
         for victim in victims:
-            self._displace(victim, node)
+            self._remove_from_node(victim, node)
         try:
             yield
         finally:
             for victim in victims:
-                self._place(victim, node)
+                self._add_to_node(victim, node)
 
     @contextmanager
-    def including(self, guests: Sequence[PodInfo], node: str) -> Iterator[None]:
-        """As if `guests` ran on `node` already: the pods that were promised room there."""
-        for guest in guests:
-            self._place(guest, node)
+    def including(self, pods: Sequence[PodInfo], node: str) -> Iterator[None]:
+        """As if `pods` ran on `node` already: the pods that were promised room there."""
+        for pod in pods:
+            self._add_to_node(pod, node)
         try:
             yield
         finally:
-            for guest in guests:
-                self._displace(guest, node)
+            for pod in pods:
+                self._remove_from_node(pod, node)
 
     # Nominations.
 
     def nominate(self, info: PodInfo, node: str) -> None:
         """Promise the pod room on `node`, for which others are being evicted; an earlier promise ends."""
-        self.withdraw(info.key)
+        self.clear_nomination(info.key)
         self.nominated.setdefault(node, {})[info.key] = info
 
     def nominated_ahead_of(self, pod: PodInfo, node: NodeInfo) -> list[PodInfo]:
@@ -154,17 +154,17 @@ class Cache:
             if each.priority >= pod.priority and each.uid != pod.uid and each.uid not in node.pods
         ]
 
-    def withdraw(self, key: str) -> None:
+    def clear_nomination(self, key: str) -> None:
         """The pod `key` was placed, deleted, or cannot have what it was promised."""
         for node, pods in list(self.nominated.items()):
             if pods.pop(key, None) is not None and not pods:
                 del self.nominated[node]
 
-    def _placed(self) -> Iterator[tuple[PodInfo, str]]:
+    def _assigned_pods(self) -> Iterator[tuple[PodInfo, str]]:
         # Through the nodes and not through `pods`: within `without` and `including` the two differ.
         return ((pod, node.name) for node in self.nodes.values() for pod in node.pods.values())
 
-    def _place(self, info: PodInfo, node: str) -> None:
+    def _add_to_node(self, info: PodInfo, node: str) -> None:
         target = self.nodes.get(node)
         if target is None:
             target = self.nodes[node] = NodeInfo(node)
@@ -172,7 +172,7 @@ class Cache:
         self.memo.invalidate(target)
         self.tallies.change(info, node, 1)
 
-    def _displace(self, info: PodInfo, node: str) -> None:
+    def _remove_from_node(self, info: PodInfo, node: str) -> None:
         self.nodes[node].remove(info)
         self.memo.invalidate(self.nodes[node])
         self.tallies.change(info, node, -1)

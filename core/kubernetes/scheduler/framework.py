@@ -58,7 +58,7 @@ class CycleState:
 
 
 @dataclass(frozen=True, slots=True)
-class Nomination:
+class PostFilterResult:
     """What PostFilter achieved: evict `victims` from `node`, and the pod will fit there once they are gone."""
 
     node: str
@@ -114,7 +114,7 @@ class PostFilter(Plugin):
     UNRESOLVABLE: nothing can be done, and a node promised to the pod earlier is no longer; UNSCHEDULABLE: it still may be.
     """
 
-    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> Nomination | Status:
+    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
         """`verdicts`: why each node was rejected, by name."""
         raise NotImplementedError
 
@@ -183,7 +183,7 @@ class PostBind(Plugin):
         raise NotImplementedError
 
 
-def normalize_to_max(scores: list[int], *, reverse: bool = False) -> list[int]:
+def default_normalize_score(scores: list[int], *, reverse: bool = False) -> list[int]:
     """Scale so that the greatest is 100; `reverse` when less is better. As `helper.DefaultNormalizeScore`."""
     most = max(scores, default=0)
     if most == 0:

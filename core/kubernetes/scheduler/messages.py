@@ -13,7 +13,7 @@ NO_NODES = "no nodes available to schedule pods"
 ABSENT = "node(s) didn't satisfy plugin(s) [{plugins}]"
 
 
-def unavailable(total: int, reasons: Mapping[str, int]) -> str:
+def fit_error(total: int, reasons: Mapping[str, int]) -> str:
     """`0/3 nodes are available: 1 …, 2 ….` Sorted as text, number first, as the real one does."""
     sentence = f"0/{total} nodes are available:"
     listed = sorted(f"{count} {reason}" for reason, count in reasons.items())
@@ -26,13 +26,13 @@ def histogram(verdicts: Iterable[Status]) -> Counter[str]:
 
 
 def node_count_of(message: str) -> int:
-    """Return the `total` of a message from `unavailable`, or 0 for any other message."""
+    """Return the `total` of a message from `fit_error`, or 0 for any other message."""
     found = re.match(r"0/(\d{1,9}) nodes are available", message)
     return int(found[1]) if found else 0
 
 
 def reasons_of(message: str) -> dict[str, int]:
-    """The reasons that `unavailable` listed in a pod's condition, each with its number of nodes."""
+    """The reasons that `fit_error` listed in a pod's condition, each with its number of nodes."""
     listed = re.match(r"\d+/\d+ nodes are available: (\d.+?)\.(?: |$)", message)
     found = re.findall(r"(\d+) (.+?)(?=, \d+ |$)", listed[1]) if listed else ()
     return {reason: int(count) for count, reason in found}

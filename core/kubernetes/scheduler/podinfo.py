@@ -6,7 +6,7 @@ from typing import Any
 import orjson
 
 from core.kubernetes.scheduler.affinity import PodAffinity, pod_affinity
-from core.kubernetes.scheduler.resources import Demand, demand, demand_during_resize
+from core.kubernetes.scheduler.resources import PodRequests, pod_requests, requests_in_resize
 from core.lib.kube.nodeselectors import NodeTerm, node_terms, preferred_node_terms
 from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
 from core.lib.kube.packing import packed
@@ -29,7 +29,7 @@ class PodInfo:
     namespace: str
     labels: dict[str, str]
     priority: int
-    demand: Demand
+    demand: PodRequests
     host_ports: tuple[HostPort, ...]
     tolerations: list[dict[str, Any]]
     node_selector: tuple[tuple[str, str], ...]
@@ -54,7 +54,7 @@ class PodInfo:
 class Template:
     """What follows from the spec alone, shared by the pods of one template."""
 
-    demand: Demand
+    demand: PodRequests
     host_ports: tuple[HostPort, ...]
     images: tuple[str, ...]
 
@@ -64,10 +64,10 @@ def pod_info(pod: Obj) -> PodInfo:
     meta, spec = pod["metadata"], pod["spec"]
     key = key_of(pod)
     affinity = spec.get("affinity") or {}
-    near = affinity.get("nodeAffinity") or {}
-    required = near.get("requiredDuringSchedulingIgnoredDuringExecution")
-    asking = [[_asking(each) for each in spec.get(name) or ()] for name in ("containers", "initContainers")]
-    template = _template(packed([*asking, spec.get("overhead"), spec.get("resources")]))
+    node_affinity = affinity.get("nodeAffinity") or {}
+    required = node_affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
+    fields = [[_relevant_fields(each) for each in spec.get(name) or ()] for name in ("containers", "initContainers")]
+    template = _template(packed([*fields, spec.get("overhead"), spec.get("resources")]))
     return PodInfo(
         pod=pod,
         key=str(key),
@@ -75,12 +75,12 @@ def pod_info(pod: Obj) -> PodInfo:
         namespace=key.namespace,
         labels=labels_of(pod),
         priority=spec.get("priority") or 0,
-        demand=demand_during_resize(pod, template.demand) if is_updated(pod) else template.demand,
+        demand=requests_in_resize(pod, template.demand) if is_updated(pod) else template.demand,
         host_ports=template.host_ports,
         tolerations=spec.get("tolerations") or [],
         node_selector=tuple((spec.get("nodeSelector") or {}).items()),
         node_required=None if required is None else node_terms(required["nodeSelectorTerms"]),
-        node_preferred=preferred_node_terms(near.get("preferredDuringSchedulingIgnoredDuringExecution") or ()),
+        node_preferred=preferred_node_terms(node_affinity.get("preferredDuringSchedulingIgnoredDuringExecution") or ()),
         affinity=pod_affinity(key.namespace, affinity),
         images=template.images,
         claims=tuple(by_claim(pod)),
@@ -88,7 +88,7 @@ def pod_info(pod: Obj) -> PodInfo:
     )
 
 
-def _asking(container: Obj) -> Obj:
+def _relevant_fields(container: Obj) -> Obj:
     """What of a container asks something of a node. The rest (a mount has a random name) differs in pods of one template."""
     return {name: container[name] for name in ("image", "ports", "resources", "restartPolicy") if name in container}
 
@@ -97,4 +97,4 @@ def _asking(container: Obj) -> Obj:
 def _template(text: bytes) -> Template:
     containers, init_containers, overhead, resources = orjson.loads(text)
     spec = {"containers": containers, "initContainers": init_containers, "overhead": overhead, "resources": resources}
-    return Template(demand(spec), tuple(host_ports(spec)), tuple(each["image"] for each in containers_of(spec)))
+    return Template(pod_requests(spec), tuple(host_ports(spec)), tuple(each["image"] for each in containers_of(spec)))

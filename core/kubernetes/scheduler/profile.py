@@ -1,4 +1,4 @@
-"""A profile: the plugins made and sorted by extension point. It calls them; what their answers mean is `scheduling.py`'s."""
+"""A profile: the plugins made and sorted by extension point. It calls them; what their answers mean is `schedule_one.py`'s."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

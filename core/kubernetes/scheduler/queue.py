@@ -30,7 +30,7 @@ BACKOFF_MAX = 10.0  # podMaxBackoffSeconds
 UNSCHEDULABLE_MAX = 300.0  # podMaxInUnschedulablePodsDuration
 
 
-class Where(StrEnum):
+class SubQueue(StrEnum):
     """In which of the queue's parts a pod is."""
 
     ACTIVE = "active"
@@ -47,7 +47,7 @@ class QueuedPod:
     info: PodInfo
     since: float
     cause: int
-    where: Where = Where.ACTIVE
+    where: SubQueue = SubQueue.ACTIVE
     attempts: int = 0
     retry_at: float = 0.0  # end of its backoff
     rejected_by: frozenset[str] = frozenset()
@@ -86,7 +86,7 @@ class SchedulingQueue:
                 continue
             self._leave(queued)
             self._processing.add(key)
-            queued.where = Where.IN_FLIGHT
+            queued.where = SubQueue.IN_FLIGHT
             queued.attempts += 1
             return key, queued.cause
         return None
@@ -95,7 +95,7 @@ class SchedulingQueue:
         """The cycle of `key` has ended. A pod that became active meanwhile can be got again."""
         self._processing.discard(key)
         queued = self.pods.get(key)
-        if queued is not None and queued.where is Where.ACTIVE and not queued.ticket:
+        if queued is not None and queued.where is SubQueue.ACTIVE and not queued.ticket:
             self._push(queued)  # it became active again while its last cycle was still writing
 
     def forget(self, key: str) -> None:
@@ -105,12 +105,12 @@ class SchedulingQueue:
         """The pod rests for `delay` seconds, in the back-off part."""
         queued = self.pods.get(key)
         if queued is not None:
-            self._wait(queued, delay)
+            self._move_to_backoff(queued, delay)
 
     def add_rate_limited(self, key: str, cause: int = 0) -> float:
         """A cycle broke off with an error: into backoff, unless it already waits for something."""
         queued = self.pods.get(key)
-        if queued is None or queued.where is not Where.IN_FLIGHT:
+        if queued is None or queued.where is not SubQueue.IN_FLIGHT:
             return 0.0
         return self.back_off(queued)
 
@@ -133,12 +133,12 @@ class SchedulingQueue:
         queued = self.pods[info.key]
         queued.info, queued.cause = info, cause
         match queued.where:
-            case Where.ACTIVE:
+            case SubQueue.ACTIVE:
                 self._activate(queued)  # its priority may have changed, and with it its place
-            case Where.GATED:
+            case SubQueue.GATED:
                 self._admit(queued)
-            case Where.UNSCHEDULABLE if event.action and self._is_helped(queued, event):
-                self._retry(queued)
+            case SubQueue.UNSCHEDULABLE if event.action and self._should_requeue(queued, event):
+                self._requeue(queued)
 
     def remove(self, key: str) -> None:
         """The pod is bound or gone."""
@@ -150,29 +150,29 @@ class SchedulingQueue:
         """Try again after its backoff; answers the delay in seconds."""
         delay = self._backoff(queued)
         queued.retry_at = self.agenda.now + delay
-        self._wait(queued, delay)
+        self._move_to_backoff(queued, delay)
         return delay
 
     def add_unschedulable(self, queued: QueuedPod, rejected_by: frozenset[str]) -> None:
         """No node fits: wait for an event one of `rejected_by` is interested in."""
         self._leave(queued)
-        queued.where, queued.rejected_by = Where.UNSCHEDULABLE, rejected_by
+        queued.where, queued.rejected_by = SubQueue.UNSCHEDULABLE, rejected_by
         queued.retry_at = self.agenda.now + self._backoff(queued)
         self._unschedulable[queued.info.key] = queued
-        self._at(queued, self.agenda.now + UNSCHEDULABLE_MAX, Where.UNSCHEDULABLE)
+        self._at(queued, self.agenda.now + UNSCHEDULABLE_MAX, SubQueue.UNSCHEDULABLE)
 
     def move(self, event: ClusterEvent) -> list[str]:
         """Something happened: wake the waiting pods it may help. Answers their keys."""
         if not self._unschedulable:
             return []
-        helped = [queued for queued in self._unschedulable.values() if self._is_helped(queued, event)]
+        helped = [queued for queued in self._unschedulable.values() if self._should_requeue(queued, event)]
         for queued in helped:
-            self._retry(queued)
+            self._requeue(queued)
         return [queued.info.key for queued in helped]
 
     # How pods move.
 
-    def _is_helped(self, queued: QueuedPod, event: ClusterEvent) -> bool:
+    def _should_requeue(self, queued: QueuedPod, event: ClusterEvent) -> bool:
         if not queued.rejected_by:
             return True  # nobody said why: anything may help
         return any(
@@ -184,20 +184,20 @@ class SchedulingQueue:
     def _admit(self, queued: QueuedPod) -> None:
         if self.gate(queued.info) is not None:
             self._leave(queued)
-            queued.where = Where.GATED
+            queued.where = SubQueue.GATED
         else:
             self._activate(queued)
 
-    def _retry(self, queued: QueuedPod) -> None:
+    def _requeue(self, queued: QueuedPod) -> None:
         delay = queued.retry_at - self.agenda.now
         if delay > 0:
-            self._wait(queued, delay)
+            self._move_to_backoff(queued, delay)
         else:
             self._activate(queued)
 
     def _activate(self, queued: QueuedPod) -> None:
         self._leave(queued)
-        queued.where = Where.ACTIVE
+        queued.where = SubQueue.ACTIVE
         if queued.info.key not in self._processing:
             self._push(queued)
 
@@ -207,20 +207,20 @@ class SchedulingQueue:
         heapq.heappush(self._active, (self.sort_key(queued.info, queued.since), queued.ticket, queued.info.key))
         self.agenda.mark_ready(self.owner)
 
-    def _wait(self, queued: QueuedPod, delay: float) -> None:
+    def _move_to_backoff(self, queued: QueuedPod, delay: float) -> None:
         self._leave(queued)
-        queued.where = Where.BACKOFF
-        self._at(queued, self.agenda.now + delay, Where.BACKOFF)
+        queued.where = SubQueue.BACKOFF
+        self._at(queued, self.agenda.now + delay, SubQueue.BACKOFF)
         self.on_rest(queued, self.agenda.now + delay)
 
     def _leave(self, queued: QueuedPod) -> None:
         """Take it out of the queue it is in: its entries become void."""
-        if queued.where is Where.ACTIVE and queued.ticket:
+        if queued.where is SubQueue.ACTIVE and queued.ticket:
             self._ready -= 1
         self._unschedulable.pop(queued.info.key, None)
         queued.ticket = 0
 
-    def _at(self, queued: QueuedPod, due: float, where: Where) -> None:
+    def _at(self, queued: QueuedPod, due: float, where: SubQueue) -> None:
         ticket = queued.ticket = self._ticket()
 
         def fire() -> None:

@@ -17,7 +17,7 @@ Amounts = dict[str, int]
 
 
 @dataclass(frozen=True, slots=True)
-class Demand:
+class PodRequests:
     """`amounts` by resource name; `scored_*` are CPU and memory as scoring takes them, never zero."""
 
     amounts: Amounts = field(default_factory=dict)
@@ -25,22 +25,22 @@ class Demand:
     scored_memory: int = 0
 
 
-def demand(spec: Obj) -> Demand:
+def pod_requests(spec: Obj) -> PodRequests:
     """What a pod with this spec asks for."""
-    asked, scored = counts(resources_of(spec)), counts(resources_of(_at_least(spec)))
-    return Demand({name: value for name, value in asked.items() if value}, scored[CPU], scored[MEMORY])
+    asked, scored = counts(resources_of(spec)), counts(resources_of(_with_default_requests(spec)))
+    return PodRequests({name: value for name, value in asked.items() if value}, scored[CPU], scored[MEMORY])
 
 
-def demand_during_resize(pod: Obj, desired: Demand) -> Demand:
+def requests_in_resize(pod: Obj, desired: PodRequests) -> PodRequests:
     """Return what a Pod holds of its node. `desired` is the demand of its spec."""
     held = {name: value for name, value in counts(reserved_for(pod)).items() if value}
     if held == desired.amounts:
         return desired
     cpu, memory = (held.get(name, 0) - desired.amounts.get(name, 0) for name in (CPU, MEMORY))
-    return Demand(held, desired.scored_cpu + cpu, desired.scored_memory + memory)
+    return PodRequests(held, desired.scored_cpu + cpu, desired.scored_memory + memory)
 
 
-def _at_least(spec: Obj) -> Obj:
+def _with_default_requests(spec: Obj) -> Obj:
     def filled(container: Mapping[str, Any]) -> Obj:
         requests = (container.get("resources") or {}).get("requests") or {}
         return {**container, "resources": {"requests": SCORED_AT_LEAST | requests}}

@@ -1,7 +1,7 @@
 """kube-scheduler: gives every pod that has no node one, by writing a Binding. It starts nothing; kubelets do.
 
-What informers tell keeps the queue and the cache (`intake.py`). `reconcile` takes one pod from the queue, decides
-(`scheduling.py`), assumes the pod on its node and binds it. Cycles run one after the other without waiting for each
+What informers tell keeps the queue and the cache (`eventhandlers.py`). `reconcile` takes one pod from the queue, decides
+(`schedule_one.py`), assumes the pod on its node and binds it. Cycles run one after the other without waiting for each
 other's bindings: the driver collects the bindings of a whole round into one transaction.
 
 When nothing fits, the pod waits, an Event and its PodScheduled condition say why, and if evicting others would help, they
@@ -15,15 +15,15 @@ from core.kubernetes.client import DONE, Context, Informer, Reconciler, Result, 
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.scheduler.cache import Cache
+from core.kubernetes.scheduler.default_selector import CONTROLLERS, OF_NAMESPACE, DefaultSelector, invalidator
+from core.kubernetes.scheduler.eventhandlers import EventHandlers
 from core.kubernetes.scheduler.events import ASSIGNED_POD, Action, ClusterEvent
-from core.kubernetes.scheduler.framework import Nomination
+from core.kubernetes.scheduler.framework import PostFilterResult
 from core.kubernetes.scheduler.handle import Handle
-from core.kubernetes.scheduler.intake import Intake
 from core.kubernetes.scheduler.podinfo import PodInfo
 from core.kubernetes.scheduler.profile import Profile
 from core.kubernetes.scheduler.queue import QueuedPod, SchedulingQueue
-from core.kubernetes.scheduler.scheduling import Cycle, Decision
-from core.kubernetes.scheduler.siblings import CONTROLLERS, OF_NAMESPACE, Siblings, remembering
+from core.kubernetes.scheduler.schedule_one import Cycle, ScheduleResult
 from core.lib.kube.conditions import disruption, new_condition, renewed
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.holders import HOST
@@ -62,12 +62,12 @@ class Scheduler(Reconciler):
     def __init__(self, context: Context) -> None:
         self.cache = Cache()
         self.listers: dict[str, Informer] = {}
-        self.siblings = Siblings(self.listers)
+        self.siblings = DefaultSelector(self.listers)
         self.handle = Handle(
             cache=self.cache,
             lookup=lambda resource, namespace, name: self.listers[resource].get(namespace, name),
             every=lambda resource: self.listers[resource],
-            namespaces=lambda: self.intake.namespace_labels,
+            namespaces=lambda: self.handlers.namespace_labels,
             siblings=self.siblings,
             budgets=lambda: list(self.listers.get("poddisruptionbudgets.policy", ())),
             refilter=lambda state, pod, node: None,  # the profile puts its own here
@@ -75,22 +75,22 @@ class Scheduler(Reconciler):
         self.profile = Profile(self.handle)
         self.cycle = Cycle(self.profile, self.cache)
         sort_key, gate, interests = self.profile.queue_sort.sort_key, self.profile.pre_enqueue, self.profile.interests
-        queue = SchedulingQueue(context.agenda, self, sort_key, gate, interests, self._rests)
-        self.intake = Intake(self.cache, queue, self.scheduler_name)
+        queue = SchedulingQueue(context.agenda, self, sort_key, gate, interests, self._record_backoff)
+        self.handlers = EventHandlers(self.cache, queue, self.scheduler_name)
         super().__init__(context, queue)
         self.series = SeriesRecorder(self.component, self.user, context.agenda, context.send, HOST)
 
     def start(self) -> None:
         """Nodes before pods: a pod that is placed needs its node, or one is made up for it."""
-        self._list("namespaces", self.intake.on_namespace)
-        self._list("services", remembering(self.siblings), **{OF_NAMESPACE: by_namespace})
+        self._add_lister("namespaces", self.handlers.on_namespace)
+        self._add_lister("services", invalidator(self.siblings), **{OF_NAMESPACE: by_namespace})
         for resource in CONTROLLERS.values():
-            self._list(resource, remembering(self.siblings))
-        self._list("poddisruptionbudgets.policy", _ignore)
+            self._add_lister(resource, invalidator(self.siblings))
+        self._add_lister("poddisruptionbudgets.policy", _ignore)
         for resource in STORAGE:
-            self._list(resource, self.intake.on_volume)
-        self._list("nodes", self.intake.on_node)
-        self._list("pods", self.intake.on_pod)
+            self._add_lister(resource, self.handlers.on_volume)
+        self._add_lister("nodes", self.handlers.on_node)
+        self._add_lister("pods", self.handlers.on_pod)
 
     async def reconcile(self, key: str) -> Result | None:
         """One pod's way: decide, then bind, or say why not."""
@@ -99,76 +99,76 @@ class Scheduler(Reconciler):
             return DONE
         pod = queued.info
         if pod.terminating:
-            self._failed(pod.pod, SKIPPED.format(pod=key))
+            self._record_failure(pod.pod, SKIPPED.format(pod=key))
             self.queue.remove(key)
             return DONE
-        decision = self.cycle.decide(pod)
-        self.context.record(decision.told(self.informers.revision))
+        decision = self.cycle.schedule_pod(pod)
+        self.context.record(decision.journal_event(self.informers.revision))
         if decision.winner:
-            return await self._bind(queued, decision)
-        return await self._fail(queued, decision)
+            return await self._binding_cycle(queued, decision)
+        return await self._handle_failure(queued, decision)
 
-    async def _bind(self, queued: QueuedPod, decision: Decision) -> Result | None:
+    async def _binding_cycle(self, queued: QueuedPod, decision: ScheduleResult) -> Result | None:
         pod, node, state = queued.info, decision.winner, decision.state
-        self.cache.assume(pod, node)
+        self.cache.assume_pod(pod, node)
         rejected = self.profile.reserve(state, pod, node)
         try:
             if rejected is None:
                 for plugin in self.profile.pre_binds:
                     rejected = rejected or await plugin.pre_bind(self.client, state, pod, node)
                 if rejected is not None:
-                    await self._promise(pod, node)
+                    await self._nominate(pod, node)
             if rejected is None:
                 await self.profile.binds[0].bind(self.client, pod, node)
         except ApiError as error:
-            if self._undo(queued, decision):
+            if self._unreserve(queued, decision):
                 self.queue.back_off(queued)
             if not isinstance(error, NotFound):  # else the pod was deleted meanwhile
-                self._failed(pod.pod, BINDING_REJECTED.format(error=error.message))
+                self._record_failure(pod.pod, BINDING_REJECTED.format(error=error.message))
             return Result(note=error.message)
         if rejected is not None:
-            if self._undo(queued, decision):
+            if self._unreserve(queued, decision):
                 self.queue.add_unschedulable(queued, frozenset((rejected.plugin,)))
             return Result(note=", ".join(rejected.reasons))
-        self.cache.withdraw(pod.key)
+        self.cache.clear_nomination(pod.key)
         self.queue.remove(pod.key)
         for post_bind in self.profile.post_binds:
             post_bind.post_bind(state, pod, node)
         self.series.record(pod.pod, "Scheduled", "Binding", SCHEDULED.format(pod=pod.key, node=node))
         return Result(note=noted("bound to {name}", name=node))
 
-    async def _promise(self, pod: PodInfo, node: str) -> None:
+    async def _nominate(self, pod: PodInfo, node: str) -> None:
         """What the pod waits for was ordered for this node: keep room for it there (KEP-5278)."""
         self.cache.nominate(pod, node)
         if (pod.pod.get("status") or {}).get("nominatedNodeName") != node:
             name, status = pod.pod["metadata"]["name"], {"nominatedNodeName": node}
             await self.client.patch("pods", pod.namespace, name, {"status": status}, subresource="status")
 
-    def _rests(self, queued: QueuedPod, until: float) -> None:
+    def _record_backoff(self, queued: QueuedPod, until: float) -> None:
         if self.context.is_watched():
             self.context.record(BackedOff(queued.info.key, until, queued.attempts))
 
-    def _failed(self, pod: Obj, why: str) -> None:
+    def _record_failure(self, pod: Obj, why: str) -> None:
         self.series.record(pod, "FailedScheduling", "Scheduling", why, warning=True)
 
-    def _undo(self, queued: QueuedPod, decision: Decision) -> bool:
+    def _unreserve(self, queued: QueuedPod, decision: ScheduleResult) -> bool:
         """What was assumed did not come true: others may fit there now. Answers whether this pod still wants a node."""
         pod = queued.info
         self.profile.unreserve(decision.state, pod, decision.winner)
-        self.cache.forget(pod.uid)
+        self.cache.forget_pod(pod.uid)
         self.queue.move(ClusterEvent(ASSIGNED_POD, Action.DELETE, pod.pod, None))
         return self.queue.pods.get(pod.key) is queued
 
-    async def _fail(self, queued: QueuedPod, decision: Decision) -> Result | None:
+    async def _handle_failure(self, queued: QueuedPod, decision: ScheduleResult) -> Result | None:
         pod, nomination = queued.info, decision.nomination
         # Before anything is awaited: what happens meanwhile must find the pod waiting, or it would miss its wake-up.
         self.queue.add_unschedulable(queued, decision.rejected_by)
         if nomination is not None:
             self.cache.nominate(pod, nomination.node)
         elif decision.breaks_promise:
-            self.cache.withdraw(pod.key)
-        self._failed(pod.pod, decision.message)
-        status = self._status(pod.pod, decision)
+            self.cache.clear_nomination(pod.key)
+        self._record_failure(pod.pod, decision.message)
+        status = self._status_patch(pod.pod, decision)
         try:
             if nomination is not None:
                 await self._evict(pod, nomination)
@@ -185,7 +185,7 @@ class Scheduler(Reconciler):
             pass  # the pod was deleted meanwhile
         return Result(note=decision.message)
 
-    def _status(self, pod: Obj, decision: Decision) -> dict[str, Any]:
+    def _status_patch(self, pod: Obj, decision: ScheduleResult) -> dict[str, Any]:
         """What of the pod's status has to change; empty when it says so already."""
         status: dict[str, Any] = {}
         known = condition(pod, "PodScheduled") or {}
@@ -199,7 +199,7 @@ class Scheduler(Reconciler):
             status["nominatedNodeName"] = None
         return status
 
-    async def _evict(self, pod: PodInfo, nomination: Nomination) -> None:
+    async def _evict(self, pod: PodInfo, nomination: PostFilterResult) -> None:
         """Delete the victims; each learns why by a condition and an Event."""
         message = PREEMPTING.format(scheduler=self.scheduler_name)
         for victim in nomination.victims:
@@ -220,7 +220,7 @@ class Scheduler(Reconciler):
             note = PREEMPTED.format(uid=pod.uid, node=nomination.node)
             self.series.record(victim.pod, "Preempted", "Preempting", note, related=pod.pod)
 
-    def _list(self, resource: str, handler: Any, **indexes: Any) -> None:
+    def _add_lister(self, resource: str, handler: Any, **indexes: Any) -> None:
         if resource in RESOURCES:
             self.listers[resource] = self.watch(resource, handler, **indexes)
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
-from core.kubernetes.kubelet.inspection import Lying
+from core.kubernetes.kubelet.inspection import MountedVolume
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.records import Config
@@ -119,7 +119,7 @@ def test_layers_and_namespaces_in_words() -> None:
     ids=["unknown", "empty", "some", "many", "large"],
 )
 def test_what_lies_in_a_volume_is_listed(files: dict[str, int] | None, says: str) -> None:
-    assert words.lying(Lying("/data", "data", files)).endswith(says)
+    assert words.lying(MountedVolume("/data", "data", files)).endswith(says)
 
 
 @pytest.mark.django_db

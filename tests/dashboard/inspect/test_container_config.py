@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from core.kubernetes.kubelet.eviction.outofmemory import adjustment
+from core.kubernetes.kubelet.eviction.oom import oom_score_adjust
 from core.simulator.engine.history import forks
 from core.web.common.access.rights import Permission
 from core.web.dashboard.inspect.container import facts
@@ -161,4 +161,4 @@ def test_a_viewer_sees_no_value_of_a_secret_even_after_its_key_was_removed(world
 def test_the_oom_score_adjustment_is_the_kubelets(own, main, spec, expected):
     containers = [{"name": "main", "resources": {"requests": {"memory": main}}}]
     pod = {"spec": {"initContainers": [{"name": "c", **own}], "containers": containers, **spec}}
-    assert adjustment(pod, "c", 8 << 30) == expected
+    assert oom_score_adjust(pod, "c", 8 << 30) == expected

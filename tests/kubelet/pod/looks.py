@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Look, look_at
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
+from core.kubernetes.kubelet.pod.context import SyncContext, sync_context
 from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.disk import Disk
@@ -54,7 +54,7 @@ def look(
     images: tuple[str, ...] = (IMAGE, "busybox"),
     said: Mapping[str, Said] | None = None,
     objects: Mapping[tuple[str, str], Obj] | None = None,
-) -> Look:
+) -> SyncContext:
     """At the pod `of` on a node that has these containers and images. `said` is noted on the sandbox, if there is one."""
     disk = Disk("worker-1")
     store = Runtime(disk, "instant", lambda *_: None)
@@ -66,7 +66,7 @@ def look(
         disk.containers.put(each)
     node = {"node/worker-1": Content("node/worker-1", "worker-1", {})}
     there = objects or {}
-    return look_at(of or pod(), disk, now, lambda kind, name: there.get((kind, name)), tuple, said, node.get)
+    return sync_context(of or pod(), disk, now, lambda kind, name: there.get((kind, name)), tuple, said, node.get)
 
 
 def told(actions: list[Action]) -> list[str]:
@@ -80,7 +80,7 @@ def planned(*arguments: Any, **more: Any) -> list[str]:
 
 
 def _line(action: Action) -> str:
-    if isinstance(action, Tell):
+    if isinstance(action, EmitEvent):
         return f"say {action.reason}"
     if isinstance(action, Wait):
         how_long = "" if action.until is None else f" {action.until - NOW:g} s"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.runtime.records import Pull, Said
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
@@ -52,7 +52,7 @@ MISSING = 'MountVolume.SetUp failed for volume "v" : configmap "settings" not fo
         ),
     ],
 )
-def test_what_is_next_on_the_way_to_running(seen: Look, steps: list[str]) -> None:
+def test_what_is_next_on_the_way_to_running(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 
@@ -74,7 +74,7 @@ def test_volumes_that_were_mounted_stay_mounted() -> None:
     assert told(plan(look(pod(spec=CONFIG_MAP, volumeMounts=MOUNTS), container(), sandbox=HERE))) == []
 
 
-def image(pull: Pull | None = None, **more: object) -> Look:
+def image(pull: Pull | None = None, **more: object) -> SyncContext:
     """A look at a pod whose container has no attempt yet, with its latest pull."""
     wanted = pod(**{"image": "redis:7", **more})
     return look(wanted, sandbox=sandbox(pulls={"c": pull} if pull else {}, said=SAID))
@@ -131,7 +131,7 @@ def failed(at: float, reason: str = "ErrImagePull", failures: int = 1, name: str
         ),
     ],
 )
-def test_how_an_image_is_got(seen: Look, steps: list[str]) -> None:
+def test_how_an_image_is_got(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.config import config_of
-from core.kubernetes.kubelet.pod.refusals import Refused
+from core.kubernetes.kubelet.pod.config import container_config
+from core.kubernetes.kubelet.pod.validation import Refused
 from core.kubernetes.runtime.records import Config
 from tests.kubelet.pod.looks import look, pod, sandbox
 
@@ -12,7 +12,7 @@ CONFIG_MAP = {"volumes": [{"name": "v", "configMap": {"name": "m"}}, {"name": "e
 
 def asked(**more: object) -> Config:
     seen = look(pod(**more), sandbox=sandbox())
-    return config_of(seen, seen.slot("c"))
+    return container_config(seen, seen.container("c"))
 
 
 def test_config_has_the_hostname_directory_and_mounts() -> None:

@@ -3,9 +3,9 @@
 import pytest
 
 from core.kubernetes.kubelet.pod.actions import StopContainer
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
-from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.rules.termination import termination_of
 from core.kubernetes.runtime.records import Container, Said
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
@@ -15,7 +15,7 @@ INIT = [{"name": "init", "image": "busybox"}]
 ASKED = "the Pod is being deleted"
 
 
-def ending(*containers: Container, meta: dict | None = DELETED, stopped: bool = False, **more: object) -> Look:
+def ending(*containers: Container, meta: dict | None = DELETED, stopped: bool = False, **more: object) -> SyncContext:
     here = sandbox(stopped_at=NOW if stopped else None)
     return look(pod(meta=meta, **more), *containers, sandbox=here)
 
@@ -41,11 +41,11 @@ def ending(*containers: Container, meta: dict | None = DELETED, stopped: bool = 
         pytest.param(look(pod(meta=DELETED)), [], id="it-never-had-a-sandbox"),
     ],
 )
-def test_a_deleted_pod_is_stopped(seen: Look, steps: list[str]) -> None:
+def test_a_deleted_pod_is_stopped(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 
-def stops(seen: Look) -> list[tuple[str, float | None]]:
+def stops(seen: SyncContext) -> list[tuple[str, float | None]]:
     """Whom the plan stops, and the seconds from the signal to SIGKILL; None if the signal has to wait."""
     return [(action.container, action.kill_after) for action in plan(seen) if isinstance(action, StopContainer)]
 
@@ -66,7 +66,9 @@ def test_a_hook_comes_before_sigterm_unless_there_is_no_grace(grace, kill_after,
     assert (f"run the preStop hook of container c, because {ASKED}" in told(plan(seen))) is runs_hook
 
 
-def living(*containers: Container, started: str = "1970-01-01T00:15:00Z", inits: list | None = None, **spec) -> Look:
+def living(
+    *containers: Container, started: str = "1970-01-01T00:15:00Z", inits: list | None = None, **spec
+) -> SyncContext:
     """At NOW a pod that started 100 s ago."""
     return look(pod(status={"startTime": started}, inits=inits, spec=spec), *containers, sandbox=sandbox())
 
@@ -103,8 +105,8 @@ def living(*containers: Container, started: str = "1970-01-01T00:15:00Z", inits:
         ),
     ],
 )
-def test_why_a_pod_ends(seen: Look, why: str) -> None:
-    end = end_of(seen)
+def test_why_a_pod_ends(seen: SyncContext, why: str) -> None:
+    end = termination_of(seen)
     assert (end.why if end else "") == why
 
 

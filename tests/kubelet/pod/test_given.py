@@ -4,7 +4,7 @@ import base64
 
 import pytest
 
-from core.kubernetes.kubelet.pod.given import Files, files_in, files_of, laid_out, written_for
+from core.kubernetes.kubelet.pod.projected import Files, atomic_layout, files_in, files_of, projected_volumes
 from core.kubernetes.runtime.trees import real_path
 from core.lib.kube.objects import Obj
 from core.linux.kernel.inodes import DIRECTORY, FILE, Inode
@@ -108,7 +108,7 @@ def test_a_group_that_the_pod_names_can_read() -> None:
 
 def test_files_lie_behind_a_link_that_is_turned_at_once() -> None:
     wanted = {"color": file("blue"), "ui/size": file("9")}
-    tree = laid_out(wanted, {"metadata": META, "spec": {}}, 1_767_225_600.0)
+    tree = atomic_layout(wanted, {"metadata": META, "spec": {}}, 1_767_225_600.0)
     folder = tree["/..data"].data
     assert folder.startswith("..2026_01_01_00_00_00.")
     assert (tree["/color"].data, tree["/ui"].data, tree[f"/{folder}/ui"].kind) == (
@@ -136,4 +136,6 @@ def test_the_service_account_s_volume_and_unused_ones_are_not_written() -> None:
     account = {"projected": {"sources": [{"serviceAccountToken": {}}, {"configMap": {}}, {"downwardAPI": {}}]}}
     volumes = [{"name": name, **account} for name in ("kube-api-access-x", "own", "unused")]
     containers = [{"name": "c", "volumeMounts": [{"name": "kube-api-access-x"}, {"name": "own"}]}]
-    assert [each["name"] for each in written_for({"spec": {"containers": containers, "volumes": volumes}})] == ["own"]
+    assert [each["name"] for each in projected_volumes({"spec": {"containers": containers, "volumes": volumes}})] == [
+        "own"
+    ]

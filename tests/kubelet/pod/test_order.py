@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.look import Look
-from core.kubernetes.kubelet.pod.rules.order import whose_turn
+from core.kubernetes.kubelet.pod.context import SyncContext
+from core.kubernetes.kubelet.pod.rules.order import containers_to_sync
 from core.kubernetes.runtime.records import Container
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox
 
@@ -14,7 +14,7 @@ SLOW = SIDECAR | {"startupProbe": {"httpGet": {"port": 81}}}
 DEBUG = {"ephemeralContainers": [{"name": "debug", "image": IMAGE}]}
 
 
-def at(*containers: Container, inits: tuple = (FIRST, SECOND), **spec: object) -> Look:
+def at(*containers: Container, inits: tuple = (FIRST, SECOND), **spec: object) -> SyncContext:
     return look(pod(inits=list(inits), spec=spec), *containers, sandbox=sandbox())
 
 
@@ -44,5 +44,5 @@ def at(*containers: Container, inits: tuple = (FIRST, SECOND), **spec: object) -
         pytest.param(at(**DEBUG), ["debug", "first"], id="ephemeral-containers-wait-for-nobody"),
     ],
 )
-def test_whose_turn_it_is(seen: Look, names: list[str]) -> None:
-    assert [slot.name for slot in whose_turn(seen)] == names
+def test_whose_turn_it_is(seen: SyncContext, names: list[str]) -> None:
+    assert [slot.name for slot in containers_to_sync(seen)] == names

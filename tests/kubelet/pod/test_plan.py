@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.look import Look
-from core.kubernetes.kubelet.pod.plan import next_of
+from core.kubernetes.kubelet.pod.context import SyncContext
+from core.kubernetes.kubelet.pod.plan import next_action
 from core.kubernetes.runtime.records import Pull, Said
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
@@ -39,6 +39,6 @@ BACK_OFF = "wait 36 s, because backing off for 40s because container c has exite
         ),
     ],
 )
-def test_what_is_next(seen: Look, action: list[str]) -> None:
-    found = next_of(seen)
+def test_what_is_next(seen: SyncContext, action: list[str]) -> None:
+    found = next_action(seen)
     assert told([found] if found else []) == action

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.runtime.records import Container, Said
 from core.linux.kernel.state import TaskState
@@ -14,7 +14,9 @@ LIMIT = {"resources": {"limits": {"memory": "64Mi"}}}
 EXIT = {"cluster-viz.dev/exit-after": "200"}
 
 
-def running(*containers: Container, said: dict[str, Said] | None = None, now: float = NOW, **more: object) -> Look:
+def running(
+    *containers: Container, said: dict[str, Said] | None = None, now: float = NOW, **more: object
+) -> SyncContext:
     return look(pod(**more), *(containers or (container(),)), sandbox=sandbox(), said=said, now=now)
 
 
@@ -59,11 +61,11 @@ def running(*containers: Container, said: dict[str, Said] | None = None, now: fl
         ),
     ],
 )
-def test_what_is_done_under_a_running_process(seen: Look, steps: list[str]) -> None:
+def test_what_is_done_under_a_running_process(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 
-def probed(kind: str, success: bool, *, said: dict[str, Said] | None = None, grace: float | None = None) -> Look:
+def probed(kind: str, success: bool, *, said: dict[str, Said] | None = None, grace: float | None = None) -> SyncContext:
     """A container that has run for 100 s with one probe, whose latest check has just settled its result."""
     history = [[NOW * 1e6, "success" if success else "failure"]]
     report = {"first": (NOW - 100) * 1e6, "success": success, "history": history, "message": ""}
@@ -108,11 +110,13 @@ def probed(kind: str, success: bool, *, said: dict[str, Said] | None = None, gra
         ),
     ],
 )
-def test_what_follows_from_a_probe(seen: Look, steps: list[str]) -> None:
+def test_what_follows_from_a_probe(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 
-def ended(*, policy: str = "Always", image: str = "nginx:1.27", said: dict[str, Said] | None = None, **more) -> Look:
+def ended(
+    *, policy: str = "Always", image: str = "nginx:1.27", said: dict[str, Said] | None = None, **more
+) -> SyncContext:
     """A container that ended 5 s ago with code 1, after 95 s; its sidecar-less pod has another that runs."""
     two = [{"name": "c", "image": image}, {"name": "other", "image": "nginx:1.27"}]
     record = container(**{"ended": NOW - 5, "code": 1, "reported": True, "backoff": 10.0, **more})
@@ -162,7 +166,7 @@ def again(why: str) -> list[str]:
         pytest.param(ended(policy="Never", image="busybox"), [], id="changed-too-late"),
     ],
 )
-def test_what_becomes_of_a_container_that_has_ended(seen: Look, steps: list[str]) -> None:
+def test_what_becomes_of_a_container_that_has_ended(seen: SyncContext, steps: list[str]) -> None:
     assert told(plan(seen)) == steps
 
 

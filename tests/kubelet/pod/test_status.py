@@ -4,8 +4,8 @@ import pytest
 
 from core.kubernetes.kubelet.pod.actions import Wait
 from core.kubernetes.kubelet.pod.conditions import CONDITIONS
-from core.kubernetes.kubelet.pod.look import Look
-from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.context import SyncContext
+from core.kubernetes.kubelet.pod.rules.termination import termination_of
 from core.kubernetes.kubelet.pod.status import pod_status
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
@@ -18,14 +18,14 @@ INIT, SIDECAR = (
 )
 
 
-def at(*containers: Container, inits: tuple = (), two: bool = False, **spec: object) -> Look:
+def at(*containers: Container, inits: tuple = (), two: bool = False, **spec: object) -> SyncContext:
     body = {"containers": [MAIN, OTHER] if two else [MAIN], **spec}
     return look(pod(inits=list(inits), spec=body), *containers, sandbox=sandbox())
 
 
-def status_of(seen: Look, *waits: Wait) -> Obj:
-    runs = any(slot.runs(seen.now) for slot in seen.slots)
-    return pod_status(seen, waits, None if runs else end_of(seen))
+def status_of(seen: SyncContext, *waits: Wait) -> Obj:
+    runs = any(slot.runs(seen.now) for slot in seen.containers)
+    return pod_status(seen, waits, None if runs else termination_of(seen))
 
 
 @pytest.mark.parametrize(
@@ -62,11 +62,11 @@ def status_of(seen: Look, *waits: Wait) -> Obj:
         ),
     ],
 )
-def test_the_phase_is_what_the_containers_amount_to(seen: Look, phase: str) -> None:
+def test_the_phase_is_what_the_containers_amount_to(seen: SyncContext, phase: str) -> None:
     assert status_of(seen)["phase"] == phase
 
 
-def conditions(seen: Look) -> dict[str, tuple[str, str, str]]:
+def conditions(seen: SyncContext) -> dict[str, tuple[str, str, str]]:
     found = status_of(seen)["conditions"]
     return {each["type"]: (each["status"], each.get("reason", ""), each.get("message", "")) for each in found}
 
@@ -114,7 +114,7 @@ def conditions(seen: Look) -> dict[str, tuple[str, str, str]]:
         ),
     ],
 )
-def test_conditions_say_why(seen: Look, kind: str, told: tuple[str, str, str]) -> None:
+def test_conditions_say_why(seen: SyncContext, kind: str, told: tuple[str, str, str]) -> None:
     assert conditions(seen)[kind] == told
 
 
@@ -149,7 +149,7 @@ def test_conditions_of_others_stand_first() -> None:
         ),
     ],
 )
-def test_the_state_of_a_container(seen: Look, waits: tuple[Wait, ...], state: Obj, last: Obj) -> None:
+def test_the_state_of_a_container(seen: SyncContext, waits: tuple[Wait, ...], state: Obj, last: Obj) -> None:
     (found,) = status_of(seen, *waits)["containerStatuses"]
     assert found["state"] == state
     assert last.items() <= found["lastState"].get("terminated", {}).items()
@@ -172,7 +172,7 @@ def test_the_state_of_a_container(seen: Look, waits: tuple[Wait, ...], state: Ob
         ),
     ],
 )
-def test_whether_a_container_has_started_and_is_ready(seen: Look, group: str, flags: tuple[bool, bool]) -> None:
+def test_whether_a_container_has_started_and_is_ready(seen: SyncContext, group: str, flags: tuple[bool, bool]) -> None:
     (found,) = status_of(seen)[group]
     assert (found["started"], found["ready"]) == flags
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.resilience.baseline.plan import Plan, Template, spec_of
 from core.analysis.resilience.manifests.model import Document
 from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
-from core.kubernetes.kubelet.pod.files import NOT_SOURCES
+from core.kubernetes.kubelet.pod.mounts import NOT_SOURCES
 from core.lib.kube.hostpaths import DIRECTORIES, LOCAL_CLASSES, LOCAL_PATH
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.storage import (

@@ -1,7 +1,7 @@
 """The eviction manager: looks at what is used on the node, reports pressure, and ends a pod when nothing else helps.
 
 An eviction is noted on the pod's sandbox, so that a kubelet killed in the middle goes on with it; the pod's worker does
-the rest (`core/kubernetes/kubelet/pod/rules/end.py`). Reference: kubelet `eviction/eviction_manager.go`. Simplified: after
+the rest (`core/kubernetes/kubelet/pod/rules/termination.py`). Reference: kubelet `eviction/eviction_manager.go`. Simplified: after
 an eviction the real one looks again as soon as the pod is gone.
 """
 
@@ -11,19 +11,19 @@ from dataclasses import replace
 from core.kubernetes.client import Recorder
 from core.kubernetes.kubelet.admission import CRITICAL
 from core.kubernetes.kubelet.eviction import reasons, reclaiming
-from core.kubernetes.kubelet.eviction.outofmemory import victim_of
+from core.kubernetes.kubelet.eviction.oom import victim_of
 from core.kubernetes.kubelet.eviction.ranking import Candidate, ranked
 from core.kubernetes.kubelet.eviction.thresholds import (
-    EVERY,
     INODES,
+    MONITORING_INTERVAL,
     PODS_MEMORY,
     STORAGE,
-    Met,
-    first_of,
-    met_by,
+    MetThreshold,
+    most_urgent,
     observe,
+    thresholds_met,
 )
-from core.kubernetes.kubelet.stats import NEVER, NodeStats, at_worst, node_stats
+from core.kubernetes.kubelet.stats import NEVER, NodeStats, node_stats, peak_stats
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.oci import pid_of
 from core.kubernetes.runtime.records import Eviction, Pressures, Said, State
@@ -33,7 +33,7 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_static
 from core.linux.kernel.processes import OOM_KILLED
 
-REST = (3600.0, 600.0, 60.0)  # seconds for which it need not look, if it is sure
+IDLE_PERIODS = (3600.0, 600.0, 60.0)  # seconds for which it need not look, if it is sure
 PRECISION = 0.05  # seconds; of the moment at which memory runs out
 EVICTED = "Evicted"
 RECLAIMING = "Attempting to reclaim {resource}"
@@ -51,50 +51,50 @@ class EvictionManager:
         self.node = node
         self.pods = pods
 
-    def look(self, now: float) -> list[Obj]:
+    def synchronize(self, now: float) -> list[Obj]:
         """Do what is to be done now; answers the pods to which it was done."""
         self._catch_up_logs(now)
         stats = self._stats(now)
         candidates = list(self._candidates(stats, now))
         if not self._has_memory(stats):
-            return self._kill_one(candidates, stats, now)
-        met = self._note(met_by(stats, self.disk.settings), now)
-        greedy = [
-            (each.pod, why) for each in candidates if not is_static(each.pod) and (why := reasons.for_itself(each))
+            return self._oom_kill(candidates, stats, now)
+        met = self._record_pressure(thresholds_met(stats, self.disk.settings), now)
+        over_limit = [
+            (each.pod, why) for each in candidates if not is_static(each.pod) and (why := reasons.exceeded_limit(each))
         ]
-        for pod, why in greedy:
+        for pod, why in over_limit:
             self._evict(pod, Eviction(why), now)
-        if greedy or not met:
+        if over_limit or not met:
             self._collect_images(stats, now)
-            return [pod for pod, _ in greedy]
-        return self._reclaim(first_of(met), candidates, now)
+            return [pod for pod, _ in over_limit]
+        return self._reclaim(most_urgent(met), candidates, now)
 
-    def next_look(self, now: float) -> float | None:
+    def next_check(self, now: float) -> float | None:
         """Seconds until there may be something to do; None: only after a container's usage has changed."""
-        if self._is_calm(now, NEVER):
+        if self._is_safe_until(now, NEVER):
             return None
-        wait = EVERY - now % EVERY
-        for longer in REST:
-            if self._is_calm(now, now + wait + longer):
+        wait = MONITORING_INTERVAL - now % MONITORING_INTERVAL
+        for longer in IDLE_PERIODS:
+            if self._is_safe_until(now, now + wait + longer):
                 return wait + longer
-        return wait if self._has_memory(self._stats(now + wait)) else self._full_in(now, wait)
+        return wait if self._has_memory(self._stats(now + wait)) else self._time_to_oom(now, wait)
 
-    def _is_calm(self, now: float, until: float) -> bool:
+    def _is_safe_until(self, now: float, until: float) -> bool:
         """Whether nothing that runs now can have led to anything by then."""
-        worst = at_worst(self.disk, self.volumes, until)
+        worst = peak_stats(self.disk, self.volumes, until)
         settings = self.disk.settings
         if (
-            met_by(worst, settings)
-            or reclaiming.to_be_freed(worst.disk, *settings.image_gc)
+            thresholds_met(worst, settings)
+            or reclaiming.bytes_to_free(worst.disk, *settings.image_gc)
             or not self._has_memory(worst)
         ):
             return False
-        return not any(map(reasons.for_itself, self._candidates(worst, now)))
+        return not any(map(reasons.exceeded_limit, self._candidates(worst, now)))
 
     def _catch_up_logs(self, now: float) -> None:
         """Run the lazy processes of each Pod that would exceed a limit with full logs."""
-        for each in self._candidates(at_worst(self.disk, self.volumes, now), now):
-            for container in self.disk.containers.of_pod(str(key_of(each.pod))) if reasons.for_itself(each) else ():
+        for each in self._candidates(peak_stats(self.disk, self.volumes, now), now):
+            for container in self.disk.containers.of_pod(str(key_of(each.pod))) if reasons.exceeded_limit(each) else ():
                 self.runtime.tasks.running(container, now)
 
     def _stats(self, now: float) -> NodeStats:
@@ -105,7 +105,7 @@ class EvictionManager:
         pods = observe(PODS_MEMORY, stats, self.disk.settings)
         return stats.memory.available > 0 and pods.used <= pods.capacity
 
-    def _full_in(self, now: float, most: float) -> float:
+    def _time_to_oom(self, now: float, most: float) -> float:
         """Seconds until no memory is left, which is so `most` seconds from now."""
         least = 0.0
         while most - least > PRECISION:
@@ -124,7 +124,7 @@ class EvictionManager:
             used = {each.name: stats.containers[each.id] for each in running if each.pod_uid == uid}
             yield Candidate(pod, used, {name: size for name, size in stats.volumes.items() if f"/{uid}/" in name})
 
-    def _note(self, met: list[Met], now: float) -> list[Met]:
+    def _record_pressure(self, met: list[MetThreshold], now: float) -> list[MetThreshold]:
         """Record the pressures, which the node reports for some time. Return the thresholds whose grace period is over."""
         known = self.disk.note(Pressures) or Pressures({})
         soft = [each.threshold.signal for each in met if each.threshold.grace is not None]
@@ -135,28 +135,30 @@ class EvictionManager:
 
     def _collect_images(self, stats: NodeStats, now: float) -> None:
         """Long before anybody has to go, images that nobody uses do, down to the low threshold."""
-        if wanted := reclaiming.to_be_freed(stats.disk, *self.disk.settings.image_gc):
+        if wanted := reclaiming.bytes_to_free(stats.disk, *self.disk.settings.image_gc):
             reclaiming.remove_unused_images(self.runtime, now, wanted)
 
-    def _reclaim(self, met: Met, candidates: list[Candidate], now: float) -> list[Obj]:
+    def _reclaim(self, met: MetThreshold, candidates: list[Candidate], now: float) -> list[Obj]:
         """Take back what nobody uses; if that is not enough, evict the first who may go."""
         resource = met.threshold.resource
         self.events.warning(self.node, "EvictionThresholdMet", RECLAIMING.format(resource=resource))
-        if resource in (STORAGE, INODES) and self._has_cleaned(now):
+        if resource in (STORAGE, INODES) and self._reclaim_disk(now):
             return []
         grace = 0 if met.threshold.grace is None else self.disk.settings.eviction_pod_grace
         for each in ranked(candidates, resource):
             if each.priority < CRITICAL and not is_static(each.pod):
-                self._evict(each.pod, Eviction(reasons.for_others(met, each), is_disruption=True, grace=grace), now)
+                self._evict(
+                    each.pod, Eviction(reasons.eviction_message(met, each), is_disruption=True, grace=grace), now
+                )
                 return [each.pod]
         return []
 
-    def _has_cleaned(self, now: float) -> bool:
+    def _reclaim_disk(self, now: float) -> bool:
         """Whether deleting dead containers and unused images is enough."""
         living = {pod["metadata"]["uid"] for pod in self.pods()}
         reclaiming.remove_dead_containers(self.runtime, living, now)
         reclaiming.remove_unused_images(self.runtime, now)
-        return not met_by(self._stats(now), self.disk.settings)
+        return not thresholds_met(self._stats(now), self.disk.settings)
 
     def _evict(self, pod: Obj, eviction: Eviction, now: float) -> None:
         """From now on the pod's worker ends it."""
@@ -166,7 +168,7 @@ class EvictionManager:
         sandbox = self.disk.sandboxes.of_pod(str(key_of(pod)))[-1]
         self.disk.sandboxes.put(replace(sandbox, evicted=eviction, said={**sandbox.said, EVICTED: Said(now)}))
 
-    def _kill_one(self, candidates: list[Candidate], stats: NodeStats, now: float) -> list[Obj]:
+    def _oom_kill(self, candidates: list[Candidate], stats: NodeStats, now: float) -> list[Obj]:
         """The kernel finds no free page."""
         found = victim_of(candidates, self.disk, stats, now)
         if found is None:

@@ -4,7 +4,7 @@ Reference: kubelet `eviction/helpers.go` (evictionMessage).
 """
 
 from core.kubernetes.kubelet.eviction.ranking import Candidate, used_of
-from core.kubernetes.kubelet.eviction.thresholds import PIDS, STORAGE, Met
+from core.kubernetes.kubelet.eviction.thresholds import PIDS, STORAGE, MetThreshold
 from core.lib.kube.pods import containers_of, resources_of, serving_containers
 from core.lib.kube.quantities import whole, write, write_size
 
@@ -15,9 +15,9 @@ OVER_LIMIT = 'Container {name} exceeded its local ephemeral storage limit "{limi
 POD_OVER_LIMIT = "Pod ephemeral local storage usage exceeds the total limit of containers {limit}. "
 
 
-def for_others(met: Met, candidate: Candidate) -> str:
+def eviction_message(met: MetThreshold, candidate: Candidate) -> str:
     """The node was low on something, and which containers of the pod used more of it than they requested."""
-    resource, (least, available) = met.threshold.resource, met.words
+    resource, (least, available) = met.threshold.resource, met.quantities
     text = LOW.format(resource=resource, least=least, available=available)
     for container in containers_of(candidate.pod["spec"]):
         usage = candidate.containers.get(container["name"])
@@ -28,7 +28,7 @@ def for_others(met: Met, candidate: Candidate) -> str:
     return text
 
 
-def for_itself(candidate: Candidate) -> str:
+def exceeded_limit(candidate: Candidate) -> str:
     """It fills more of the disk than its own limits allow, whether the node is short or not; empty if it does not."""
     spec, sizes = candidate.pod["spec"], {key.rpartition("/")[2]: size for key, size in candidate.volumes.items()}
     for volume in spec.get("volumes") or ():

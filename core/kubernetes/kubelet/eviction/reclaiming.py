@@ -31,7 +31,7 @@ def remove_unused_images(runtime: Runtime, now: float, least: int = 0) -> None:
             freed += image.size
 
 
-def to_be_freed(disk: Amount, low: int, high: int) -> int:
+def bytes_to_free(disk: Amount, low: int, high: int) -> int:
     """Bytes that are too many: nothing below the high threshold, then all above the low one."""
     percent = 100 - disk.available * 100 // disk.capacity
     return disk.used - disk.capacity * low // 100 if percent >= high and high < 100 else 0

@@ -13,7 +13,7 @@ from core.kubernetes.runtime.systemd.records import Settings
 from core.lib.kube.quantities import count, parse, whole, write, write_size
 
 MEMORY, STORAGE, INODES, PIDS = "memory", "ephemeral-storage", "inodes", "pids"
-EVERY = 10.0  # seconds; the kubelet's monitoring interval
+MONITORING_INTERVAL = 10.0  # seconds; the kubelet's monitoring interval
 NODE_MEMORY, PODS_MEMORY, NODEFS = "memory.available", "allocatableMemory.available", "nodefs.available"
 SIGNALS = {
     NODE_MEMORY: MEMORY,
@@ -99,7 +99,7 @@ def allocatable(capacity: Mapping[str, str], settings: Settings) -> dict[str, st
     return result
 
 
-class Met(NamedTuple):
+class MetThreshold(NamedTuple):
     """A threshold that is met, and by what: `available` is less than `least`."""
 
     threshold: Threshold
@@ -107,21 +107,21 @@ class Met(NamedTuple):
     available: int
 
     @property
-    def words(self) -> tuple[str, str]:
+    def quantities(self) -> tuple[str, str]:
         """Both as quantities."""
         if self.threshold.resource in (MEMORY, STORAGE):
             return write_size(self.least), write_size(self.available)
         return write(Decimal(self.least)), write(Decimal(self.available))
 
 
-def met_by(stats: NodeStats, settings: Settings) -> list[Met]:
+def thresholds_met(stats: NodeStats, settings: Settings) -> list[MetThreshold]:
     """All that are met."""
     observed = ((each, observe(each.signal, stats, settings)) for each in thresholds_of(settings))
-    found = (Met(each, amount_of(each.least, amount.capacity), amount.available) for each, amount in observed)
+    found = (MetThreshold(each, amount_of(each.least, amount.capacity), amount.available) for each, amount in observed)
     return [met for met in found if met.available < met.least]
 
 
-def first_of(met: Iterable[Met]) -> Met:
+def most_urgent(met: Iterable[MetThreshold]) -> MetThreshold:
     """Which of them is seen to: memory goes before all others."""
     return min(met, key=lambda each: each.threshold.resource != MEMORY)
 

@@ -149,7 +149,7 @@ class StopContainer:
 
 
 @dataclass(frozen=True, slots=True)
-class Tell:
+class EmitEvent:
     """Say something as an Event: about a container, or about the pod if none is named.
 
     topic, at   for what is to be told once: of which kind it is, and when it happened
@@ -193,4 +193,4 @@ RuntimeAction = (
 )
 """What changes something on the node."""
 
-Action = RuntimeAction | Tell | Wait
+Action = RuntimeAction | EmitEvent | Wait

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from core.kubernetes.kubelet.pod.assumed_ports import undeclared_probe_ports
-from core.kubernetes.kubelet.pod.look import Look, Slot
+from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
 from core.kubernetes.kubelet.pod.pull_secrets import logins_for
 from core.kubernetes.kubelet.pod.security import APPARMOR_ANNOTATION, lacks_runtime_handler
 from core.kubernetes.kubelet.sysctls import refuse_sysctls, value_error
@@ -28,21 +28,21 @@ UNDECLARED_PORT = (
 )
 
 
-def assumptions(look: Look, slot: Slot, config: Config) -> Iterator[str]:
+def assumptions(sync: SyncContext, info: ContainerInfo, config: Config) -> Iterator[str]:
     """Yield the message of each Event."""
     image = container_image(config)
-    probed = [] if "ports" in image.application else undeclared_probe_ports(slot.spec, config.env)
+    probed = [] if "ports" in image.application else undeclared_probe_ports(info.spec, config.env)
     yield from (UNDECLARED_PORT.format(port=port, image=config.image) for port in probed if port in config.ports)
-    profile = annotations_of(look.pod).get(APPARMOR_ANNOTATION + slot.name, "")
+    profile = annotations_of(sync.pod).get(APPARMOR_ANNOTATION + info.name, "")
     is_needed = {
         CLOSED_PROBE_PORTS: any(port not in config.ports for port in probed),
-        CONTAINER_SETUP: config.cwd and not slot.spec["workingDir"].startswith("/"),
-        SYSCTLS: refuse_sysctls(look.pod, look.settings.unsafe_sysctls) or value_error(look.pod),
-        RUNTIME_HANDLERS: lacks_runtime_handler(look),
+        CONTAINER_SETUP: config.cwd and not info.spec["workingDir"].startswith("/"),
+        SYSCTLS: refuse_sysctls(sync.pod, sync.settings.unsafe_sysctls) or value_error(sync.pod),
+        RUNTIME_HANDLERS: lacks_runtime_handler(sync),
         APPARMOR_ANNOTATIONS: profile.startswith("localhost/") and not (config.security or DEFAULT_SECURITY).apparmor,
         IMAGE_CONTENTS: not image.known
         and not all(may_have_command(each, image.program) for each in config.command[:1]),
         IMAGE_NAMES: not image.known
-        and is_refused_by_name(config.image, logins_for(config.image, look.pod, look.find)),
+        and is_refused_by_name(config.image, logins_for(config.image, sync.pod, sync.find)),
     }
-    yield from (leniency.notice for leniency, needed in is_needed.items() if needed and look.allows(leniency))
+    yield from (leniency.notice for leniency, needed in is_needed.items() if needed and sync.allows(leniency))

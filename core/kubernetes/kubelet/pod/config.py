@@ -7,15 +7,15 @@ from dataclasses import replace
 from posixpath import normpath
 from typing import Any
 
-from core.kubernetes.kubelet.environment import ConfigError, expand, given_variables, linked_services, own_variables
-from core.kubernetes.kubelet.eviction.outofmemory import adjustment
+from core.kubernetes.kubelet.environment import ConfigError, default_variables, expand, linked_services, own_variables
+from core.kubernetes.kubelet.eviction.oom import oom_score_adjust
 from core.kubernetes.kubelet.node import internal_ip
 from core.kubernetes.kubelet.pod.assumed_ports import any_port_except, assumed_ports
-from core.kubernetes.kubelet.pod.files import mounts_of
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot, policy_of
-from core.kubernetes.kubelet.pod.refusals import Refused, check_built_image, check_paths, check_security, security_of
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext, restart_policy
+from core.kubernetes.kubelet.pod.mounts import mounts_of
 from core.kubernetes.kubelet.pod.resizing import limits_for, resize_error
 from core.kubernetes.kubelet.pod.security import security_for
+from core.kubernetes.kubelet.pod.validation import Refused, check_built_image, check_paths, check_security, security_of
 from core.kubernetes.runtime.accounts import user_of
 from core.kubernetes.runtime.annotations import settings_of, settings_of_image
 from core.kubernetes.runtime.built.images import container_image, effective_manifest, find_image
@@ -30,12 +30,12 @@ from core.linux.network.pod_files import hostname_of, hosts_file, resolv_conf
 NO_TARGET = "unable to find target container {name}"
 
 
-def config_of(look: Look, slot: Slot) -> Config:
+def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
     """The container as it is asked for now. Raises Refused; the image must be one that exists."""
-    pod, spec = look.pod, slot.spec
+    pod, spec = sync.pod, info.spec
     try:
-        description = find_description(spec["image"], look.find, look.find_shared)
-        stored = look.images.get(full_name(spec["image"]))
+        description = find_description(spec["image"], sync.find, sync.find_shared)
+        stored = sync.images.get(full_name(spec["image"]))
         manifest = effective_manifest(stored.manifest if stored else "", description)
         image = find_image(spec["image"], description, manifest)
     except PullError as error:
@@ -44,11 +44,11 @@ def config_of(look: Look, slot: Slot) -> Config:
     if manifest:
         check_built_image(pod, spec, image)
     context, host_network = security_of(pod, spec), bool(pod["spec"].get("hostNetwork"))
-    host = look.node if host_network else hostname_of(pod, look.settings.cluster_domain)
-    links = links_of(linked_services(pod, look.services()))
-    given, ip = given_variables(host, links), look.sandbox.ip if look.sandbox is not None else ""
+    host = sync.node if host_network else hostname_of(pod, sync.settings.cluster_domain)
+    links = links_of(linked_services(pod, sync.services()))
+    given, ip = default_variables(host, links), sync.sandbox.ip if sync.sandbox is not None else ""
     try:
-        env = own_variables(pod, spec, look.find, given, ip, internal_ip(look.node), look.settings)
+        env = own_variables(pod, spec, sync.find, given, ip, internal_ip(sync.node), sync.settings)
     except ConfigError as error:
         raise Refused(str(error)) from None
     variables = {**given, **env}
@@ -62,80 +62,80 @@ def config_of(look: Look, slot: Slot) -> Config:
         env=env,
         services=links,
         hostname=host,
-        cwd=_working_directory(look, spec["workingDir"]) if spec.get("workingDir") else "",
+        cwd=_working_directory(sync, spec["workingDir"]) if spec.get("workingDir") else "",
         read_only=bool(context.get("readOnlyRootFilesystem")),
         user=user_of(image, context) or ROOT,
-        security=security_for(look, spec),
+        security=security_for(sync, spec),
         stdin=spec.get("stdin", False),
         stdin_once=spec.get("stdinOnce", False),
         tty=spec.get("tty", False),
-        completes=_completes(look, slot),
-        is_batch=slot.kind is Kind.INIT or (slot.kind is Kind.MAIN and _belongs_to_job(pod)),
+        completes=_completes(sync, info),
+        is_batch=info.kind is Kind.INIT or (info.kind is Kind.MAIN and _belongs_to_job(pod)),
         message_path=normpath(spec.get("terminationMessagePath") or TERMINATION_LOG),
         message_from_log=spec.get("terminationMessagePolicy") == "FallbackToLogsOnError",
-        ports=assumed_ports(look, slot, env, image),
-        any_port_except=any_port_except(look, slot, image),
+        ports=assumed_ports(sync, info, env, image),
+        any_port_except=any_port_except(sync, info, image),
         host_network=host_network,
         shares_pids=bool(pod["spec"].get("shareProcessNamespace")),
-        pid_target=_pid_target(look, spec),
-        volume_mounts=mounts_of(look, spec, variables),
-        hosts=hosts_file(pod, ip, look.settings.cluster_domain),
-        resolv_conf=_resolv_conf(look),
-        oom_score_adj=adjustment(pod, slot.name, counts_of(look.node)["memory"]),
-        **_changeable(look, slot, image),
+        pid_target=_pid_target(sync, spec),
+        volume_mounts=mounts_of(sync, spec, variables),
+        hosts=hosts_file(pod, ip, sync.settings.cluster_domain),
+        resolv_conf=_resolv_conf(sync),
+        oom_score_adj=oom_score_adjust(pod, info.name, counts_of(sync.node)["memory"]),
+        **_mutable_fields(sync, info, image),
     )
 
 
-def _working_directory(look: Look, path: str) -> str:
-    if not path.startswith("/") and look.allows(CONTAINER_SETUP):
+def _working_directory(sync: SyncContext, path: str) -> str:
+    if not path.startswith("/") and sync.allows(CONTAINER_SETUP):
         path = f"/{path}"
     return normpath(path).replace("//", "/")
 
 
-def _resolv_conf(look: Look) -> str:
+def _resolv_conf(sync: SyncContext) -> str:
     """The file belongs to the sandbox, so a container that restarts gets the same one."""
-    for slot in look.slots:
-        if slot.record is not None and look.is_current(slot.record) and slot.record.config.resolv_conf:
-            return slot.record.config.resolv_conf
-    return resolv_conf(look.pod, look.settings.cluster_dns, look.settings.cluster_domain, look.resolv_conf)
+    for info in sync.containers:
+        if info.record is not None and sync.is_current(info.record) and info.record.config.resolv_conf:
+            return info.record.config.resolv_conf
+    return resolv_conf(sync.pod, sync.settings.cluster_dns, sync.settings.cluster_domain, sync.resolv_conf)
 
 
-def updated(config: Config, look: Look, slot: Slot) -> Config:
+def updated_config(config: Config, sync: SyncContext, info: ContainerInfo) -> Config:
     """`config` with what may change while the process runs as the pod has it now."""
-    wanted = _changeable(look, slot, container_image(config))
-    if resize_error(look):
+    wanted = _mutable_fields(sync, info, container_image(config))
+    if resize_error(sync):
         wanted = {"settings": wanted["settings"]}
     is_same = all(getattr(config, name) == value for name, value in wanted.items())
     return config if is_same else replace(config, **wanted)
 
 
-def _completes(look: Look, slot: Slot) -> bool:
+def _completes(sync: SyncContext, info: ContainerInfo) -> bool:
     """Whether an end is expected of the container."""
-    if slot.kind is Kind.EPHEMERAL:
-        return not slot.spec.get("stdin", False)
-    return slot.kind is Kind.INIT or (slot.kind is Kind.MAIN and policy_of(look, slot) != "Always")
+    if info.kind is Kind.EPHEMERAL:
+        return not info.spec.get("stdin", False)
+    return info.kind is Kind.INIT or (info.kind is Kind.MAIN and restart_policy(sync, info) != "Always")
 
 
 def _belongs_to_job(pod: Obj) -> bool:
     return (controller_of(pod) or {}).get("kind") == "Job"
 
 
-def _changeable(look: Look, slot: Slot, image: Image) -> dict[str, Any]:
+def _mutable_fields(sync: SyncContext, info: ContainerInfo, image: Image) -> dict[str, Any]:
     """What may change while the process runs, under the names of `Config`."""
-    limits = limits_for(look.pod["spec"], slot.spec)
+    limits = limits_for(sync.pod["spec"], info.spec)
     return {
         "cpu_request": limits.cpu_request,
         "cpu_limit": limits.cpu_limit,
         "memory_limit": limits.memory_limit,
-        "settings": settings_of_image(image.application) | settings_of(annotations_of(look.pod), slot.name),
+        "settings": settings_of_image(image.application) | settings_of(annotations_of(sync.pod), info.name),
     }
 
 
-def _pid_target(look: Look, container: Obj) -> str:
+def _pid_target(sync: SyncContext, container: Obj) -> str:
     """The id of the container whose processes an ephemeral container sees. Raises Refused."""
-    if not (name := container.get("targetContainerName")) or look.pod["spec"].get("shareProcessNamespace"):
+    if not (name := container.get("targetContainerName")) or sync.pod["spec"].get("shareProcessNamespace"):
         return ""
-    target = next((slot.record for slot in look.slots if slot.name == name and slot.runs(look.now)), None)
+    target = next((info.record for info in sync.containers if info.name == name and info.runs(sync.now)), None)
     if target is None:
         raise Refused(NO_TARGET.format(name=name))
     return target.id

@@ -3,8 +3,8 @@
 Reference: kubelet `kubelet_pods.go` (convertToAPIContainerStatuses).
 """
 
-from core.kubernetes.kubelet.pod.look import Kind
-from core.kubernetes.kubelet.pod.standing import ContainerFacts
+from core.kubernetes.kubelet.pod.container_facts import ContainerFacts
+from core.kubernetes.kubelet.pod.context import Kind
 from core.kubernetes.runtime.records import Container, State
 from core.lib.kube.objects import Obj
 from core.lib.kube.times import timestamp
@@ -14,20 +14,20 @@ NOT_LOCATED = "The container could not be located when the pod was terminated"
 WAS_RUNNING = "The container could not be located when the pod was deleted.  The container used to be Running"
 
 
-def container_status(standing: ContainerFacts, *, has_inits: bool = False) -> Obj:
+def container_status(facts: ContainerFacts, *, has_inits: bool = False) -> Obj:
     """`has_inits`: the pod has init containers, so every container that has not started waits as PodInitializing."""
-    slot, record = standing.slot, standing.slot.record
-    spec, is_ephemeral = slot.spec, slot.kind is Kind.EPHEMERAL
-    status: Obj = {"name": slot.name}
-    status["state"], status["lastState"] = _states(standing, POD_INITIALIZING if has_inits else CONTAINER_CREATING)
-    status["ready"] = standing.ready and not is_ephemeral
+    info, record = facts.info, facts.info.record
+    spec, is_ephemeral = info.spec, info.kind is Kind.EPHEMERAL
+    status: Obj = {"name": info.name}
+    status["state"], status["lastState"] = _states(facts, POD_INITIALIZING if has_inits else CONTAINER_CREATING)
+    status["ready"] = facts.ready and not is_ephemeral
     status["restartCount"] = record.attempt if record else 0
     status["image"] = record.image if record else spec["image"]
     status["imageID"] = record.image_id if record else ""
     if record:
         status["containerID"] = f"containerd://{record.id}"
     if not is_ephemeral:
-        status["started"] = standing.started
+        status["started"] = facts.started
     resources = spec.get("resources") or {}
     if record:
         if "requests" in resources:
@@ -50,17 +50,17 @@ def unknown_status(status: Obj, image: str) -> Obj:
     return result
 
 
-def _states(standing: ContainerFacts, default_reason: str) -> tuple[Obj, Obj]:
+def _states(facts: ContainerFacts, default_reason: str) -> tuple[Obj, Obj]:
     """The present state, and the last one before it that was an end."""
-    record, previous = standing.slot.record, standing.slot.previous
+    record, previous = facts.info.record, facts.info.previous
     last = _terminated(previous) if previous else {}
     if record is None:
-        reason, message = standing.waiting or (default_reason, "")
+        reason, message = facts.waiting or (default_reason, "")
         return _waiting(reason, message), last
-    if standing.state is State.EXITED:
+    if facts.state is State.EXITED:
         ended = _terminated(record)
-        return (ended, last) if standing.waiting is None else (_waiting(*standing.waiting), ended)
-    if standing.state is State.RUNNING and record.started_at is not None:
+        return (ended, last) if facts.waiting is None else (_waiting(*facts.waiting), ended)
+    if facts.state is State.RUNNING and record.started_at is not None:
         return {"running": {"startedAt": timestamp(record.started_at)}}, last
     return _waiting(default_reason), last
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Look, Slot
-from core.kubernetes.kubelet.pod.refusals import CREATE_ERROR, Refused
-from core.kubernetes.kubelet.pod.rules.images import fetch
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
+from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
+from core.kubernetes.kubelet.pod.rules.images import ensure_image
+from core.kubernetes.kubelet.pod.validation import CREATE_ERROR, Refused
 from core.kubernetes.runtime.built.images import find_image
 from core.kubernetes.runtime.images import PullError, find_description, full_name
 from core.kubernetes.runtime.volume_mounts import IMAGE, VolumeMount
@@ -15,26 +15,28 @@ from core.lib.kube.objects import Obj
 UNKNOWN = "cluster-viz: the files of the image {image} are unknown; build or describe it to use it as a volume"
 
 
-def fetch_volumes(look: Look, slot: Slot, why: str) -> Iterator[Action]:
+def pull_volumes(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[Action]:
     """Yield nothing once the images that a container mounts are on the node."""
-    mounted = {each["name"] for each in slot.spec.get("volumeMounts") or ()}
-    for volume in look.pod["spec"].get("volumes") or ():
+    mounted = {each["name"] for each in info.spec.get("volumeMounts") or ()}
+    for volume in sync.pod["spec"].get("volumes") or ():
         if IMAGE not in volume or volume["name"] not in mounted:
             continue
         source = volume[IMAGE]
         spec = {"image": source.get("reference", ""), "imagePullPolicy": source.get("pullPolicy")}
-        if actions := list(fetch(look, Slot({"name": f"{slot.name}/{volume['name']}", **spec}, slot.kind), why)):
-            yield from (_about(action, slot.name) for action in actions)
+        if actions := list(
+            ensure_image(sync, ContainerInfo({"name": f"{info.name}/{volume['name']}", **spec}, info.kind), why)
+        ):
+            yield from (_about(action, info.name) for action in actions)
             return
 
 
-def image_mount(look: Look, volume: Obj, path: str) -> VolumeMount:
+def image_mount(sync: SyncContext, volume: Obj, path: str) -> VolumeMount:
     """Return the mount of a pulled image. Raises Refused."""
     reference = volume[IMAGE].get("reference", "")
     try:
         stored, description = (
-            look.images.get(full_name(reference)),
-            find_description(reference, look.find, look.find_shared),
+            sync.images.get(full_name(reference)),
+            find_description(reference, sync.find, sync.find_shared),
         )
         source = {"reference": reference, "description": description, "manifest": stored.manifest if stored else ""}
         is_known = find_image(**source).known
@@ -47,4 +49,4 @@ def image_mount(look: Look, volume: Obj, path: str) -> VolumeMount:
 
 def _about(action: Action, container: str) -> Action:
     """Events and the status name the container that waits for the volume."""
-    return replace(action, container=container) if isinstance(action, Tell | Wait) and action.container else action
+    return replace(action, container=container) if isinstance(action, EmitEvent | Wait) and action.container else action

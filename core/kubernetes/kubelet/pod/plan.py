@@ -2,52 +2,52 @@
 
 A plan is what can be done now, or, when that is nothing, what is waited for. Doing a step changes what the next one needs
 (one container's image may be the next one's as well), so a plan goes no further than one container: then it is time for
-another look. So reading it is harmless, at any moment and by anybody: the page shows it (`next_of`).
+another look. So reading it is harmless, at any moment and by anybody: the page shows it (`next_action`).
 """
 
 from collections.abc import Callable, Iterator
 from math import inf
 
-from core.kubernetes.kubelet.pod.actions import Action, RuntimeAction, StopSandbox, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Look, Slot
-from core.kubernetes.kubelet.pod.rules.attachment import attach
-from core.kubernetes.kubelet.pod.rules.end import End, end_of, expires_at
-from core.kubernetes.kubelet.pod.rules.hooks import interrupted_hooks, is_held
-from core.kubernetes.kubelet.pod.rules.order import whose_turn
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, RuntimeAction, StopSandbox, Wait
+from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
+from core.kubernetes.kubelet.pod.rules.attachment import wait_for_attach
+from core.kubernetes.kubelet.pod.rules.hooks import awaits_post_start, interrupted_hooks
+from core.kubernetes.kubelet.pod.rules.order import containers_to_sync
 from core.kubernetes.kubelet.pod.rules.restart import restart
-from core.kubernetes.kubelet.pod.rules.running import attend, notices
-from core.kubernetes.kubelet.pod.rules.sandbox import prepare
+from core.kubernetes.kubelet.pod.rules.running import notices, sync_running
+from core.kubernetes.kubelet.pod.rules.sandbox import ensure_sandbox
 from core.kubernetes.kubelet.pod.rules.start import create
 from core.kubernetes.kubelet.pod.rules.stop import stop_all
-from core.kubernetes.kubelet.pod.rules.volumes import mount, write
+from core.kubernetes.kubelet.pod.rules.termination import Termination, expires_at, termination_of
+from core.kubernetes.kubelet.pod.rules.volumes import check_mounts, write_volumes
 from core.kubernetes.runtime.records import State
 from core.lib.language import noted
 
 
-def plan(look: Look) -> list[Action]:
+def plan(sync: SyncContext) -> list[Action]:
     """The next actions; only Waits if there is nothing to be done now."""
-    if told := [*notices(look), *interrupted_hooks(look)]:
-        return told
-    end = end_of(look)
+    if events := [*notices(sync), *interrupted_hooks(sync)]:
+        return events
+    end = termination_of(sync)
     if end is not None:
-        return list(_finish(look, end))
-    expires = expires_at(look)
+        return list(_terminate(sync, end))
+    expires = expires_at(sync)
     waits: list[Action] = [] if expires is None else [Wait(expires, noted("the Pod reaches activeDeadlineSeconds"))]
-    for rule in (attach, mount):
-        if actions := list(rule(look)):
+    for rule in (wait_for_attach, check_mounts):
+        if actions := list(rule(sync)):
             return actions + waits
-    written = list(write(look))
+    written = list(write_volumes(sync))
     if has_work(written):
         return written
     waits += written
-    if actions := list(prepare(look)):
+    if actions := list(ensure_sandbox(sync)):
         return actions + waits
-    for slot in whose_turn(look):
-        actions = list(_rule_of(look, slot)(look, slot))
+    for info in containers_to_sync(sync):
+        actions = list(_rule_of(sync, info)(sync, info))
         if has_work(actions):
             return actions
         waits += actions
-        if is_held(slot):
+        if awaits_post_start(info):
             break
     return waits
 
@@ -57,29 +57,29 @@ def has_work(actions: list[Action]) -> bool:
     return any(not isinstance(action, Wait) for action in actions)
 
 
-def next_of(look: Look) -> RuntimeAction | Wait | None:
+def next_action(sync: SyncContext) -> RuntimeAction | Wait | None:
     """What is done first, or, if there is nothing to do, what is waited for first; None when all is as the spec wants it."""
     return min(
-        (action for action in plan(look) if not isinstance(action, Tell)),
+        (action for action in plan(sync) if not isinstance(action, EmitEvent)),
         key=lambda action: (action.until or inf) if isinstance(action, Wait) else 0.0,
         default=None,
     )
 
 
-def _rule_of(look: Look, slot: Slot) -> Callable[[Look, Slot], Iterator[Action]]:
+def _rule_of(sync: SyncContext, info: ContainerInfo) -> Callable[[SyncContext, ContainerInfo], Iterator[Action]]:
     """By how far the container's newest attempt has come."""
-    if slot.record is None:
+    if info.record is None:
         return create
-    return restart if slot.state(look.now) is State.EXITED else attend
+    return restart if info.state(sync.now) is State.EXITED else sync_running
 
 
-def _finish(look: Look, end: End) -> Iterator[Action]:
+def _terminate(sync: SyncContext, end: Termination) -> Iterator[Action]:
     """Stop what runs, then take the sandbox down."""
-    if end.failure is not None and not look.has_said(end.failure[0], 0.0):
-        yield Tell("Normal", *end.failure, topic=end.failure[0])
-    stopping = list(stop_all(look, end.grace, end.why))
+    if end.failure is not None and not sync.has_event(end.failure[0], 0.0):
+        yield EmitEvent("Normal", *end.failure, topic=end.failure[0])
+    stopping = list(stop_all(sync, end.grace, end.why))
     yield from stopping
     if stopping:
         return
-    if look.sandbox is not None and look.sandbox.stopped_at is None:
+    if sync.sandbox is not None and sync.sandbox.stopped_at is None:
         yield StopSandbox(end.why)

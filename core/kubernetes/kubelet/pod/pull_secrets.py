@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from fnmatch import fnmatchcase
 
-from core.kubernetes.kubelet.pod.look import Find
+from core.kubernetes.kubelet.pod.context import Find
 from core.kubernetes.runtime.images import full_name
 from core.kubernetes.runtime.references import DOCKER_HUB, OLD_DOCKER_HUB
 from core.lib.kube.objects import Obj

@@ -6,7 +6,7 @@ Reference: kubelet `kuberuntime_manager.go` (computePodResizeAction, doPodResize
 from dataclasses import replace
 
 from core.kubernetes.kubelet.pod.allocation import POD_LEVEL, Resources, resources_in
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cgroups import Limits, applied_limits, limits_of
 from core.kubernetes.runtime.records import Container
@@ -26,41 +26,41 @@ def limits_for(spec: Obj, container: Obj) -> Limits:
     return replace(own, cpu_limit=own.cpu_limit or pod.cpu_limit, memory_limit=own.memory_limit or pod.memory_limit)
 
 
-def needs_restart(look: Look, slot: Slot) -> bool:
+def needs_restart(sync: SyncContext, info: ContainerInfo) -> bool:
     """Return whether the resize in progress changes a resource whose `resizePolicy` is RestartContainer."""
-    if look.applied is None or slot.record is None or slot.kind is Kind.INIT:
+    if sync.applied is None or info.record is None or info.kind is Kind.INIT:
         return False
-    old, new = slot.record.config, limits_for(look.pod["spec"], slot.spec)
-    memory_request = limits_of({"resources": look.applied.get(slot.name)}).memory_request
+    old, new = info.record.config, limits_for(sync.pod["spec"], info.spec)
+    memory_request = limits_of({"resources": sync.applied.get(info.name)}).memory_request
     changed = {
         "cpu": (old.cpu_request, old.cpu_limit) != (new.cpu_request, new.cpu_limit),
         "memory": (memory_request, old.memory_limit) != (new.memory_request, new.memory_limit),
     }
-    policies = slot.spec.get("resizePolicy") or ()
+    policies = info.spec.get("resizePolicy") or ()
     return any(changed[each["resourceName"]] for each in policies if each["restartPolicy"] == "RestartContainer")
 
 
-def resize_error(look: Look) -> str:
+def resize_error(sync: SyncContext) -> str:
     """Return why the resize in progress cannot be applied now, or an empty string."""
-    if look.applied is None:
+    if sync.applied is None:
         return ""
     errors = []
-    for slot in look.slots:
-        limit = limits_for(look.pod["spec"], slot.spec).memory_limit
-        if slot.record is None or not limit or limit == slot.record.config.memory_limit or needs_restart(look, slot):
+    for info in sync.containers:
+        limit = limits_for(sync.pod["spec"], info.spec).memory_limit
+        if info.record is None or not limit or limit == info.record.config.memory_limit or needs_restart(sync, info):
             continue
-        if (used := usage(slot.record, look.now).memory_bytes) >= limit + _assumed_bytes(slot.record):
-            errors.append(BELOW_USAGE.format(name=slot.name, limit=limit, used=used))
+        if (used := usage(info.record, sync.now).memory_bytes) >= limit + _assumed_bytes(info.record):
+            errors.append(BELOW_USAGE.format(name=info.name, limit=limit, used=used))
     listed = f"[{', '.join(errors)}]" if len(errors) > 1 else "".join(errors)
     return listed and f"cannot decrease memory limits: {listed}"
 
 
-def still_applied(look: Look) -> Resources | None:
+def still_applied(sync: SyncContext) -> Resources | None:
     """Return the resources that are in effect, or None if every running container has the allocated ones."""
-    outdated = [slot.name for slot in look.slots if _is_outdated(look, slot)]
-    if look.applied is None or not outdated:
+    outdated = [info.name for info in sync.containers if _is_outdated(sync, info)]
+    if sync.applied is None or not outdated:
         return None
-    return resources_in(look.pod["spec"]) | {name: look.applied.get(name, {}) for name in (*outdated, POD_LEVEL)}
+    return resources_in(sync.pod["spec"]) | {name: sync.applied.get(name, {}) for name in (*outdated, POD_LEVEL)}
 
 
 def _assumed_bytes(container: Container) -> float:
@@ -70,8 +70,8 @@ def _assumed_bytes(container: Container) -> float:
     return sum(each.memory_mib for each in container.task.processes if RUNNING in each.state) * MIB
 
 
-def _is_outdated(look: Look, slot: Slot) -> bool:
-    if slot.record is None or not slot.runs(look.now):
+def _is_outdated(sync: SyncContext, info: ContainerInfo) -> bool:
+    if info.record is None or not info.runs(sync.now):
         return False
-    allocated = replace(limits_for(look.pod["spec"], slot.spec), memory_request=0)
-    return applied_limits(slot.record.config) != allocated or needs_restart(look, slot)
+    allocated = replace(limits_for(sync.pod["spec"], info.spec), memory_request=0)
+    return applied_limits(info.record.config) != allocated or needs_restart(sync, info)

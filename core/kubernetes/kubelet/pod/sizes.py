@@ -14,7 +14,7 @@ from core.lib.kube.remembering import remembered
 TEXT_MAX = 2048  # bytes of JSON; the result for a larger spec is not cached
 
 
-class Size(NamedTuple):
+class PodResources(NamedTuple):
     """Shared, so read-only.
 
     requests    in the units that nodes count in: millicores, bytes and pieces
@@ -27,7 +27,7 @@ class Size(NamedTuple):
     memory_limit: int = 0
 
 
-def size_of(spec: Obj) -> Size:
+def size_of(spec: Obj) -> PodResources:
     """Return what a Pod with this spec requests and is limited to, all containers together."""
     containers, init_containers = (
         [(each.get("resources"), each.get("restartPolicy")) for each in spec.get(name) or ()]
@@ -37,7 +37,7 @@ def size_of(spec: Obj) -> Size:
 
 
 @remembered(256, TEXT_MAX)
-def _size(text: bytes) -> Size:
+def _size(text: bytes) -> PodResources:
     containers, init_containers, overhead, resources = orjson.loads(text)
     spec = {"overhead": overhead, "resources": resources}
     for name, rows in (("containers", containers), ("initContainers", init_containers)):
@@ -45,7 +45,7 @@ def _size(text: bytes) -> Size:
     sums = {field: resources_of(spec, field) for field in ("limits", "requests")}
     written = {field: as_written(amounts, spec) for field, amounts in sums.items() if amounts}
     is_limited = _limits_memory(resources) or all(_limits_memory(asked) for asked, _ in containers + init_containers)
-    return Size(counts(sums["requests"]), written, counts(sums["limits"]).get("memory", 0) if is_limited else 0)
+    return PodResources(counts(sums["requests"]), written, counts(sums["limits"]).get("memory", 0) if is_limited else 0)
 
 
 def _limits_memory(resources: Obj | None) -> bool:

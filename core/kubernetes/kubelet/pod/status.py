@@ -10,11 +10,11 @@ from core.kubernetes.kubelet.node import internal_ip
 from core.kubernetes.kubelet.pod.actions import Action
 from core.kubernetes.kubelet.pod.allocation import Resources, with_resources
 from core.kubernetes.kubelet.pod.conditions import FAILED, SUCCEEDED, conditions_of
+from core.kubernetes.kubelet.pod.container_facts import ContainerFacts, container_facts, inits_of, mains_of
 from core.kubernetes.kubelet.pod.containerstatus import container_status, unknown_status
-from core.kubernetes.kubelet.pod.look import Kind, Look
-from core.kubernetes.kubelet.pod.rules.end import End, loses_containers
+from core.kubernetes.kubelet.pod.context import Kind, SyncContext
+from core.kubernetes.kubelet.pod.rules.termination import Termination, loses_containers
 from core.kubernetes.kubelet.pod.sizes import size_of
-from core.kubernetes.kubelet.pod.standing import ContainerFacts, inits_of, mains_of, standings
 from core.kubernetes.runtime.records import State
 from core.kubernetes.runtime.tasks import SIGKILLED
 from core.lib.kube.conditions import disruption, with_condition
@@ -27,23 +27,23 @@ BY_KUBELET = "TerminationByKubelet"
 KEPT = ("nominatedNodeName", "resourceClaimStatuses")  # fields of others
 
 
-def pod_status(look: Look, waits: Iterable[Action] = (), end: End | None = None) -> Obj:
+def pod_status(sync: SyncContext, waits: Iterable[Action] = (), end: Termination | None = None) -> Obj:
     """The whole status. `waits`: what is left of the plan when nothing can be done any more; `end`: why the pod is over."""
-    pod, old, moment = look.pod, look.pod.get("status") or {}, timestamp(look.now)
+    pod, old, stamp = sync.pod, sync.pod.get("status") or {}, timestamp(sync.now)
     failure = end.failure if end is not None else None
-    every = standings(look, waits)
+    every = container_facts(sync, waits)
     inits, mains = inits_of(every), mains_of(every)
-    if failure and loses_containers(look) and all(each.has_succeeded for each in mains):
+    if failure and loses_containers(sync) and all(each.has_succeeded for each in mains):
         failure = None
     phase = FAILED if failure else phase_of([*inits, *mains], done=end is not None)
-    sandbox, host_ip = look.sandbox, internal_ip(look.node)
-    has_sandbox = sandbox is not None and sandbox.is_ready(look.now)
+    sandbox, host_ip = sync.sandbox, internal_ip(sync.node)
+    has_sandbox = sandbox is not None and sandbox.is_ready(sync.now)
     is_cut_short = (
         end is not None and not failure and _is_pending(inits, mains)
     )  # it fails after its conditions are set
-    conditions = conditions_of(pod, PENDING if is_cut_short else phase, every, moment, has_sandbox=has_sandbox)
+    conditions = conditions_of(pod, PENDING if is_cut_short else phase, every, stamp, has_sandbox=has_sandbox)
     if sandbox is not None and sandbox.evicted is not None and sandbox.evicted.is_disruption:
-        conditions = with_condition(conditions, disruption(moment, BY_KUBELET, sandbox.evicted.message))
+        conditions = with_condition(conditions, disruption(stamp, BY_KUBELET, sandbox.evicted.message))
     status: Obj = {
         "observedGeneration": pod["metadata"].get("generation", 1),
         "phase": phase,
@@ -54,28 +54,28 @@ def pod_status(look: Look, waits: Iterable[Action] = (), end: End | None = None)
     if ip := sandbox.ip if sandbox is not None and has_sandbox else old.get("podIP", ""):
         status["podIP"] = ip
         status["podIPs"] = [{"ip": ip}]
-    status["startTime"] = old.get("startTime") or moment
+    status["startTime"] = old.get("startTime") or stamp
     if failure:
         status["reason"], status["message"] = failure
     if inits:
         status["initContainerStatuses"] = [container_status(each, has_inits=True) for each in inits]
-    ordered = sorted(mains, key=lambda each: each.slot.name)
+    ordered = sorted(mains, key=lambda each: each.info.name)
     status["containerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ordered]
     status["qosClass"] = old.get("qosClass") or qos_class(pod["spec"])
     if asked := size_of(pod["spec"]).resources:
         if "requests" in asked:
             status["allocatedResources"] = asked["requests"]
         status["resources"] = asked
-    if look.applied is not None:
-        _report_applied(status, pod["spec"], look.applied)
-    if ephemerals := [each for each in every if each.slot.kind is Kind.EPHEMERAL]:
+    if sync.applied is not None:
+        _report_applied(status, pod["spec"], sync.applied)
+    if ephemerals := [each for each in every if each.info.kind is Kind.EPHEMERAL]:
         status["ephemeralContainerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ephemerals]
     if end is not None and inits:
         status["initContainerStatuses"] = [
-            _final_status(look, each) if "containerID" in each else each for each in status["initContainerStatuses"]
+            _final_status(sync, each) if "containerID" in each else each for each in status["initContainerStatuses"]
         ]
-    if end is not None and (not inits or any(each.slot.record for each in mains)):
-        status["containerStatuses"] = [_final_status(look, each) for each in status["containerStatuses"]]
+    if end is not None and (not inits or any(each.info.record for each in mains)):
+        status["containerStatuses"] = [_final_status(sync, each) for each in status["containerStatuses"]]
     return status | {name: old[name] for name in KEPT if name in old}
 
 
@@ -86,16 +86,16 @@ def _report_applied(status: Obj, spec: Obj, applied: Resources) -> None:
 
 
 def _is_pending(inits: Sequence[ContainerFacts], mains: Sequence[ContainerFacts]) -> bool:
-    has_failed = any(each.slot.kind is Kind.INIT and each.state and not each.has_succeeded for each in inits)
+    has_failed = any(each.info.kind is Kind.INIT and each.state and not each.has_succeeded for each in inits)
     return not has_failed and any(each.state is None for each in mains)
 
 
-def _final_status(look: Look, status: Obj) -> Obj:
+def _final_status(sync: SyncContext, status: Obj) -> Obj:
     """An evicted container that outlasts its grace period is removed before the kubelet has read its exit code."""
-    slot = look.slot(status["name"])
-    record = slot.record
-    is_unknown = record is None or (record.kills_at is not None and record.code == SIGKILLED and loses_containers(look))
-    return unknown_status(status, slot.spec["image"]) if is_unknown else status
+    info = sync.container(status["name"])
+    record = info.record
+    is_unknown = record is None or (record.kills_at is not None and record.code == SIGKILLED and loses_containers(sync))
+    return unknown_status(status, info.spec["image"]) if is_unknown else status
 
 
 def rejected_status(pod: Obj, reason: str, message: str, now: float) -> Obj:
@@ -115,11 +115,11 @@ def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
     """getPhase of the real one: what the containers' states together amount to. `done`: none will run again."""
     waiting = running = stopped = succeeded = 0
     for each in every:
-        if each.slot.kind is Kind.INIT:
+        if each.info.kind is Kind.INIT:
             if each.has_succeeded:
                 continue
             return FAILED if done else PENDING
-        if each.slot.kind is Kind.SIDECAR:
+        if each.info.kind is Kind.SIDECAR:
             if not done and not each.started:
                 return PENDING
             continue
@@ -128,7 +128,7 @@ def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
         elif each.state is State.EXITED:
             stopped += 1
             succeeded += each.has_succeeded
-        elif each.slot.previous is not None:
+        elif each.info.previous is not None:
             stopped += 1
         else:
             waiting += 1

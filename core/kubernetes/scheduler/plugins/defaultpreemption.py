@@ -13,9 +13,9 @@ from dataclasses import dataclass
 
 from core.kubernetes.scheduler.affinity import label_selector
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, Action, Interest
-from core.kubernetes.scheduler.framework import Code, CycleState, Nomination, PostFilter, Status
+from core.kubernetes.scheduler.framework import Code, CycleState, PostFilter, PostFilterResult, Status
 from core.kubernetes.scheduler.handle import Handle
-from core.kubernetes.scheduler.messages import unavailable
+from core.kubernetes.scheduler.messages import fit_error
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
 from core.lib.kube.objects import Obj, labels_of
@@ -52,10 +52,10 @@ class Candidate:
     def started(self) -> str:
         """When the first of its most important victims started; timestamps order as text."""
         most = self.victims[0].priority
-        return min(_started(victim) for victim in self.victims if victim.priority == most)
+        return min(_start_time(victim) for victim in self.victims if victim.priority == most)
 
 
-def _started(pod: PodInfo) -> str:
+def _start_time(pod: PodInfo) -> str:
     started: str = (pod.pod.get("status") or {}).get("startTime") or pod.pod["metadata"].get("creationTimestamp", "")
     return started
 
@@ -69,29 +69,29 @@ class DefaultPreemption(PostFilter):
     def __init__(self, handle: Handle) -> None:
         self.handle = handle
 
-    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> Nomination | Status:
+    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
         """Ends when a tenth of the nodes, at least a hundred, would do: good enough is found sooner."""
         why_not = self._not_eligible(pod)
         if why_not:
             return Status(Code.UNSCHEDULABLE, (f"preemption: {why_not}",), self.name)
         nodes = self.handle.cache.nodes
-        hopeful = [name for name, verdict in verdicts.items() if verdict.code is Code.UNSCHEDULABLE and name in nodes]
-        most = max(len(hopeful) * CANDIDATES_PERCENT // 100, CANDIDATES_MIN)
-        budgets = self.handle.budgets() if hopeful else ()
+        potential = [name for name, verdict in verdicts.items() if verdict.code is Code.UNSCHEDULABLE and name in nodes]
+        most = max(len(potential) * CANDIDATES_PERCENT // 100, CANDIDATES_MIN)
+        budgets = self.handle.budgets() if potential else ()
         candidates: list[Candidate] = []
-        for name in hopeful:
-            found = self._candidate(state, pod, nodes[name], budgets)
+        for name in potential:
+            found = self._select_victims(state, pod, nodes[name], budgets)
             if found is not None:
                 candidates.append(found)
                 if len(candidates) >= most:
                     break
         if not candidates:
             total = len(self.handle.cache.order)
-            reasons = Counter({NO_VICTIMS: len(hopeful), NOT_HELPFUL: total - len(hopeful)})
-            return Status(Code.UNRESOLVABLE, (f"preemption: {unavailable(total, +reasons)}",), self.name)
+            reasons = Counter({NO_VICTIMS: len(potential), NOT_HELPFUL: total - len(potential)})
+            return Status(Code.UNRESOLVABLE, (f"preemption: {fit_error(total, +reasons)}",), self.name)
         best_rank = min(candidate.rank for candidate in candidates)
         best = max((each for each in candidates if each.rank == best_rank), key=lambda each: each.started)
-        return Nomination(best.node, best.victims)
+        return PostFilterResult(best.node, best.victims)
 
     def _not_eligible(self, pod: PodInfo) -> str:
         if pod.spec.get("preemptionPolicy") == "Never":
@@ -101,11 +101,13 @@ class DefaultPreemption(PostFilter):
             return TERMINATING  # its victims are on their way out: wait for them
         return ""
 
-    def _candidate(self, state: CycleState, pod: PodInfo, node: NodeInfo, budgets: Sequence[Obj]) -> Candidate | None:
+    def _select_victims(
+        self, state: CycleState, pod: PodInfo, node: NodeInfo, budgets: Sequence[Obj]
+    ) -> Candidate | None:
         lower = [each for each in node.pods.values() if each.priority < pod.priority]
         if not lower:
             return None
-        lower.sort(key=lambda each: (-each.priority, _started(each)))
+        lower.sort(key=lambda each: (-each.priority, _start_time(each)))
         with self.handle.cache.without(lower, node.name):
             if not self._fits(state, pod, node):
                 return None
@@ -119,7 +121,7 @@ class DefaultPreemption(PostFilter):
                     continue
             victims.append(each)
             violations += each in violating
-        victims.sort(key=lambda each: (-each.priority, _started(each)))
+        victims.sort(key=lambda each: (-each.priority, _start_time(each)))
         return Candidate(node.name, tuple(victims), violations) if victims else None
 
     def _fits(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> bool:

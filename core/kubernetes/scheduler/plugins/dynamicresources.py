@@ -6,7 +6,7 @@ part is its word at the end of the message when a pod does not fit, which is the
 
 from collections.abc import Mapping
 
-from core.kubernetes.scheduler.framework import Code, CycleState, Nomination, PostFilter, Status
+from core.kubernetes.scheduler.framework import Code, CycleState, PostFilter, PostFilterResult, Status
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.podinfo import PodInfo
 
@@ -22,6 +22,6 @@ class DynamicResources(PostFilter):
     def __init__(self, handle: Handle) -> None:
         """Needs nothing of the handle."""
 
-    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> Nomination | Status:
+    def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
         """No claim could be taken from another pod."""
         return self.NOTHING_TO_DO

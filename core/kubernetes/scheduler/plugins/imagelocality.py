@@ -12,8 +12,8 @@ from core.kubernetes.scheduler.nodeinfo import NodeInfo
 from core.kubernetes.scheduler.podinfo import PodInfo
 
 MB = 1024 * 1024
-LEAST = 23 * MB
-MOST_PER_CONTAINER = 1000 * MB
+MIN_THRESHOLD = 23 * MB
+MAX_CONTAINER_THRESHOLD = 1000 * MB
 
 
 def normalized(image: str) -> str:
@@ -41,11 +41,11 @@ class ImageLocality(PreScore, Score):
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """From the bytes that need not be pulled, each counted by how common the image is."""
         images, containers, total_nodes = state.data[self.name]
-        most: int = MOST_PER_CONTAINER * containers
+        most: int = MAX_CONTAINER_THRESHOLD * containers
         shares = tuple((image, having / total_nodes) for image, having in images)
 
         def score_of(node: NodeInfo) -> int:
             size = sum(int(node.images.get(image, 0) * share) for image, share in shares)
-            return SCORE_MAX * (min(max(size, LEAST), most) - LEAST) // (most - LEAST)
+            return SCORE_MAX * (min(max(size, MIN_THRESHOLD), most) - MIN_THRESHOLD) // (most - MIN_THRESHOLD)
 
         return list(map(self.handle.cache.memo.memoize((self.name, shares, most), score_of), nodes))

@@ -10,7 +10,7 @@ Counts come from the tallies, and running pods are looked at by template, not on
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from core.kubernetes.scheduler.affinity import EVERYTHING, Selector, Term
+from core.kubernetes.scheduler.affinity import EVERYTHING, AffinityTerm, Selector
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, Interest
 from core.kubernetes.scheduler.framework import (
     SCORE_MAX,
@@ -37,11 +37,11 @@ Topology = tuple[str, str]  # a label's key and value: one zone, one host
 
 
 @dataclass(slots=True)
-class Counts:
+class PreFilterState:
     """Matching pods by topology, for the pod's own terms and for running pods' anti-affinity to it."""
 
-    affinity: list[tuple[Term, dict[str, int]]] = field(default_factory=list)
-    anti_affinity: list[tuple[Term, dict[str, int]]] = field(default_factory=list)
+    affinity: list[tuple[AffinityTerm, dict[str, int]]] = field(default_factory=list)
+    anti_affinity: list[tuple[AffinityTerm, dict[str, int]]] = field(default_factory=list)
     forbidden: set[Topology] = field(default_factory=set)
     is_first: bool = False  # no pod anywhere matches its affinity, but it does itself
 
@@ -64,7 +64,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
         """Count the matching pods by topology, for each term of the pod, and find who wants it away."""
-        counts = Counts(forbidden=self._forbidden(pod))
+        counts = PreFilterState(forbidden=self._forbidden(pod))
         if pod.affinity is not None:
             counts.affinity = [(term, self._by_value(term)) for term in pod.affinity.required]
             counts.anti_affinity = [(term, self._by_value(term)) for term in pod.affinity.anti_required]
@@ -78,7 +78,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """One message for each of the three rules: which of them a node breaks tells what to change."""
-        counts: Counts = state.data[self.name]
+        counts: PreFilterState = state.data[self.name]
         labels = node.labels
         for term, values in counts.affinity:
             value = labels.get(term.topology_key)
@@ -99,9 +99,9 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
                 topology = (term.topology_key, value)
                 weights[topology] = weights.get(topology, 0) + term.weight * count
         for affinity, on_nodes in self.handle.cache.tallies.affinities.items():
-            wishes = [(term, term.weight) for term in affinity.preferred]
-            wishes += [(term, HARD_POD_AFFINITY_WEIGHT) for term in affinity.required]
-            for term, weight in wishes:
+            terms = [(term, term.weight) for term in affinity.preferred]
+            terms += [(term, HARD_POD_AFFINITY_WEIGHT) for term in affinity.required]
+            for term, weight in terms:
                 if self._matches(term, pod):
                     for value, count in self._values(term.topology_key, on_nodes).items():
                         topology = (term.topology_key, value)
@@ -135,15 +135,15 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
             for value in self._values(term.topology_key, on_nodes)
         }
 
-    def _matches(self, term: Term, pod: PodInfo) -> bool:
+    def _matches(self, term: AffinityTerm, pod: PodInfo) -> bool:
         return term.matches(pod.namespace, self.handle.namespaces().get(pod.namespace, {}), pod.labels)
 
-    def _by_value(self, term: Term) -> dict[str, int]:
+    def _by_value(self, term: AffinityTerm) -> dict[str, int]:
         """Pods the term is about, by the value of its topology key."""
         counts = self.handle.cache.tallies.of(self._namespaces(term), term.selector, terminating=True)
         return self._values(term.topology_key, counts)
 
-    def _namespaces(self, term: Term) -> frozenset[str] | None:
+    def _namespaces(self, term: AffinityTerm) -> frozenset[str] | None:
         selector: Selector = term.namespace_selector
         if selector is EVERYTHING:
             return None

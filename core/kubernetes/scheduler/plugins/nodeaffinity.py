@@ -12,7 +12,7 @@ from core.kubernetes.scheduler.framework import (
     PreScore,
     Score,
     Status,
-    normalize_to_max,
+    default_normalize_score,
 )
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
@@ -70,4 +70,4 @@ class NodeAffinity(PreFilter, Filter, PreScore, Score):
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
         """In proportion to the best node."""
-        return normalize_to_max(scores)
+        return default_normalize_score(scores)

@@ -20,23 +20,23 @@ TOO_MANY_PODS = "Too many pods"
 INSUFFICIENT = "Insufficient {resource}"
 
 
-def insufficient(pod: PodInfo, node: NodeInfo) -> tuple[list[str], bool]:
+def insufficient_resources(pod: PodInfo, node: NodeInfo) -> tuple[list[str], bool]:
     """The reasons why the pod does not fit, and whether it would not even fit on the empty node."""
-    reasons, never = [], False
+    reasons, unresolvable = [], False
     if len(node.pods) + 1 > node.pods_max:
         reasons.append(TOO_MANY_PODS)
     allocatable, requested = node.allocatable, node.requested
-    for resource, wanted in pod.demand.amounts.items():
-        most = allocatable.get(resource, 0)
-        if wanted > most - requested.get(resource, 0):
+    for resource, request in pod.demand.amounts.items():
+        capacity = allocatable.get(resource, 0)
+        if request > capacity - requested.get(resource, 0):
             reasons.append(INSUFFICIENT.format(resource=resource))
-            never = never or wanted > most
-    return reasons, never
+            unresolvable = unresolvable or request > capacity
+    return reasons, unresolvable
 
 
 def _could_fit(pod: PodInfo, event: ClusterEvent) -> bool:
     allocatable = counts(((event.new or {}).get("status") or {}).get("allocatable"))
-    return all(wanted <= allocatable.get(resource, 0) for resource, wanted in pod.demand.amounts.items())
+    return all(request <= allocatable.get(resource, 0) for resource, request in pod.demand.amounts.items())
 
 
 class NodeResourcesFit(Filter, Score):
@@ -54,10 +54,10 @@ class NodeResourcesFit(Filter, Score):
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Names everything there is too little of, as `Insufficient cpu`."""
-        reasons, never = insufficient(pod, node)
+        reasons, unresolvable = insufficient_resources(pod, node)
         if not reasons:
             return None
-        return Status(Code.UNRESOLVABLE if never else Code.UNSCHEDULABLE, tuple(reasons), self.name)
+        return Status(Code.UNRESOLVABLE if unresolvable else Code.UNSCHEDULABLE, tuple(reasons), self.name)
 
     def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
         """Pods with the same requests share their results."""
@@ -78,13 +78,13 @@ def _scores(
 def least_allocated(node: NodeInfo, cpu: int, memory: int) -> int:
     """How much of the node is free beside its pods and one more, in percent: the mean of CPU and memory."""
     total = kinds = 0
-    for most, taken in (
+    for capacity, taken in (
         (node.allocatable.get(CPU, 0), node.scored_cpu + cpu),
         (node.allocatable.get(MEMORY, 0), node.scored_memory + memory),
     ):
-        if most:
+        if capacity:
             kinds += 1
-            total += max(most - taken, 0) * SCORE_MAX // most
+            total += max(capacity - taken, 0) * SCORE_MAX // capacity
     return total // kinds if kinds else 0
 
 
@@ -103,8 +103,8 @@ class NodeResourcesBalancedAllocation(PreScore, Score):
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """100 when both would be used to the same degree, less by half the distance."""
-        asked = pod.demand.amounts
-        return _scores(self.handle, balanced, nodes, asked.get(CPU, 0), asked.get(MEMORY, 0))
+        requests = pod.demand.amounts
+        return _scores(self.handle, balanced, nodes, requests.get(CPU, 0), requests.get(MEMORY, 0))
 
 
 def balanced(node: NodeInfo, cpu: int, memory: int) -> int:

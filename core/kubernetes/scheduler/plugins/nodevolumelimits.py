@@ -32,7 +32,7 @@ class NodeVolumeLimits(PreFilter, Filter):
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
         """What the pod brings, and what is attached where."""
-        wanted = self._disks(pod.claims)
+        wanted = self._csi_volumes(pod.claims)
         if not wanted:
             return SKIP
         attached: dict[str, Disks] = {}
@@ -48,7 +48,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         limits = self._limits(self.handle.lookup(CSI_NODES, "", node.name))
         if not limits:
             return None
-        present: Disks = self._disks(node.claims) | attached.get(node.name, {})
+        present: Disks = self._csi_volumes(node.claims) | attached.get(node.name, {})
         for driver in {driver for disk, driver in wanted.items() if disk not in present and driver in limits}:
             if sum(each == driver for each in (present | wanted).values()) > limits[driver]:
                 return self.REJECTED
@@ -59,7 +59,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         counts = {each["name"]: (each.get("allocatable") or {}).get("count") for each in drivers}
         return {name: count for name, count in counts.items() if count is not None}
 
-    def _disks(self, claims: Iterable[str]) -> Disks:
+    def _csi_volumes(self, claims: Iterable[str]) -> Disks:
         """Of claims (`namespace/name`) that have, or are to get, a volume of a driver."""
         disks: Disks = {}
         for key in claims:

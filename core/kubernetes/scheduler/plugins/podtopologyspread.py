@@ -60,7 +60,7 @@ class Constraint:
 
 
 @dataclass(slots=True)
-class Spread:
+class PreFilterState:
     """A hard constraint in one cycle: matching pods by value of its label, and what the pod itself adds."""
 
     constraint: Constraint
@@ -70,7 +70,7 @@ class Spread:
 
 
 @dataclass(slots=True)
-class SoftConstraints:
+class PreScoreState:
     """Soft constraints in one cycle. `counts` is by label value, or by node for the hostname."""
 
     constraints: list[tuple[Constraint, float, dict[str, int]]] = field(default_factory=list)
@@ -103,7 +103,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """With this pod, its topology may have at most `maxSkew` more than the emptiest one."""
-        spreads: list[Spread] = state.data[self.name]
+        spreads: list[PreFilterState] = state.data[self.name]
         for spread in spreads:
             value = node.labels.get(spread.constraint.key)
             if value is None:
@@ -118,7 +118,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         constraints = _constraints(pod, "ScheduleAnyway") if own else self._defaults(pod)
         if not constraints:
             return SKIP
-        soft = SoftConstraints()
+        soft = PreScoreState()
         if own:
             soft.ignored = {node.name for node in nodes if not all(each.key in node.labels for each in constraints)}
         kept = [node for node in nodes if node.name not in soft.ignored] if soft.ignored else nodes
@@ -142,7 +142,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """Matching pods, weighted: the more, the worse."""
-        soft: SoftConstraints = state.data["PodTopologySpread/score"]
+        soft: PreScoreState = state.data["PodTopologySpread/score"]
         totals = [0.0] * len(nodes)
         for constraint, weight, counts in soft.constraints:
             base = constraint.max_skew - 1
@@ -174,7 +174,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
 
         return self.handle.cache.memo.memoize((self.name, key), domain_of)
 
-    def _spread(self, pod: PodInfo, constraint: Constraint, nodes: Sequence[NodeInfo]) -> Spread:
+    def _spread(self, pod: PodInfo, constraint: Constraint, nodes: Sequence[NodeInfo]) -> PreFilterState:
         counts = self._matching(pod, constraint)
         values: dict[str, int] = {}
         for node in nodes:
@@ -182,7 +182,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
                 value = node.labels[constraint.key]
                 values[value] = values.get(value, 0) + counts.get(node.name, 0)
         least = min(values.values(), default=0) if len(values) >= constraint.min_domains else 0
-        return Spread(constraint, values, int(constraint.selector.matches(pod.labels)), least)
+        return PreFilterState(constraint, values, int(constraint.selector.matches(pod.labels)), least)
 
     def _matching(self, pod: PodInfo, constraint: Constraint) -> dict[str, int]:
         return self.handle.cache.tallies.of(frozenset((pod.namespace,)), constraint.selector, terminating=False)

@@ -16,7 +16,7 @@ from core.kubernetes.scheduler.framework import (
     PreScore,
     Score,
     Status,
-    normalize_to_max,
+    default_normalize_score,
 )
 from core.kubernetes.scheduler.handle import Handle
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
@@ -66,4 +66,4 @@ class TaintToleration(Filter, PreScore, Score):
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
         """Turned round: 100 for none."""
-        return normalize_to_max(scores, reverse=True)
+        return default_normalize_score(scores, reverse=True)

@@ -47,7 +47,7 @@ BINDING = "waiting for PersistentVolumeClaims to be bound"
 
 
 @dataclass(slots=True)
-class Needs:
+class PodVolumes:
     """What a pod needs: the volumes it has, the claims without one, and by node the free volumes these would get there."""
 
     volumes: list[Obj] = field(default_factory=list)
@@ -70,7 +70,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         """Find the pod's volumes, and the claims that wait for the choice of its node."""
         if not pod.claims:
             return SKIP
-        needs = Needs()
+        needs = PodVolumes()
         for key in pod.claims:
             name = key.partition("/")[2]
             claim = self.handle.lookup(CLAIMS, pod.namespace, name)
@@ -94,7 +94,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Each volume must be reachable from the node, and each claim without one find one there, or get a new one."""
-        needs: Needs = state.data[self.name]
+        needs: PodVolumes = state.data[self.name]
         if needs.is_missing:
             return self._rejected(NO_VOLUME)
         if not all(is_reachable(volume, node.name, node.labels) for volume in needs.volumes):
@@ -109,7 +109,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
             volume = best_match(self.handle.every(VOLUMES), claim, (node.name, node.labels), taken=taken)
             if volume is not None:
                 found[claim["metadata"]["name"]] = volume
-            elif not self._can_be_made(claim, node):
+            elif not self._can_provision(claim, node):
                 return self._rejected(BIND_CONFLICT)
         return None
 
@@ -125,7 +125,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
 
     async def pre_bind(self, client: Client, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Write down what was chosen for the claims without a volume; then the pod has to wait, too."""
-        needs: Needs = state.data.get(self.name) or Needs()
+        needs: PodVolumes = state.data.get(self.name) or PodVolumes()
         for claim in needs.waiting:
             meta = claim["metadata"]
             volume = needs.found.get(node, {}).get(meta["name"])
@@ -145,7 +145,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         storage_class = self.handle.lookup(CLASSES, "", class_of(claim))
         return storage_class is not None and storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
 
-    def _can_be_made(self, claim: Obj, node: NodeInfo) -> bool:
+    def _can_provision(self, claim: Obj, node: NodeInfo) -> bool:
         storage_class = self.handle.lookup(CLASSES, "", class_of(claim))
         return (
             storage_class is not None

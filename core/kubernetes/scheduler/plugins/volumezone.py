@@ -14,7 +14,7 @@ from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.lib.kube.wellknown import REGIONS, ZONES
 
 CONFLICT = "node(s) had no available volume zone"
-PLACES = (*ZONES, *REGIONS)
+TOPOLOGY_LABELS = (*ZONES, *REGIONS)
 
 
 class VolumeZone(PreFilter, Filter):
@@ -34,7 +34,7 @@ class VolumeZone(PreFilter, Filter):
             claim = self.handle.lookup(CLAIMS, *key.split("/"))
             volume = self.handle.lookup(VOLUMES, "", claim["spec"].get("volumeName", "")) if claim is not None else None
             labels = labels_of(volume) if volume is not None else {}
-            wanted += [(name, labels[name].split("__")) for name in PLACES if name in labels]
+            wanted += [(name, labels[name].split("__")) for name in TOPOLOGY_LABELS if name in labels]
         if not wanted:
             return SKIP
         state.data[self.name] = wanted
@@ -42,6 +42,6 @@ class VolumeZone(PreFilter, Filter):
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """A node that names no place at all is taken to be everywhere: there are no zones then."""
-        if not any(name in node.labels for name in PLACES):
+        if not any(name in node.labels for name in TOPOLOGY_LABELS):
             return None
         return None if all(node.labels.get(name) in values for name, values in state.data[self.name]) else self.REJECTED

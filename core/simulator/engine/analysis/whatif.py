@@ -60,8 +60,8 @@ def decide_again(objects: Listed, decision: Decided, now: float, before: Iterabl
     for one in before:
         known = scheduler.queue.pods.get(one.pod)
         if known is not None and one.winner:
-            scheduler.cache.assume(known.info, one.winner)
+            scheduler.cache.assume_pod(known.info, one.winner)
         elif known is not None and one.promised:
             scheduler.cache.nominate(known.info, one.promised)
     scheduler.cycle.start, scheduler.cycle.turn = decision.start, decision.turn
-    return scheduler.cycle.decide(waiting.info).told()
+    return scheduler.cycle.schedule_pod(waiting.info).journal_event()

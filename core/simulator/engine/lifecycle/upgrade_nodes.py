@@ -15,10 +15,10 @@ from django.db.models import Model
 from core import models
 from core.kubernetes.kubelet import prober
 from core.kubernetes.kubelet.pod.actions import WriteVolume
-from core.kubernetes.kubelet.pod.config import config_of
-from core.kubernetes.kubelet.pod.look import Look, Slot, look_at
-from core.kubernetes.kubelet.pod.refusals import Refused
-from core.kubernetes.kubelet.pod.rules.volumes import write
+from core.kubernetes.kubelet.pod.config import container_config
+from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext, sync_context
+from core.kubernetes.kubelet.pod.rules.volumes import write_volumes
+from core.kubernetes.kubelet.pod.validation import Refused
 from core.kubernetes.runtime.disk import LOGS, Disk
 from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import Config, Container, Sandbox
@@ -154,14 +154,14 @@ class _Upgrade:
             adoptee.stopped_at = min(machine["since"], self.now)
         if (pod := self.pods.get(record.pod_uid)) is None:
             return adoptee
-        look = self._look(pod, disk)
-        if (slot := next((each for each in look.slots if each.name == record.name), None)) is not None:
-            old.record = replace(record, config=_complete_config(look, slot, record))
-            adoptee.spec, adoptee.status = slot.spec, _status_of(pod, record)
-            adoptee.failing = frozenset(kind for kind in prober.KINDS if _has_failed_lately(look, slot, kind))
+        sync = self._look(pod, disk)
+        if (info := next((each for each in sync.containers if each.name == record.name), None)) is not None:
+            old.record = replace(record, config=_complete_config(sync, info, record))
+            adoptee.spec, adoptee.status = info.spec, _status_of(pod, record)
+            adoptee.failing = frozenset(kind for kind in prober.KINDS if _has_failed_lately(sync, info, kind))
         return adoptee
 
-    def _look(self, pod: Obj, disk: Disk) -> Look:
+    def _look(self, pod: Obj, disk: Disk) -> SyncContext:
         """Return the kubelet's view of a Pod, after writing the volumes that the old version had no need for."""
 
         def find(resource: str, name: str) -> Obj | None:
@@ -171,23 +171,23 @@ class _Upgrade:
         def content(key: str) -> Content:
             return self.volumes[key].content if key in self.volumes else Content(key, disk.node, initial_files(key))
 
-        look = look_at(
+        sync = sync_context(
             pod, disk, self.now, find, lambda: self.services, None, content, None, lambda size: size < self.room
         )
-        for action in write(look):
+        for action in write_volumes(sync):
             if isinstance(action, WriteVolume) and action.key not in self.volumes:
                 self.room -= size_of(action.files)
                 self.volumes[action.key] = OldVolume(Content(action.key, disk.node, action.files), is_projection=True)
-        return look
+        return sync
 
 
-def _complete_config(look: Look, slot: Slot, record: Container) -> Config:
+def _complete_config(sync: SyncContext, info: ContainerInfo, record: Container) -> Config:
     """Return the config that the kubelet would make, with the values that the container started with."""
-    old, spec = record.config, slot.spec | {"image": record.image}
+    old, spec = record.config, info.spec | {"image": record.image}
     without_sources = spec | {"envFrom": [], "env": [each for each in spec.get("env") or () if "valueFrom" not in each]}
     for attempt in (spec, without_sources):  # a ConfigMap may have been deleted since
         with suppress(Refused, *MALFORMED):
-            config = config_of(look, replace(slot, spec=attempt))
+            config = container_config(sync, replace(info, spec=attempt))
             words = {"command": old.command, "args": old.args} if old.command or old.args else {}
             kept: Data = {name: getattr(old, name) for name in KEPT_SETTINGS} | words
             env = {name: value for name, value in old.env.items() if name in config.env or attempt is not spec}
@@ -202,10 +202,10 @@ def _status_of(pod: Obj, record: Container) -> Obj:
     )
 
 
-def _has_failed_lately(look: Look, slot: Slot, kind: str) -> bool:
-    period = (slot.spec.get(f"{kind}Probe") or {}).get("periodSeconds") or prober.PERIOD
-    said = look.said.get(f"{slot.name} {kind}")
-    return (said.at if said is not None else -inf) >= look.now - 2 * period
+def _has_failed_lately(sync: SyncContext, info: ContainerInfo, kind: str) -> bool:
+    period = (info.spec.get(f"{kind}Probe") or {}).get("periodSeconds") or prober.PERIOD
+    said = sync.said.get(f"{info.name} {kind}")
+    return (said.at if said is not None else -inf) >= sync.now - 2 * period
 
 
 def _groups(disk: Disk, adoptees: list[Adoptee]) -> Iterator[_Group]:

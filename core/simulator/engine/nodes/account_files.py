@@ -11,7 +11,7 @@ import orjson
 
 from core.kubernetes.apiserver.access import tokens
 from core.kubernetes.apiserver.access.authentication import AUDIENCES
-from core.kubernetes.kubelet.pod.given import RENEWED, TOKEN, files_of, laid_out, sources_of
+from core.kubernetes.kubelet.pod.projected import RENEWED, TOKEN, atomic_layout, files_of, sources_of
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import home_of
@@ -78,7 +78,11 @@ class AccountFiles:
             bound=bound,
         )
         files = files_of(pod, volume, find, {f"{name}/{asked['path']}": token})
-        return None if files is None else Generated(laid_out(files, pod, since, in_memory=True), since, since + period)
+        return (
+            None
+            if files is None
+            else Generated(atomic_layout(files, pod, since, in_memory=True), since, since + period)
+        )
 
 
 def stored_object(cluster_id: int, resource: str, namespace: str, name: str) -> Obj | None:

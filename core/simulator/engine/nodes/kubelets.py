@@ -18,7 +18,7 @@ from core.kubernetes.kubelet.metrics import Scrape, page
 from core.kubernetes.kubelet.node import internal_ip
 from core.kubernetes.kubelet.serving import PORT, container_id, read_log
 from core.kubernetes.kubelet.stats import MIB
-from core.kubernetes.kubelet.summary import Claimed, summary, use_of
+from core.kubernetes.kubelet.summary import ClaimedVolume, summary, use_of
 from core.lib.kube.addons import METRICS_SERVER
 from core.lib.kube.consumption import NodeUse, Used
 from core.lib.kube.controlplane import REJECTED_BY_KUBELETS
@@ -134,7 +134,7 @@ class Kubelets:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""
         return METRICS_SERVER not in store.cluster(self.cluster_id).missing_addons
 
-    def _claimed(self, pod: str, find: Find) -> Iterator[tuple[str, Claimed]]:
+    def _claimed(self, pod: str, find: Find) -> Iterator[tuple[str, ClaimedVolume]]:
         """The simulated disks that a pod has claimed: a kubelet knows them from the API server."""
         namespace, _, name = pod.partition("/")
         found = find("pods", namespace, name)
@@ -143,7 +143,7 @@ class Kubelets:
             bound = find(VOLUMES, "", wanted["spec"].get("volumeName", "")) if wanted is not None else None
             if bound is not None and driver_of(bound) == DISK_DRIVER:
                 capacity = whole(bound["spec"]["capacity"]["storage"])
-                yield bound["spec"]["csi"]["volumeHandle"], Claimed(volume, f"{namespace}/{claim}", capacity)
+                yield bound["spec"]["csi"]["volumeHandle"], ClaimedVolume(volume, f"{namespace}/{claim}", capacity)
 
     def _object(self, resource: str, namespace: str, name: str) -> Obj | None:
         return stored_object(self.cluster_id, resource, namespace, name)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from core.kubernetes.kubelet import serving
-from core.kubernetes.kubelet.node import internal_ip, range_of
+from core.kubernetes.kubelet.node import internal_ip, pod_cidr
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Balancing, Portals, Rules, Sandbox
 from core.lib.impairments import Links
@@ -127,7 +127,7 @@ class ClusterTopology(Network):
         sources, address = self.sources, address_of(found) if found else ""
         if not address and f"node/{name}" in sources.states:  # a new Node has no addresses in its status
             address = internal_ip(name)
-        node = Node(name, address, range_of(found), {}, sources.is_up(name))
+        node = Node(name, address, pod_cidr(found), {}, sources.is_up(name))
         if f"node/{name}" not in sources.states:
             return node
         disk = sources.disk(name)

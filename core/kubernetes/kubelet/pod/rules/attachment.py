@@ -9,8 +9,8 @@ taken from a node that writes to it. An Event reports an unusable claim at once,
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Find, Look
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
+from core.kubernetes.kubelet.pod.context import Find, SyncContext
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.storage import (
     CLAIMS,
@@ -27,7 +27,7 @@ from core.lib.kube.storage import (
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import noted
 
-PATIENCE = 123.0  # seconds; podAttachAndMountTimeout
+ATTACH_TIMEOUT = 123.0  # seconds; podAttachAndMountTimeout
 RETRY = 12.0  # seconds until an unusable claim is reported again: backOffPeriod with its jitter
 UNMOUNTED = (
     "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[{unattached}], "
@@ -40,23 +40,23 @@ NOT_BOUND, BEING_DELETED = "PVC is not bound", "PVC is being deleted"
 NOT_ATTACHED = noted("volume {volume} is not attached to the node yet")
 
 
-def attach(look: Look) -> Iterator[Action]:
+def wait_for_attach(sync: SyncContext) -> Iterator[Action]:
     """Nothing when all persistent volumes are at hand, or were when the sandbox was made."""
-    claims = claims_of(look.pod) if look.sandbox is None else {}
-    unusable = {volume: why for volume, claim in claims.items() if (why := _unusable(look, claim))}
-    awaited = [volume for volume, claim in claims.items() if volume not in unusable and _is_awaited(look, claim)]
+    claims = claims_of(sync.pod) if sync.sandbox is None else {}
+    unusable = {volume: why for volume, claim in claims.items() if (why := _claim_error(sync, claim))}
+    awaited = [volume for volume, claim in claims.items() if volume not in unusable and _is_awaited(sync, claim)]
     if not unusable and not awaited:
         return
-    started, told = (look.pod.get("status") or {}).get("startTime"), look.said.get("attach")
+    started, last = (sync.pod.get("status") or {}).get("startTime"), sync.said.get("attach")
     if unusable:
-        due = told.at + RETRY if told else look.now
+        due = last.at + RETRY if last else sync.now
     else:
-        due = (told.at if told else parse_timestamp(started) if started else look.now) + PATIENCE
+        due = (last.at if last else parse_timestamp(started) if started else sync.now) + ATTACH_TIMEOUT
     why = "; ".join(unusable.values())
-    if look.now >= due:
+    if sync.now >= due:
         words = {"unattached": " ".join(awaited), "unprocessed": " ".join(unusable), "why": why or TIMED_OUT}
         text = UNMOUNTED.format(unmounted=" ".join([*awaited, *unusable]), **words)
-        yield Tell("Warning", "FailedMount", text, topic="attach", at=look.now)
+        yield EmitEvent("Warning", "FailedMount", text, topic="attach", at=sync.now)
     else:
         yield Wait(due, why or NOT_ATTACHED.format(volume=awaited[0]))
 
@@ -70,9 +70,9 @@ def volumes_needed(pod: Obj, find: Find) -> Iterator[Obj]:
             yield volume
 
 
-def _unusable(look: Look, name: str) -> str:
+def _claim_error(sync: SyncContext, name: str) -> str:
     """Why a claim cannot be used at all; '' when it can."""
-    claim = look.find(CLAIMS, name)
+    claim = sync.find(CLAIMS, name)
     if claim is None:
         why = NO_CLAIM.format(name=name)
     elif is_deleting(claim):
@@ -81,15 +81,15 @@ def _unusable(look: Look, name: str) -> str:
         why = NOT_BOUND
     else:
         return ""
-    return UNPROCESSED.format(claim=f"{key_of(look.pod).namespace}/{name}", why=why)
+    return UNPROCESSED.format(claim=f"{key_of(sync.pod).namespace}/{name}", why=why)
 
 
-def _is_awaited(look: Look, name: str) -> bool:
+def _is_awaited(sync: SyncContext, name: str) -> bool:
     """Whether the claim's volume is still to be attached, or the node has not said yet that it uses it."""
-    claim, node = look.find(CLAIMS, name), look.find("nodes", look.node)
-    volume = look.find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None else None
+    claim, node = sync.find(CLAIMS, name), sync.find("nodes", sync.node)
+    volume = sync.find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None else None
     if volume is None or node is None:
         return True
-    if not is_attachable(volume, look.find(CSI_DRIVERS, driver_of(volume))):
+    if not is_attachable(volume, sync.find(CSI_DRIVERS, driver_of(volume))):
         return False
     return unique_name(volume) not in attached_to(node) or unique_name(volume) not in mounted_on(node)

@@ -4,29 +4,29 @@ Ephemeral containers were asked for to look around, so they wait for nobody. Onc
 sandbox the pod is initialized, and what init containers do is the past.
 """
 
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.kubelet.pod.rules.probes import health
 from core.kubernetes.runtime.records import State
 
 
-def whose_turn(look: Look) -> list[Slot]:
+def containers_to_sync(sync: SyncContext) -> list[ContainerInfo]:
     """The containers that are to be kept up now."""
-    turn, mains = look.of(Kind.EPHEMERAL), look.of(Kind.MAIN)
-    begun = any(slot.record is not None and look.is_current(slot.record) for slot in mains)
-    for slot in look.of(Kind.INIT, Kind.SIDECAR):
-        if begun and slot.kind is Kind.INIT:
+    eligible, mains = sync.of(Kind.EPHEMERAL), sync.of(Kind.MAIN)
+    begun = any(info.record is not None and sync.is_current(info.record) for info in mains)
+    for info in sync.of(Kind.INIT, Kind.SIDECAR):
+        if begun and info.kind is Kind.INIT:
             continue
-        turn.append(slot)
-        if not (begun or _lets_others_on(look, slot)):
-            return turn
-    return turn + mains
+        eligible.append(info)
+        if not (begun or _is_initialized(sync, info)):
+            return eligible
+    return eligible + mains
 
 
-def _lets_others_on(look: Look, slot: Slot) -> bool:
+def _is_initialized(sync: SyncContext, info: ContainerInfo) -> bool:
     """A sidecar once it has started, an init container once it has succeeded in this sandbox."""
-    if slot.kind is Kind.SIDECAR:
-        return health(look, slot).started
-    record = slot.record
-    if record is None or not look.is_current(record):
+    if info.kind is Kind.SIDECAR:
+        return health(sync, info).started
+    record = info.record
+    if record is None or not sync.is_current(record):
         return False
-    return record.state(look.now) is State.EXITED and record.code == 0
+    return record.state(sync.now) is State.EXITED and record.code == 0

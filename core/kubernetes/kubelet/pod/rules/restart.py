@@ -5,11 +5,11 @@ Reference: kubelet `kuberuntime_manager.go` (computePodActions, doBackOff).
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.backoff import restart_delay, spoken, times
-from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot, policy_of
+from core.kubernetes.kubelet.backoff import go_duration, restart_delay, times
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext, restart_policy
 from core.kubernetes.kubelet.pod.rules.images import SHOW_ERROR_FOR
-from core.kubernetes.kubelet.pod.rules.start import began, create, is_changed
+from core.kubernetes.kubelet.pod.rules.start import create, is_changed, start_time
 from core.kubernetes.kubelet.prober import POST_START, has_failed_probe, hook_result
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.objects import Obj
@@ -21,65 +21,65 @@ BACK_OFF = "Back-off restarting failed container {name} in pod {pod}"
 WAITING_BACK_OFF = "back-off {delay} restarting failed container={name} pod={pod}"
 
 
-def restart(look: Look, slot: Slot) -> Iterator[Action]:
+def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     """Start the container again, now or later; nothing when its end is the last word."""
-    record, now = slot.record, look.now
+    record, now = info.record, sync.now
     assert record is not None
     assert record.exits_at is not None
-    if slot.kind is Kind.INIT and not look.is_current(record):
-        yield from create(look, slot, noted("init containers run again in a new sandbox"))
+    if info.kind is Kind.INIT and not sync.is_current(record):
+        yield from create(sync, info, noted("init containers run again in a new sandbox"))
         return
-    if not restarts(look, slot):
+    if not should_restart(sync, info):
         return
-    if is_changed(slot):
-        yield from create(look, slot, noted("the spec changed"))  # nothing is held against the new definition
+    if is_changed(info):
+        yield from create(sync, info, noted("the spec changed"))  # nothing is held against the new definition
         return
     if not record.reported:
-        yield Wait(now, noted("the exit of container {container} is reported before the restart", container=slot.name))
+        yield Wait(now, noted("the exit of container {container} is reported before the restart", container=info.name))
         return
-    delay = restart_delay(record.backoff, began(record), record.exits_at)
+    delay = restart_delay(record.backoff, start_time(record), record.exits_at)
     resumes = record.exits_at + delay
     if now >= resumes:
         yield from create(
-            look, slot, noted("it exited, and its restartPolicy is {policy}", policy=policy_of(look, slot))
+            sync, info, noted("it exited, and its restartPolicy is {policy}", policy=restart_policy(sync, info))
         )
         return
-    words, topic = {"name": slot.name, "pod": _described(look.pod)}, f"{slot.name} back-off"
-    if not look.has_said(topic, record.exits_at):
-        yield Tell("Warning", "BackOff", BACK_OFF.format(**words), slot.name, topic, record.exits_at)
+    words, topic = {"name": info.name, "pod": _format_pod(sync.pod)}, f"{info.name} back-off"
+    if not sync.has_event(topic, record.exits_at):
+        yield EmitEvent("Warning", "BackOff", BACK_OFF.format(**words), info.name, topic, record.exits_at)
     hook_error = hook_result(record, POST_START)
     if (hook_error or record.reason == START_ERROR) and now < record.exits_at + SHOW_ERROR_FOR:
-        why = noted("container {container} could not be started", container=slot.name)
+        why = noted("container {container} could not be started", container=info.name)
         yield Wait(
             record.exits_at + SHOW_ERROR_FOR,
             why,
-            slot.name,
+            info.name,
             *((HOOK_ERROR, hook_error) if hook_error else (RUN_ERROR, record.message)),
         )
         return
-    message = WAITING_BACK_OFF.format(delay=spoken(delay), **words)
+    message = WAITING_BACK_OFF.format(delay=go_duration(delay), **words)
     why = noted(
         "backing off for {delay} because container {container} has exited {word}",
-        delay=spoken(delay),
-        container=slot.name,
+        delay=go_duration(delay),
+        container=info.name,
         word=times(record.attempt + 1),
     )
-    yield Wait(resumes, why, slot.name, "CrashLoopBackOff", message)
+    yield Wait(resumes, why, info.name, "CrashLoopBackOff", message)
 
 
-def restarts(look: Look, slot: Slot) -> bool:
+def should_restart(sync: SyncContext, info: ContainerInfo) -> bool:
     """Whether the container is started when it does not run."""
-    if slot.record is None or slot.record.replaced:
+    if info.record is None or info.record.replaced:
         return True
-    for rule in slot.spec.get("restartPolicyRules") or ():
+    for rule in info.spec.get("restartPolicyRules") or ():
         codes = rule["exitCodes"]
-        if (slot.record.code in codes.get("values", ())) == (codes["operator"] == "In"):
+        if (info.record.code in codes.get("values", ())) == (codes["operator"] == "In"):
             return True
-    policy = policy_of(look, slot)
-    return policy == "Always" or (policy == "OnFailure" and (slot.record.code != 0 or has_failed_probe(slot.record)))
+    policy = restart_policy(sync, info)
+    return policy == "Always" or (policy == "OnFailure" and (info.record.code != 0 or has_failed_probe(info.record)))
 
 
-def _described(pod: Obj) -> str:
+def _format_pod(pod: Obj) -> str:
     """A pod as the kubelet's log names it: `web_default(uid)`."""
     meta = pod["metadata"]
     return f"{meta['name']}_{meta['namespace']}({meta['uid']})"

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.pod.actions import Action, Tell, UpdateContainer, Wait
-from core.kubernetes.kubelet.pod.config import updated
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, UpdateContainer, Wait
+from core.kubernetes.kubelet.pod.config import updated_config
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.kubelet.pod.resizing import needs_restart
-from core.kubernetes.kubelet.pod.rules.hooks import is_held, post_start
+from core.kubernetes.kubelet.pod.rules.hooks import awaits_post_start, post_start
 from core.kubernetes.kubelet.pod.rules.probes import probe
 from core.kubernetes.kubelet.pod.rules.start import is_changed
 from core.kubernetes.kubelet.pod.rules.stop import continue_stopping, stop_one
@@ -18,30 +18,30 @@ RESIZED = "Container {name} resize requires restart"
 INIT_CHANGED = "Init container {name} definition changed"
 
 
-def attend(look: Look, slot: Slot) -> Iterator[Action]:
+def sync_running(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     """What is due for a started container. The runtime wakes the Pod's worker when it exits or has a report."""
-    record, now = slot.record, look.now
+    record, now = info.record, sync.now
     assert record is not None
     assert record.started_at is not None
     if now < record.started_at:
-        yield Wait(record.started_at, noted("container {container} is starting", container=slot.name))
-    elif is_changed(slot) and not record.replaced and slot.kind is not Kind.INIT:
-        text = INIT_CHANGED if slot.kind is Kind.SIDECAR else CHANGED
-        yield from stop_one(look, slot, look.grace, noted("the spec changed"), says=text, replaced=True)
+        yield Wait(record.started_at, noted("container {container} is starting", container=info.name))
+    elif is_changed(info) and not record.replaced and info.kind is not Kind.INIT:
+        text = INIT_CHANGED if info.kind is Kind.SIDECAR else CHANGED
+        yield from stop_one(sync, info, sync.grace, noted("the spec changed"), says=text, replaced=True)
     elif record.grace is not None:
-        yield from continue_stopping(look, slot)
-    elif needs_restart(look, slot):
-        yield from stop_one(look, slot, look.grace, noted("the spec changed"), says=RESIZED, replaced=True)
-    elif (config := updated(record.config, look, slot)) is not record.config:
-        yield UpdateContainer(slot.name, config, noted("the Pod's spec has new limits"))
+        yield from continue_stopping(sync, info)
+    elif needs_restart(sync, info):
+        yield from stop_one(sync, info, sync.grace, noted("the spec changed"), says=RESIZED, replaced=True)
+    elif (config := updated_config(record.config, sync, info)) is not record.config:
+        yield UpdateContainer(info.name, config, noted("the Pod's spec has new limits"))
     else:
-        yield from post_start(look, slot) if is_held(slot) else probe(look, slot)
+        yield from post_start(sync, info) if awaits_post_start(info) else probe(sync, info)
 
 
-def notices(look: Look) -> Iterator[Action]:
+def notices(sync: SyncContext) -> Iterator[Action]:
     """An Event for each limit of the simulator that a container's processes have met, even if it has exited since."""
-    for slot in look.slots:
-        if slot.record is not None and slot.record.task is not None and slot.record.task.notices:
-            topic = f"{slot.name} notices"
-            for text in slot.record.task.notices[look.said[topic].times if topic in look.said else 0 :]:
-                yield Tell("Warning", "NotSimulated", to_text(text), slot.name, topic, look.now)
+    for info in sync.containers:
+        if info.record is not None and info.record.task is not None and info.record.task.notices:
+            topic = f"{info.name} notices"
+            for text in info.record.task.notices[sync.said[topic].times if topic in sync.said else 0 :]:
+                yield EmitEvent("Warning", "NotSimulated", to_text(text), info.name, topic, sync.now)

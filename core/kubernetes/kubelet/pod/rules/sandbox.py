@@ -5,8 +5,8 @@ Reference: kubelet `kuberuntime_manager.go` (computePodActions: createPodSandbox
 
 from collections.abc import Iterator
 
-from core.kubernetes.kubelet.pod.actions import Action, CreateSandbox, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.actions import Action, CreateSandbox, EmitEvent, Wait
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.start import CONFIG_RETRY
 from core.kubernetes.kubelet.pod.security import lacks_runtime_handler, runtime_handler
 from core.kubernetes.kubelet.pod.sizes import size_of
@@ -27,40 +27,40 @@ LONG_FQDN = (
 CHANGED = "Pod sandbox changed, it will be killed and re-created."
 
 
-def prepare(look: Look) -> Iterator[Action]:
+def ensure_sandbox(sync: SyncContext) -> Iterator[Action]:
     """Nothing when containers can be made."""
-    sandbox = look.sandbox
-    if error := sandbox_error(look):
-        yield _report(look, f"Failed to create pod sandbox: {error}")
+    sandbox = sync.sandbox
+    if error := sandbox_error(sync):
+        yield _report(sync, f"Failed to create pod sandbox: {error}")
     elif sandbox is None:
         yield CreateSandbox(noted("the Pod needs a sandbox to hold its namespaces and IP address"))
     elif sandbox.stopped_at is not None:
-        yield Tell("Normal", "SandboxChanged", CHANGED)
+        yield EmitEvent("Normal", "SandboxChanged", CHANGED)
         yield CreateSandbox(noted("the previous sandbox did not survive the node's reboot"))
-    elif look.now < sandbox.ready_at:
+    elif sync.now < sandbox.ready_at:
         yield Wait(sandbox.ready_at, noted("the sandbox network is being set up"))
 
 
-def sandbox_error(look: Look) -> str:
+def sandbox_error(sync: SyncContext) -> str:
     """Return why a Pod that needs a new sandbox cannot get one, or an empty string."""
-    if look.sandbox is not None and look.sandbox.stopped_at is None:
+    if sync.sandbox is not None and sync.sandbox.stopped_at is None:
         return ""
-    if look.pod["spec"].get("setHostnameAsFQDN"):
-        name = hostname_of(look.pod, look.settings.cluster_domain)
+    if sync.pod["spec"].get("setHostnameAsFQDN"):
+        name = hostname_of(sync.pod, sync.settings.cluster_domain)
         if len(name) > HOSTNAME_MAX:
             return LONG_FQDN.format(name=name, most=HOSTNAME_MAX, length=len(name))
-    if (handler := runtime_handler(look)) is None:
-        return f'runtimeclass.node.k8s.io "{look.pod["spec"]["runtimeClassName"]}" not found'
-    if lacks_runtime_handler(look) and not look.allows(RUNTIME_HANDLERS):
+    if (handler := runtime_handler(sync)) is None:
+        return f'runtimeclass.node.k8s.io "{sync.pod["spec"]["runtimeClassName"]}" not found'
+    if lacks_runtime_handler(sync) and not sync.allows(RUNTIME_HANDLERS):
         return f'{RPC_ERROR}failed to get sandbox runtime: no runtime for "{handler}" is configured'
-    if is_too_small_to_start(size_of(look.pod["spec"]).memory_limit) and not look.allows(CONTAINER_SETUP):
+    if is_too_small_to_start(size_of(sync.pod["spec"]).memory_limit) and not sync.allows(CONTAINER_SETUP):
         return RPC_ERROR + INIT_OUT_OF_MEMORY
-    why = value_error(look.pod)
-    return RPC_ERROR + CANNOT_START.format(why=why) if why and not look.allows(SYSCTLS) else ""
+    why = value_error(sync.pod)
+    return RPC_ERROR + CANNOT_START.format(why=why) if why and not sync.allows(SYSCTLS) else ""
 
 
-def _report(look: Look, message: str) -> Action:
-    reported = look.said.get(FAILED)
-    if reported is None or look.now >= reported.at + CONFIG_RETRY:
-        return Tell("Warning", FAILED, message, topic=FAILED, at=look.now)
+def _report(sync: SyncContext, message: str) -> Action:
+    reported = sync.said.get(FAILED)
+    if reported is None or sync.now >= reported.at + CONFIG_RETRY:
+        return EmitEvent("Warning", FAILED, message, topic=FAILED, at=sync.now)
     return Wait(reported.at + CONFIG_RETRY, message)

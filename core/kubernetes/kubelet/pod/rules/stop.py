@@ -8,8 +8,8 @@ the end forward. Reference: kubelet `kuberuntime_container.go` (killContainer), 
 from collections.abc import Iterator
 from math import inf
 
-from core.kubernetes.kubelet.pod.actions import Action, RunHook, StopContainer, Tell, Wait
-from core.kubernetes.kubelet.pod.look import Kind, Look, Slot
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, RunHook, StopContainer, Wait
+from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.kubelet.prober import PRE_STOP, has_begun, hook_of, hook_result
 from core.kubernetes.runtime.records import State
 from core.lib.language import noted
@@ -20,53 +20,60 @@ IN_GRACE = noted("container {container} is in its termination grace period")
 MINIMUM_GRACE = 2.0  # seconds
 
 
-def stop_all(look: Look, grace: float, why: str) -> Iterator[Action]:
+def stop_all(sync: SyncContext, grace: float, why: str) -> Iterator[Action]:
     """Stop whatever runs, then wait for it. Nothing when nothing runs."""
-    running = [slot for slot in look.slots if slot.runs(look.now)]
-    first = [slot for slot in running if slot.kind is not Kind.SIDECAR]
-    sidecars = [slot for slot in reversed(running) if slot.kind is Kind.SIDECAR]
-    for index, slot in enumerate(first + sidecars):
-        yield from stop_one(look, slot, grace, why, is_turn=index < max(len(first), 1))
+    running = [info for info in sync.containers if info.runs(sync.now)]
+    first = [info for info in running if info.kind is not Kind.SIDECAR]
+    sidecars = [info for info in reversed(running) if info.kind is Kind.SIDECAR]
+    for index, info in enumerate(first + sidecars):
+        yield from stop_one(sync, info, grace, why, is_turn=index < max(len(first), 1))
 
 
 def stop_one(
-    look: Look, slot: Slot, grace: float, why: str, *, says: str = KILLING, replaced: bool = False, is_turn: bool = True
+    sync: SyncContext,
+    info: ContainerInfo,
+    grace: float,
+    why: str,
+    *,
+    says: str = KILLING,
+    replaced: bool = False,
+    is_turn: bool = True,
 ) -> Iterator[Action]:
     """Stop one running container for the reason `why`, with an Event that `says` so; or go on with that.
 
     replaced   another definition takes its place;  is_turn  no other container has to exit first
     """
-    record = slot.record
+    record = info.record
     assert record is not None
     if record.grace is not None and record.grace <= grace and (record.replaced or not replaced):
-        yield from continue_stopping(look, slot, is_turn=is_turn)
+        yield from continue_stopping(sync, info, is_turn=is_turn)
         return
     if record.grace is None or replaced:
-        yield Tell("Normal", "Killing", says.format(name=slot.name), slot.name)
-    has_hook = hook_of(slot.spec, PRE_STOP) is not None and slot.state(look.now) is State.RUNNING
-    deadline = min(look.now + grace, record.deadline or inf)
+        yield EmitEvent("Normal", "Killing", says.format(name=info.name), info.name)
+    has_hook = hook_of(info.spec, PRE_STOP) is not None and info.state(sync.now) is State.RUNNING
+    deadline = min(sync.now + grace, record.deadline or inf)
     waits = grace > 0 and record.kills_at is None and (has_hook or not is_turn)
     kill_after = MINIMUM_GRACE if not grace and record.kills_at is None else grace
-    yield StopContainer(slot.name, grace, deadline, None if waits else kill_after, why, replaced)
+    yield StopContainer(info.name, grace, deadline, None if waits else kill_after, why, replaced)
     if waits and has_hook and not has_begun(record, PRE_STOP):
-        yield RunHook(slot.name, PRE_STOP, why)
+        yield RunHook(info.name, PRE_STOP, why)
 
 
-def continue_stopping(look: Look, slot: Slot, *, is_turn: bool = True) -> Iterator[Action]:
+def continue_stopping(sync: SyncContext, info: ContainerInfo, *, is_turn: bool = True) -> Iterator[Action]:
     """Wait for the preStop hook and for the container's turn, send the signal, and wait for the container to exit."""
-    record, now = slot.record, look.now
+    record, now = info.record, sync.now
     assert record is not None
     assert record.grace is not None
     deadline, result = record.deadline or now + record.grace, hook_result(record, PRE_STOP)
     if record.kills_at is not None:
-        yield Wait(record.kills_at, IN_GRACE.format(container=slot.name), needs_timer=False)
-    elif result and not look.has_said(topic := f"{slot.name} {PRE_STOP}", 0.0):
-        yield Tell("Warning", "FailedPreStopHook", "PreStopHook failed", slot.name, topic, now)
+        yield Wait(record.kills_at, IN_GRACE.format(container=info.name), needs_timer=False)
+    elif result and not sync.has_event(topic := f"{info.name} {PRE_STOP}", 0.0):
+        yield EmitEvent("Warning", "FailedPreStopHook", "PreStopHook failed", info.name, topic, now)
     elif now < deadline and result is None and has_begun(record, PRE_STOP):
-        why = IN_HOOK.format(hook=PRE_STOP, container=slot.name)
+        why = IN_HOOK.format(hook=PRE_STOP, container=info.name)
         yield Wait(deadline, why)
     elif now < deadline and not is_turn:
-        yield Wait(deadline, noted("sidecar {container} is stopped after the other containers", container=slot.name))
+        yield Wait(deadline, noted("sidecar {container} is stopped after the other containers", container=info.name))
     else:
         left = max(deadline - now, MINIMUM_GRACE)
-        yield StopContainer(slot.name, record.grace, deadline, left, noted("nothing delays its stop signal any longer"))
+        yield StopContainer(info.name, record.grace, deadline, left, noted("nothing delays its stop signal any longer"))

@@ -12,11 +12,13 @@ from typing import Any
 
 from core.kubernetes.kubelet.environment import ConfigError, resource_value
 from core.kubernetes.kubelet.pod import sizes
-from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait, WriteVolume
-from core.kubernetes.kubelet.pod.files import NOT_SIMULATED, why_unmountable
-from core.kubernetes.kubelet.pod.given import (
+from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, Wait, WriteVolume
+from core.kubernetes.kubelet.pod.context import Find, Kind, SyncContext
+from core.kubernetes.kubelet.pod.mounts import NOT_SIMULATED, why_unmountable
+from core.kubernetes.kubelet.pod.projected import (
     ON_DISK,
     TOKEN,
+    atomic_layout,
     can_change,
     changed_at,
     data_folder,
@@ -25,14 +27,12 @@ from core.kubernetes.kubelet.pod.given import (
     is_service_account,
     key_in,
     kind_of,
-    laid_out,
     mounted_in,
+    projected_volumes,
     renewed_at,
     sources_of,
-    written_for,
 )
-from core.kubernetes.kubelet.pod.look import Find, Kind, Look
-from core.kubernetes.kubelet.pod.rules.restart import restarts
+from core.kubernetes.kubelet.pod.rules.restart import should_restart
 from core.kubernetes.runtime.cgroups import PAGE, is_too_small_to_start
 from core.kubernetes.runtime.quota import size_of
 from core.kubernetes.runtime.records import State
@@ -60,72 +60,72 @@ RETRY, RETRY_MAX = 0.5, 122.0  # seconds
 SYNC, JITTER = 60.0, 0.5  # seconds, and how much more of them at most; syncFrequency, workerResyncIntervalJitterFactor
 
 
-def mount(look: Look) -> Iterator[Action]:
+def check_mounts(sync: SyncContext) -> Iterator[Action]:
     """Nothing when all volumes are there, or were when the sandbox was made."""
-    if look.sandbox is None or look.sandbox.stopped_at is not None:
-        errors = list(_missing_volumes(look.pod, look.find, look.pod["spec"].get("volumes") or ()))
-        if errors and (needed := list(_missing_volumes(look.pod, look.find, _used_by(look.pod)))) != errors:
-            errors = [*errors, UNUSED_VOLUMES.notice] if look.allows(UNUSED_VOLUMES) else needed
-        errors += [*_unmountable(look), *_over_memory_limit(look)]
+    if sync.sandbox is None or sync.sandbox.stopped_at is not None:
+        errors = list(_missing_volumes(sync.pod, sync.find, sync.pod["spec"].get("volumes") or ()))
+        if errors and (needed := list(_missing_volumes(sync.pod, sync.find, _used_by(sync.pod)))) != errors:
+            errors = [*errors, UNUSED_VOLUMES.notice] if sync.allows(UNUSED_VOLUMES) else needed
+        errors += [*_unmountable(sync), *_over_memory_limit(sync)]
         if errors:
-            yield from _report(look, *errors)
+            yield from _report(sync, *errors)
 
 
-def _report(look: Look, why: str, *others: str) -> Iterator[Action]:
-    failed = look.said.get("mount")
-    due = look.now if failed is None else failed.at + retry_delay(failed.times)
-    if look.now >= due:
-        yield Tell("Warning", "FailedMount", why, topic="mount", at=look.now)
-        yield from (Tell("Warning", "FailedMount", other) for other in others)
+def _report(sync: SyncContext, why: str, *others: str) -> Iterator[Action]:
+    failed = sync.said.get("mount")
+    due = sync.now if failed is None else failed.at + retry_delay(failed.times)
+    if sync.now >= due:
+        yield EmitEvent("Warning", "FailedMount", why, topic="mount", at=sync.now)
+        yield from (EmitEvent("Warning", "FailedMount", other) for other in others)
     else:
         yield Wait(due, why)
 
 
-def write(look: Look) -> Iterator[Action]:
+def write_volumes(sync: SyncContext) -> Iterator[Action]:
     """The volumes whose files the kubelet makes: at first, and when they are to be others now."""
-    for volume in written_for(look.pod):
-        key = key_in(look.uid, volume)
-        content, files = look.content(key), files_of(look.pod, volume, look.find, look.tokens, look.settings)
+    for volume in projected_volumes(sync.pod):
+        key = key_in(sync.uid, volume)
+        content, files = sync.content(key), files_of(sync.pod, volume, sync.find, sync.tokens, sync.settings)
         if content is None or files is None or content.is_fixed:
             continue
         has = files_in(content.files)
         if has == files:
             continue
-        due = look.now if has is None or _is_at_hand(look) else next_sync(look, changed_at(look, volume))
-        if look.now < due:
+        due = sync.now if has is None or _is_restarting(sync) else next_sync(sync, changed_at(sync, volume))
+        if sync.now < due:
             yield Wait(
                 due,
                 noted(
                     "the source of volume {volume} has changed: the next sync updates the files", volume=volume["name"]
                 ),
             )
-        elif not look.has_room(size_of(files) - size_of(has or {})):
-            yield from _report(look, FAILED_MOUNT.format(volume=volume["name"], why=f"cluster-viz: {CLUSTER_IS_FULL}"))
+        elif not sync.has_room(size_of(files) - size_of(has or {})):
+            yield from _report(sync, FAILED_MOUNT.format(volume=volume["name"], why=f"cluster-viz: {CLUSTER_IS_FULL}"))
         else:
             why = (
                 noted("the Pod's containers mount this volume")
                 if has is None
                 else noted("the volume's source has changed")
             )
-            fixed = not can_change(look.find, volume)
-            tree = laid_out(files, look.pod, look.now, in_memory=kind_of(volume) not in ON_DISK)
+            fixed = not can_change(sync.find, volume)
+            tree = atomic_layout(files, sync.pod, sync.now, in_memory=kind_of(volume) not in ON_DISK)
             yield WriteVolume(volume["name"], key, tree, fixed, why)
-    for token in look.tokens.values():
-        yield Wait(max(renewed_at(token), look.now + SYNC), noted("the kubelet renews the ServiceAccount token"))
+    for token in sync.tokens.values():
+        yield Wait(max(renewed_at(token), sync.now + SYNC), noted("the kubelet renews the ServiceAccount token"))
 
 
-def next_sync(look: Look, since: float) -> float:
+def next_sync(sync: SyncContext, since: float) -> float:
     """When the kubelet comes by this pod for the first time after the second `since`."""
-    if look.sandbox is None:
-        return look.now
-    began, every = look.sandbox.created_at, SYNC * (1 + JITTER * zlib.crc32(look.uid.encode()) / 2**32)
+    if sync.sandbox is None:
+        return sync.now
+    began, every = sync.sandbox.created_at, SYNC * (1 + JITTER * zlib.crc32(sync.uid.encode()) / 2**32)
     return began + max(0, -(-(since + 1 - began) // every)) * every
 
 
-def _is_at_hand(look: Look) -> bool:
+def _is_restarting(sync: SyncContext) -> bool:
     """Whether a container is to be started again: before that the kubelet syncs the pod."""
-    slots = look.of(Kind.MAIN, Kind.SIDECAR)
-    return any(slot.state(look.now) is State.EXITED and restarts(look, slot) for slot in slots)
+    infos = sync.of(Kind.MAIN, Kind.SIDECAR)
+    return any(info.state(sync.now) is State.EXITED and should_restart(sync, info) for info in infos)
 
 
 def missing_volume(pod: Obj, find: Find) -> str:
@@ -146,41 +146,41 @@ def _used_by(pod: Obj) -> list[Obj]:
     return [*mounted_in(pod), *filter(is_service_account, pod["spec"].get("volumes") or ())]
 
 
-def _over_memory_limit(look: Look) -> Iterator[str]:
+def _over_memory_limit(sync: SyncContext) -> Iterator[str]:
     """A volume in memory is as large as the Pod's memory limit, and each file takes whole pages."""
-    limit = sizes.size_of(look.pod["spec"]).memory_limit
-    if not is_too_small_to_start(limit) or look.allows(CONTAINER_SETUP):
+    limit = sizes.size_of(sync.pod["spec"]).memory_limit
+    if not is_too_small_to_start(limit) or sync.allows(CONTAINER_SETUP):
         return
-    for volume in _used_by(look.pod):
+    for volume in _used_by(sync.pod):
         if (kind := kind_of(volume)) in ("", *ON_DISK):
             continue
         name, free = volume["name"], ceil(limit / PAGE)
-        tokens = {f"{name}/token": "unsigned", **look.tokens}
-        for path, file in (files_of(look.pod, volume, look.find, tokens, look.settings) or {}).items():
+        tokens = {f"{name}/token": "unsigned", **sync.tokens}
+        for path, file in (files_of(sync.pod, volume, sync.find, tokens, sync.settings) or {}).items():
             free -= ceil(len(file.data) / PAGE)
             if free < 0:
-                folder = f"{look.uid}/{directory_of(VolumeMount('/', name, kind))}/{data_folder(look.uid, look.now)}"
+                folder = f"{sync.uid}/{directory_of(VolumeMount('/', name, kind))}/{data_folder(sync.uid, sync.now)}"
                 yield FAILED_MOUNT.format(volume=name, why=NO_SPACE.format(folder=folder, path=to_text(path)))
                 break
 
 
-def _unmountable(look: Look) -> Iterator[str]:
+def _unmountable(sync: SyncContext) -> Iterator[str]:
     """Yield an error for each volume that the node cannot provide."""
-    for volume in mounted_in(look.pod):
+    for volume in mounted_in(sync.pod):
         unknown = (source.kind for source in sources_of(volume) if source.kind not in (*PROJECTIONS, TOKEN))
-        why = next((NOT_SIMULATED.format(kind=kind) for kind in unknown), "") or why_unmountable(look, volume)
-        if not why and kind_of(volume) and not _fits(look, volume):
+        why = next((NOT_SIMULATED.format(kind=kind) for kind in unknown), "") or why_unmountable(sync, volume)
+        if not why and kind_of(volume) and not _fits(sync, volume):
             why = f"cluster-viz: {CLUSTER_IS_FULL}"
         if why:
             yield FAILED_MOUNT.format(volume=volume["name"], why=why)
 
 
-def _fits(look: Look, volume: Obj) -> bool:
+def _fits(sync: SyncContext, volume: Obj) -> bool:
     """Return whether the cluster has room for a volume that the kubelet has yet to write."""
-    content = look.content(key_in(look.uid, volume))
+    content = sync.content(key_in(sync.uid, volume))
     if content is None or files_in(content.files) is not None:
         return True
-    return look.has_room(size_of(files_of(look.pod, volume, look.find, look.tokens, look.settings) or {}))
+    return sync.has_room(size_of(files_of(sync.pod, volume, sync.find, sync.tokens, sync.settings) or {}))
 
 
 def retry_delay(failures: int) -> float:

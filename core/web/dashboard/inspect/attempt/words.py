@@ -2,7 +2,7 @@
 
 from core.analysis.why.spoken import some
 from core.journal.events import Decided
-from core.kubernetes.scheduler.scheduling import FEASIBLE_MIN
+from core.kubernetes.scheduler.schedule_one import FEASIBLE_MIN
 from core.lib.language import marked, tr, trn
 from core.web.dashboard.inspect.attempt.board import Board
 from core.web.dashboard.inspect.attempt.facts import Attempt

@@ -1,6 +1,6 @@
 """What a container is, and how it is."""
 
-from core.kubernetes.kubelet.inspection import Lying
+from core.kubernetes.kubelet.inspection import MountedVolume
 from core.kubernetes.runtime.records import State
 from core.lib.language import decimal, marked, tr, trc
 from core.web.dashboard.inspect.container.facts import Container, Layer, Namespace
@@ -61,7 +61,7 @@ def whose(namespace: Namespace) -> str:
     )
 
 
-def lying(volume: Lying) -> str:
+def lying(volume: MountedVolume) -> str:
     """`index.html 23 B, cache 100 MiB`."""
     if volume.files is None:
         return tr("contents unknown")

@@ -8,8 +8,8 @@ from core.analysis.readmodel.history import path_of
 from core.analysis.why.kubelets import look_of
 from core.kubernetes.kubelet.inspection import projected_paths
 from core.kubernetes.kubelet.pod.actions import Wait
-from core.kubernetes.kubelet.pod.look import Look
-from core.kubernetes.kubelet.pod.plan import next_of
+from core.kubernetes.kubelet.pod.context import SyncContext
+from core.kubernetes.kubelet.pod.plan import next_action
 from core.kubernetes.runtime import records as disk
 from core.kubernetes.runtime.logs import last_lines
 from core.lib.kube.events import newest_about
@@ -111,27 +111,27 @@ def read(moment: ClusterView, namespace: str, name: str) -> Pod:
     """Raises NothingThere."""
     obj = moment.find("pods", namespace, name)
     moment = replace(moment, disk=cache(moment.disk))
-    look, events = look_of(moment, obj), newest_about(moment.objects.all("events", namespace), "Pod", name)
+    sync, events = look_of(moment, obj), newest_about(moment.objects.all("events", namespace), "Pod", name)
     return Pod(
         brief=brief(obj, unheard_nodes(moment)),
         silence=silence_of(moment, f"kubelet/{node_of(obj)}"),
         age=moment.age(obj["metadata"].get("creationTimestamp")),
         steps=tuple(step(moment, entry) for kind in STEPS if (entry := condition(obj, kind))),
-        containers=containers(moment, obj, look),
+        containers=containers(moment, obj, sync),
         owners=owners(moment, obj),
         claims=tuple(by_claim(obj)),
         events=events_of(moment, "Pod", namespace, name),
         next=upcoming(moment, obj),
         life=life(moment.history.versions(path_of("pods", namespace, name), VERSIONS), events, moment.age),
-        probes=probes(look),
+        probes=probes(sync),
         is_mirror=is_mirror(obj),
     )
 
 
 def upcoming(moment: ClusterView, obj: Obj) -> Next | None:
     """The kubelet's plan, made anew."""
-    look = look_of(moment, obj)
-    action = next_of(look) if look is not None else None
+    sync = look_of(moment, obj)
+    action = next_action(sync) if sync is not None else None
     if isinstance(action, Wait):
         return Next("", action.why, None if action.until is None else action.until - moment.now)
     return Next(action.what, action.why) if action else None
@@ -143,12 +143,12 @@ def step(moment: ClusterView, entry: Obj) -> Step:
     return Step(entry["type"], entry["status"] == "True", message, moment.age(entry.get("lastTransitionTime")))
 
 
-def containers(moment: ClusterView, obj: Obj, look: Look | None = None) -> tuple[Container, ...]:
+def containers(moment: ClusterView, obj: Obj, sync: SyncContext | None = None) -> tuple[Container, ...]:
     """Init containers first, in the order in which they start."""
     status = obj.get("status") or {}
     reports = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
     by_name = {report["name"]: report for report in reports}
-    records = {slot.name: slot.record for slot in look.slots if slot.record is not None} if look else {}
+    records = {info.name: info.record for info in sync.containers if info.record is not None} if sync else {}
     return tuple(
         container(
             moment, obj["spec"].get("nodeName", ""), each, by_name.get(each["name"], {}), records.get(each["name"])

@@ -1,6 +1,6 @@
 """The latest checks of a Pod's probes, with one mark for each."""
 
-from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.probes import checks_of
 from core.kubernetes.kubelet.prober import PERIOD, Check
 from core.lib.language import tr, trc, trn
@@ -11,19 +11,19 @@ LOOKS_SHOWN = 30
 MARK = 0.8  # of its place, so that they stand apart
 
 
-def probes(look: Look | None) -> tuple[Strip, ...]:
+def probes(sync: SyncContext | None) -> tuple[Strip, ...]:
     """A strip for each probe of each container that runs."""
-    if look is None:
+    if sync is None:
         return ()
     return tuple(
         _strip(
-            trc("a probe", "{kind} probe of {container}", kind=kind, container=slot.name),
+            trc("a probe", "{kind} probe of {container}", kind=kind, container=info.name),
             looked,
-            slot.spec[f"{kind}Probe"].get("periodSeconds", PERIOD),
-            look.now,
+            info.spec[f"{kind}Probe"].get("periodSeconds", PERIOD),
+            sync.now,
         )
-        for slot in look.slots
-        for kind, looked in checks_of(look, slot, LOOKS_SHOWN).items()
+        for info in sync.containers
+        for kind, looked in checks_of(sync, info, LOOKS_SHOWN).items()
     )
 
 

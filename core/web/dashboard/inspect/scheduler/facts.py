@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from core.analysis.readmodel.cluster_view import ClusterView, Past
 from core.analysis.readmodel.pod_states import queue_of
 from core.journal.events import BackedOff, Decided
-from core.kubernetes.scheduler.queue import Where
+from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.objects import Obj, key_of
 from core.web.dashboard.inspect.failing import Failure, failures_of
 from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
@@ -71,6 +71,6 @@ def queues(moment: ClusterView, pods: Sequence[Obj]) -> tuple[Waiting, ...]:
     rests = {past.event.pod: past.event.until - moment.now for past in reversed(moment.journal(BackedOff, most=RESTS))}
     left = {key: rests.get(key, 0.0) for key in (str(key_of(pod)) for pod in pods)}
     return tuple(
-        Waiting(key, Where.BACKOFF if left[key] > 0 else queue_of(pod), max(left[key], 0.0))
+        Waiting(key, SubQueue.BACKOFF if left[key] > 0 else queue_of(pod), max(left[key], 0.0))
         for key, pod in zip(left, pods, strict=True)
     )

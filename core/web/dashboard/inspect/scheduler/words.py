@@ -3,7 +3,7 @@
 import math
 from typing import NamedTuple
 
-from core.kubernetes.scheduler.queue import BACKOFF_MAX, Where
+from core.kubernetes.scheduler.queue import BACKOFF_MAX, SubQueue
 from core.lib.language import marked, tr, trn
 from core.web.dashboard.inspect.failing import why_failed
 from core.web.dashboard.inspect.panel import Why, well, wrong
@@ -13,16 +13,16 @@ from core.web.dashboard.inspect.watching import why_drifting
 
 QUEUES = {
     # the scheduler's queues, in the order in which a pod gets into them → how it is called, and what a pod waits for there
-    Where.ACTIVE: (marked("active"), marked("waiting for the next scheduling cycle")),
-    Where.UNSCHEDULABLE: (
+    SubQueue.ACTIVE: (marked("active"), marked("waiting for the next scheduling cycle")),
+    SubQueue.UNSCHEDULABLE: (
         marked("unschedulable"),
         marked("no node fits; retried after a relevant cluster change, or after five minutes"),
     ),
-    Where.BACKOFF: (marked("back-off"), marked("retried when the back-off from the last failed attempt expires")),
-    Where.GATED: (marked("gated"), marked("not scheduled until its scheduling gates are removed")),
+    SubQueue.BACKOFF: (marked("back-off"), marked("retried when the back-off from the last failed attempt expires")),
+    SubQueue.GATED: (marked("gated"), marked("not scheduled until its scheduling gates are removed")),
     "": (marked("other scheduler"), marked("spec.schedulerName names a different scheduler")),
 }
-ALWAYS = (Where.ACTIVE, Where.UNSCHEDULABLE, Where.BACKOFF)
+ALWAYS = (SubQueue.ACTIVE, SubQueue.UNSCHEDULABLE, SubQueue.BACKOFF)
 """Those that are shown though they are empty."""
 
 

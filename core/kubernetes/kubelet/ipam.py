@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 
-from core.kubernetes.kubelet.node import internal_ip, range_of
+from core.kubernetes.kubelet.node import internal_ip, pod_cidr
 from core.kubernetes.runtime.disk import Disk
 from core.lib.kube.objects import Obj
 from core.linux.network.addresses import allocate
 
 
-class Addresses:
+class IPAllocator:
     """Gives each pod an address in turn, and a pod on the host's network the host's. `node` answers the Node, which has the
     range: a controller gives it one after it has registered."""
 
@@ -23,7 +23,7 @@ class Addresses:
     @property
     def range(self) -> str:
         """Of the pods of this node; empty while it has none."""
-        return range_of(self.node())
+        return pod_cidr(self.node())
 
     def take(self, pod: Obj) -> str:
         """An address for a new sandbox of the pod, which can be served."""

@@ -9,11 +9,11 @@ from posixpath import normpath
 
 from core.kubernetes.kubelet.environment import expand
 from core.kubernetes.kubelet.eviction.thresholds import allocatable
-from core.kubernetes.kubelet.pod.given import ON_DISK, is_service_account, key_in, kind_of
+from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.image_volumes import image_mount
-from core.kubernetes.kubelet.pod.look import Look
-from core.kubernetes.kubelet.pod.refusals import Refused
+from core.kubernetes.kubelet.pod.projected import ON_DISK, is_service_account, key_in, kind_of
 from core.kubernetes.kubelet.pod.sizes import size_of
+from core.kubernetes.kubelet.pod.validation import Refused
 from core.kubernetes.runtime.machine import capacity
 from core.kubernetes.runtime.systemd.records import SOCKET
 from core.kubernetes.runtime.trees import is_below_file, real_path
@@ -62,36 +62,36 @@ NOT_SOURCES = frozenset(
 )
 
 
-def mounts_of(look: Look, container: Obj, variables: Mapping[str, str]) -> tuple[VolumeMount, ...]:
+def mounts_of(sync: SyncContext, container: Obj, variables: Mapping[str, str]) -> tuple[VolumeMount, ...]:
     """Return a container's mounts. `variables` is its environment, for a `subPathExpr`. Raises Refused."""
-    volumes = {volume["name"]: volume for volume in look.pod["spec"].get("volumes") or ()}
+    volumes = {volume["name"]: volume for volume in sync.pod["spec"].get("volumes") or ()}
     mounts = []
     for asked in (*(container.get("volumeMounts") or ()), *(container.get("volumeDevices") or ())):
         names = {"volume": asked["name"], "container": container["name"]}
         path = normpath("/" + (asked.get("mountPath") or asked["devicePath"]).lstrip("/"))
-        mount = _mount(look, volumes[asked["name"]], path) if asked["name"] in volumes else None
+        mount = _mount(sync, volumes[asked["name"]], path) if asked["name"] in volumes else None
         if mount is None or (mount.kind == BLOCK) != ("devicePath" in asked):
             raise Refused(NO_VOLUME.format(**names))
         if asked.get("readOnly") and not mount.read_only:
             mount = replace(mount, read_only=True)
         expression = asked.get("subPathExpr")
         if sub_path := expand(expression, variables) if expression else asked.get("subPath"):
-            if (folder := _below(_files(look, mount.key), mount.folder, from_text(sub_path))) is None:
+            if (folder := _below(_files(sync, mount.key), mount.folder, from_text(sub_path))) is None:
                 raise Refused(BAD_SUB_PATH.format(**names))
             mount = replace(mount, folder=folder, is_file=False)
         mounts.append(mount)
     return tuple(mounts)
 
 
-def why_unmountable(look: Look, volume: Obj) -> str:
+def why_unmountable(sync: SyncContext, volume: Obj) -> str:
     """Return why the node cannot provide a volume that the kubelet does not write itself, or nothing."""
-    source, medium = _source(look, volume), (volume.get(EMPTY_DIR) or {}).get("medium")
+    source, medium = _source(sync, volume), (volume.get(EMPTY_DIR) or {}).get("medium")
     if medium and medium != MEMORY and not medium.startswith("HugePages"):
         return f'unknown storage medium "{medium}"'
     if source is None or source.keys() & {EMPTY_DIR, IMAGE, LOCAL, NFS} or kind_of(source):
         return ""
     if "hostPath" in source:
-        return _check_type(_files(look, NODE + look.node), source["hostPath"])
+        return _check_type(_files(sync, NODE + sync.node), source["hostPath"])
     if "csi" not in source:
         return NOT_SIMULATED.format(kind=next((kind for kind in source if kind not in NOT_SOURCES), "such"))
     if source["csi"]["driver"] != DISK_DRIVER:
@@ -104,51 +104,51 @@ def is_in_memory(volume: Obj) -> bool:
     return (volume.get("emptyDir") or {}).get("medium") == MEMORY
 
 
-def _source(look: Look, volume: Obj) -> Obj | None:
+def _source(sync: SyncContext, volume: Obj) -> Obj | None:
     """Return the volume itself or, for a claim, the spec of its PersistentVolume."""
     if "persistentVolumeClaim" not in volume and "ephemeral" not in volume:
         return volume
-    return None if (bound := _bound(look, volume)) is None else bound["spec"]
+    return None if (bound := _bound(sync, volume)) is None else bound["spec"]
 
 
-def _bound(look: Look, volume: Obj) -> Obj | None:
+def _bound(sync: SyncContext, volume: Obj) -> Obj | None:
     """Return the PersistentVolume of a Pod's volume, if it has one."""
-    name = claims_of(look.pod).get(volume["name"])
-    claim = look.find(CLAIMS, name) if name else None
-    return look.find(VOLUMES, claim["spec"].get("volumeName", "")) if claim is not None else None
+    name = claims_of(sync.pod).get(volume["name"])
+    claim = sync.find(CLAIMS, name) if name else None
+    return sync.find(VOLUMES, claim["spec"].get("volumeName", "")) if claim is not None else None
 
 
-def _mount(look: Look, volume: Obj, path: str) -> VolumeMount | None:
+def _mount(sync: SyncContext, volume: Obj, path: str) -> VolumeMount | None:
     name = volume["name"]
     if is_service_account(volume):
-        return VolumeMount(path, name, SERVICE_ACCOUNT, read_only=True, capacity=size_of(look.pod["spec"]).memory_limit)
+        return VolumeMount(path, name, SERVICE_ACCOUNT, read_only=True, capacity=size_of(sync.pod["spec"]).memory_limit)
     if IMAGE in volume:
-        return image_mount(look, volume, path)
+        return image_mount(sync, volume, path)
     if kind := kind_of(volume):
-        size = 0 if kind in ON_DISK else size_of(look.pod["spec"]).memory_limit
-        return VolumeMount(path, name, kind, key_in(look.uid, volume), read_only=True, capacity=size)
-    if (source := _source(look, volume)) is None or (mount := _writable(look, source, name, path)) is None:
+        size = 0 if kind in ON_DISK else size_of(sync.pod["spec"]).memory_limit
+        return VolumeMount(path, name, kind, key_in(sync.uid, volume), read_only=True, capacity=size)
+    if (source := _source(sync, volume)) is None or (mount := _writable(sync, source, name, path)) is None:
         return None
-    if mount.kind == HOST_PATH and (bound := _bound(look, volume)) is not None and provisioned_directory(bound):
+    if mount.kind == HOST_PATH and (bound := _bound(sync, volume)) is not None and provisioned_directory(bound):
         mount = replace(mount, is_public=True)
     if any(isinstance(part, dict) and part.get("readOnly") for part in (*volume.values(), *source.values())):
         return replace(mount, read_only=True)
-    context = look.pod["spec"].get("securityContext") or {}
+    context = sync.pod["spec"].get("securityContext") or {}
     if mount.kind in (HOST_PATH, NFS) or "fsGroup" not in context:
         return mount
     is_lenient = mount.kind != EMPTY_DIR and context.get("fsGroupChangePolicy") == "OnRootMismatch"
     return replace(mount, group=context["fsGroup"], group_if_mismatch=is_lenient)
 
 
-def _writable(look: Look, source: Obj, name: str, path: str) -> VolumeMount | None:
+def _writable(sync: SyncContext, source: Obj, name: str, path: str) -> VolumeMount | None:
     if "emptyDir" in source:
         in_memory = is_in_memory(source)
-        room = _memory_for(look, source["emptyDir"]) if in_memory else 0
-        return VolumeMount(path, name, EMPTY_DIR, key_of(look.uid, name, in_memory=in_memory), capacity=room)
+        room = _memory_for(sync, source["emptyDir"]) if in_memory else 0
+        return VolumeMount(path, name, EMPTY_DIR, key_of(sync.uid, name, in_memory=in_memory), capacity=room)
     for kind in (HOST_PATH, LOCAL, NFS):
         if kind in source:
-            key = EXPORT + source[NFS]["server"] if kind == NFS else NODE + look.node
-            files = _files(look, key)
+            key = EXPORT + source[NFS]["server"] if kind == NFS else NODE + sync.node
+            files = _files(sync, key)
             folder = real_path(files.get, from_text(source[kind]["path"]))
             if folder is None or is_below_file(files, folder):
                 return None
@@ -161,18 +161,18 @@ def _writable(look: Look, source: Obj, name: str, path: str) -> VolumeMount | No
     )
 
 
-def _memory_for(look: Look, empty_dir: Obj) -> int:
+def _memory_for(sync: SyncContext, empty_dir: Obj) -> int:
     """Return the smallest of the volume's limit, the Pod's and the node's (calculateEmptyDirMemorySize)."""
     limits = [
-        whole(allocatable(capacity(look.node), look.settings)["memory"]),
+        whole(allocatable(capacity(sync.node), sync.settings)["memory"]),
         whole(empty_dir.get("sizeLimit") or "0"),
-        size_of(look.pod["spec"]).memory_limit,
+        size_of(sync.pod["spec"]).memory_limit,
     ]
     return min(filter(None, limits))
 
 
-def _files(look: Look, key: str) -> Tree:
-    content = look.content(key) if key else None
+def _files(sync: SyncContext, key: str) -> Tree:
+    content = sync.content(key) if key else None
     return content.files if content is not None else {}
 
 

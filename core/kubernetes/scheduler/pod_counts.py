@@ -14,7 +14,7 @@ REMEMBERED = 256  # counts; the ones not asked for longest go first
 
 
 @dataclass(slots=True)
-class Tally:
+class SelectorCount:
     """Matching pods by node name; only nodes with at least one stand in `counts`."""
 
     namespaces: frozenset[str] | None  # None: all
@@ -38,11 +38,11 @@ class Tally:
 
 
 @dataclass(slots=True)
-class Tallies:
+class PodCounts:
     """`placed` gives every placed pod with its node, for a count that is asked for the first time."""
 
     placed: Callable[[], Iterable[tuple[PodInfo, str]]]
-    _tallies: dict[tuple[frozenset[str] | None, str, bool], Tally] = field(default_factory=dict)
+    _tallies: dict[tuple[frozenset[str] | None, str, bool], SelectorCount] = field(default_factory=dict)
     affinities: dict[PodAffinity, dict[str, int]] = field(default_factory=dict)
     """Nodes by the affinity their pods have, so that the terms of a template are looked at once, not for each pod."""
 
@@ -51,7 +51,7 @@ class Tallies:
         key = (namespaces, selector.text, terminating)
         tally = self._tallies.pop(key, None)
         if tally is None:
-            tally = Tally(namespaces, selector, terminating)
+            tally = SelectorCount(namespaces, selector, terminating)
             for pod, node in self.placed():
                 if tally.counts_pod(pod):
                     tally.change(node, 1)

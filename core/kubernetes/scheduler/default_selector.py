@@ -21,7 +21,7 @@ REMEMBERED_MAX = 256  # each Job is a new owner, so a CronJob would add entries 
 OF_NAMESPACE = "scheduler: services of a namespace"  # an index; its name is shared with every component of the process
 
 
-class Siblings:
+class DefaultSelector:
     """`informers` by resource: services (indexed by namespace) and those of CONTROLLERS."""
 
     def __init__(self, informers: dict[str, Informer]) -> None:
@@ -62,7 +62,7 @@ class Siblings:
         return None if found is EVERYTHING else found
 
 
-def remembering(siblings: Siblings) -> Callable[[Any], None]:
+def invalidator(siblings: DefaultSelector) -> Callable[[Any], None]:
     """A handler of an informer that keeps `siblings` true."""
     return lambda event: siblings.on_change(event.old, None if event.type == "DELETED" else event.object)
 

@@ -14,7 +14,7 @@ from core.lib.kube.objects import Obj, is_deleting, labels_of
 from core.lib.kube.pods import is_finished
 
 
-class Intake:
+class EventHandlers:
     """Handlers of watch events, one a resource. `scheduler_name`: pods that ask for another scheduler do not wait here."""
 
     def __init__(self, cache: Cache, queue: SchedulingQueue, scheduler_name: str) -> None:
@@ -56,26 +56,26 @@ class Intake:
         is_gone = event.type == "DELETED" or is_finished(pod)
         if event.old is not None and event.old["metadata"]["uid"] != uid:
             # Deleted and made anew under its name while nobody was looking: a re-list tells of the new one only.
-            self._gone(event.old, event.old["metadata"]["uid"])
+            self._delete_from_cache(event.old, event.old["metadata"]["uid"])
         waiting = self.queue.pods.get(key)
         if waiting is not None and (is_gone or waiting.info.uid != uid or pod["spec"].get("nodeName")):
-            self.cache.withdraw(key)
+            self.cache.clear_nomination(key)
             self.queue.remove(key)
             waiting = None
         if is_gone:
-            self._gone(pod, uid)
+            self._delete_from_cache(pod, uid)
         elif pod["spec"].get("nodeName"):
-            self._placed(pod, uid)
+            self._update_in_cache(pod, uid)
         elif (
             pod["spec"].get("schedulerName", self.scheduler_name) == self.scheduler_name and uid not in self.cache.pods
         ):
-            self._waiting(pod, waiting, event.revision)
+            self._update_in_queue(pod, waiting, event.revision)
 
-    def _gone(self, pod: Obj, uid: str) -> None:
+    def _delete_from_cache(self, pod: Obj, uid: str) -> None:
         if self.cache.remove_pod(uid) is not None:
             self.queue.move(ClusterEvent(ASSIGNED_POD, Action.DELETE, pod, None))
 
-    def _placed(self, pod: Obj, uid: str) -> None:
+    def _update_in_cache(self, pod: Obj, uid: str) -> None:
         placed = self.cache.pods.get(uid)
         old = placed.info.pod if placed else None
         was_assumed = placed is not None and placed.is_assumed
@@ -92,7 +92,7 @@ class Intake:
             self.cache.add_pod(pod_info(pod), pod["spec"]["nodeName"])
             self.queue.move(ClusterEvent(ASSIGNED_POD, Action.ADD, None, pod))
 
-    def _waiting(self, pod: Obj, waiting: QueuedPod | None, cause: int) -> None:
+    def _update_in_queue(self, pod: Obj, waiting: QueuedPod | None, cause: int) -> None:
         info = pod_info(pod)
         nominated = (pod.get("status") or {}).get("nominatedNodeName")
         if nominated:

@@ -30,21 +30,21 @@ class Table:
 
 
 @dataclass(slots=True)
-class Rendered:
+class ServiceRules:
     """One Service's ports. `shared` are the rules of those that are the same on each node."""
 
     shared: list[Rules] = field(default_factory=list)
     by_node: list[ServicePort] = field(default_factory=list)
 
 
-class Rulebook:
+class RuleCache:
     """Listens while at least one proxy does."""
 
     def __init__(self, informers: Informers) -> None:
         self._informers = informers
         self._services: Informer = informers(SERVICES)
         self._slices: Informer = informers(SLICES, **{OF_SERVICE: _by_service})
-        self._rendered: dict[str, Rendered] = {}
+        self._rendered: dict[str, ServiceRules] = {}
         self._stale: set[str] = set()
         self._tables: dict[tuple[Any, ...], Table] = {}
         self._proxies: dict[str, Callable[[int], None]] = {}  # how to wake each
@@ -63,7 +63,7 @@ class Rulebook:
 
     def table(self, node: str, proxy: str = "") -> Table:
         """The table of `node` as of now; `proxy`, if it subscribed, is told of the next change again."""
-        self._is_current(proxy)
+        self._mark_synced(proxy)
         self._refresh()
         local = tuple(self._local_endpoints(node))
         table = self._tables.get(local)
@@ -74,11 +74,11 @@ class Rulebook:
 
     def ports(self, proxy: str) -> Iterator[ServicePort]:
         """Every port of every Service as of now, for who writes other rules of them; `proxy` as in `table`."""
-        self._is_current(proxy)
+        self._mark_synced(proxy)
         for service in sorted(self._services, key=key_of):
             yield from service_ports(service, self._slices.by_index(OF_SERVICE, str(key_of(service))))
 
-    def _is_current(self, proxy: str) -> None:
+    def _mark_synced(self, proxy: str) -> None:
         if proxy in self._proxies:
             self._current[proxy] = self._proxies[proxy]
 
@@ -86,7 +86,7 @@ class Rulebook:
         for key in self._stale:
             service = self._services.by_key(key)
             ports = service_ports(service, self._slices.by_index(OF_SERVICE, key)) if service else ()
-            rendered = Rendered()
+            rendered = ServiceRules()
             for port in ports:
                 if port.depends_on_node:
                     rendered.by_node.append(port)

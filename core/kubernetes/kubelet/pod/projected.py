@@ -17,8 +17,8 @@ from posixpath import normpath
 from typing import Any, NamedTuple
 
 from core.kubernetes.kubelet.environment import ConfigError, field_value, resource_value
-from core.kubernetes.kubelet.pod.look import Find, Look
-from core.kubernetes.kubelet.pod.refusals import security_of
+from core.kubernetes.kubelet.pod.context import Find, SyncContext
+from core.kubernetes.kubelet.pod.validation import security_of
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 from core.kubernetes.runtime.trees import with_group
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS
@@ -42,7 +42,7 @@ RENEWED = 0.8  # of its life a token is old enough for a new one
 
 Files = dict[str, Inode]
 """By their relative paths in the volume, without times."""
-Found = dict[str, tuple[str, int | None]]
+Payload = dict[str, tuple[str, int | None]]
 """The content of each file, and the mode that is asked for it alone."""
 
 
@@ -96,7 +96,7 @@ def mounted_in(pod: Obj) -> list[Obj]:
     return [volume for volume in volumes if volume["name"] in used]
 
 
-def written_for(pod: Obj) -> list[Obj]:
+def projected_volumes(pod: Obj) -> list[Obj]:
     """Return the volumes that the kubelet writes for a Pod."""
     return [volume for volume in mounted_in(pod) if kind_of(volume)]
 
@@ -113,7 +113,7 @@ def files_of(
     files = Files()
     usual, group = volume[kind_of(volume)].get("defaultMode", DEFAULT_MODE), _group(pod)
     for source in sources_of(volume):
-        found: Found | None
+        found: Payload | None
         owner = 0
         if source.kind == TOKEN:
             token, user = tokens.get(f"{volume['name']}/{source.asked['path']}"), _only_user(pod)
@@ -122,7 +122,7 @@ def files_of(
         elif source.kind == "downwardAPI":
             found = _downward_files(pod, source, settings)
         else:
-            found = _chosen(source, find) if source.resource else None
+            found = _make_payload(source, find) if source.resource else None
         if found is None:
             return None
         for path, (data, mode) in found.items():
@@ -131,7 +131,7 @@ def files_of(
     return files
 
 
-def laid_out(files: Files, pod: Obj, now: float, *, in_memory: bool = False) -> Tree:
+def atomic_layout(files: Files, pod: Obj, now: float, *, in_memory: bool = False) -> Tree:
     """Return the volume's tree: the files in a directory named after the time, and links to them through `..data`."""
     folder, group = data_folder(pod["metadata"]["uid"], now), _group(pod)
     links = {DATA: folder} | {name: f"{DATA}/{name}" for name in (path.partition("/")[0] for path in files)}
@@ -149,7 +149,7 @@ def data_folder(uid: str, now: float) -> str:
 
 
 def files_in(tree: Tree) -> Files | None:
-    """Return the files from which `laid_out` made a tree, or None if nothing was written yet."""
+    """Return the files from which `atomic_layout` made a tree, or None if nothing was written yet."""
     if (link := tree.get(f"/{DATA}")) is None:
         return None
     folder = f"/{link.data}/"
@@ -169,16 +169,16 @@ def can_change(find: Find, volume: Obj) -> bool:
     return False
 
 
-def changed_at(look: Look, volume: Obj) -> float:
+def changed_at(sync: SyncContext, volume: Obj) -> float:
     """When the newest change of its sources was, to the second."""
-    objects = [look.find(source.resource, source.name) for source in sources_of(volume) if source.resource]
-    return max(_written_at(each) for each in (look.pod, *objects) if each is not None)
+    objects = [sync.find(source.resource, source.name) for source in sources_of(volume) if source.resource]
+    return max(_written_at(each) for each in (sync.pod, *objects) if each is not None)
 
 
 def refers_to(pod: Obj) -> Iterator[tuple[str, str]]:
     """(resource, `namespace/name`) of the ConfigMaps and Secrets that the Pod's volumes are made of."""
     namespace = key_of(pod).namespace
-    for volume in written_for(pod):
+    for volume in projected_volumes(pod):
         for source in sources_of(volume):
             if source.resource:
                 yield source.resource, f"{namespace}/{source.name}"
@@ -205,7 +205,7 @@ def _source(kind: str, asked: Mapping[str, Any], naming: str) -> Source:
     return Source(kind, asked, resource, asked.get(naming, "") if resource else "")
 
 
-def _chosen(source: Source, find: Find) -> Found | None:
+def _make_payload(source: Source, find: Find) -> Payload | None:
     """All keys under their names, or those that are asked for, where they are asked for."""
     found, optional = find(source.resource, source.name), bool(source.asked.get("optional"))
     if found is None:
@@ -218,7 +218,7 @@ def _chosen(source: Source, find: Find) -> Found | None:
     return {item["path"]: (data[item["key"]], item.get("mode")) for item in items if item["key"] in data}
 
 
-def _downward_files(pod: Obj, source: Source, settings: Settings) -> Found | None:
+def _downward_files(pod: Obj, source: Source, settings: Settings) -> Payload | None:
     """The files of a downward API source; None if one names a container that the pod does not have."""
     try:
         return {

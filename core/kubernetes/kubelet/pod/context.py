@@ -29,7 +29,7 @@ class Kind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Slot:
+class ContainerInfo:
     """One container of the spec, with its newest attempt on the node and the one before."""
 
     spec: Obj
@@ -58,7 +58,7 @@ class Slot:
 
 
 @dataclass(slots=True)  # read-only, but not frozen: each sync builds several, which would take five times as long
-class Look:
+class SyncContext:
     """What the rules go by.
 
     slots        in the order of the spec: init containers and sidecars, containers, ephemeral containers
@@ -74,7 +74,7 @@ class Look:
     now: float
     node: str
     sandbox: Sandbox | None
-    slots: tuple[Slot, ...]
+    containers: tuple[ContainerInfo, ...]
     images: Mapping[str, StoredImage]
     said: Mapping[str, Said]
     find: Find
@@ -108,15 +108,15 @@ class Look:
         """The resources that are in effect, by container, while a resize is in progress."""
         return None if self.sandbox is None else self.sandbox.applied
 
-    def of(self, *kinds: Kind) -> list[Slot]:
+    def of(self, *kinds: Kind) -> list[ContainerInfo]:
         """The slots of these kinds, in the order of the spec."""
-        return [slot for slot in self.slots if slot.kind in kinds]
+        return [info for info in self.containers if info.kind in kinds]
 
-    def slot(self, name: str) -> Slot:
+    def container(self, name: str) -> ContainerInfo:
         """The container of this name."""
-        return next(slot for slot in self.slots if slot.name == name)
+        return next(info for info in self.containers if info.name == name)
 
-    def has_said(self, topic: str, at: float) -> bool:
+    def has_event(self, topic: str, at: float) -> bool:
         """Whether a happening of this kind at `at`, or a later one, was told."""
         return topic in self.said and self.said[topic].at >= at
 
@@ -125,7 +125,7 @@ class Look:
         return self.sandbox is not None and container.sandbox_id == self.sandbox.id
 
 
-def look_at(
+def sync_context(
     pod: Obj,
     disk: Disk,
     now: float,
@@ -136,7 +136,7 @@ def look_at(
     tokens: Mapping[str, str] | None = None,
     has_room: Callable[[int], bool] = lambda size: True,
     find_shared: Find = nothing_found,
-) -> Look:
+) -> SyncContext:
     """`said`: what was told before there was a sandbox to note it on."""
     uid, key, spec = runtime_uid(pod), str(key_of(pod)), pod["spec"]
     sandbox: Sandbox | None = None
@@ -147,18 +147,18 @@ def look_at(
     for record in disk.containers.of_pod(key):
         if record.pod_uid == uid:
             attempts.setdefault(record.name, []).append(record)
-    slots = [
-        _slot(each, Kind.SIDECAR if is_sidecar(each) else Kind.INIT, attempts)
+    infos = [
+        _info(each, Kind.SIDECAR if is_sidecar(each) else Kind.INIT, attempts)
         for each in spec.get("initContainers") or ()
     ]
-    slots += [_slot(each, Kind.MAIN, attempts) for each in spec["containers"]]
-    slots += [_slot(each, Kind.EPHEMERAL, attempts) for each in spec.get("ephemeralContainers") or ()]
-    return Look(
+    infos += [_info(each, Kind.MAIN, attempts) for each in spec["containers"]]
+    infos += [_info(each, Kind.EPHEMERAL, attempts) for each in spec.get("ephemeralContainers") or ()]
+    return SyncContext(
         pod=pod,
         now=now,
         node=disk.node,
         sandbox=sandbox,
-        slots=tuple(slots),
+        containers=tuple(infos),
         images=disk.images.records,
         said=sandbox.said if sandbox is not None else said or {},
         find=find,
@@ -174,18 +174,18 @@ def look_at(
     )
 
 
-def policy_of(look: Look, slot: Slot) -> str:
+def restart_policy(sync: SyncContext, info: ContainerInfo) -> str:
     """The restart policy that holds for a container: Always, OnFailure, Never."""
-    if "restartPolicy" in slot.spec:
-        return str(slot.spec["restartPolicy"])
-    of_pod: str = look.pod["spec"].get("restartPolicy", "Always")
-    if slot.kind is Kind.INIT and of_pod == "Always":
+    if "restartPolicy" in info.spec:
+        return str(info.spec["restartPolicy"])
+    of_pod: str = sync.pod["spec"].get("restartPolicy", "Always")
+    if info.kind is Kind.INIT and of_pod == "Always":
         return "OnFailure"
-    return "Never" if slot.kind is Kind.EPHEMERAL else of_pod
+    return "Never" if info.kind is Kind.EPHEMERAL else of_pod
 
 
-def _slot(container: Obj, kind: Kind, attempts: dict[str, list[Container]]) -> Slot:
+def _info(container: Obj, kind: Kind, attempts: dict[str, list[Container]]) -> ContainerInfo:
     records = attempts.get(container["name"])
     if not records:
-        return Slot(container, kind)
-    return Slot(container, kind, records[-1], records[-2] if len(records) > 1 else None)
+        return ContainerInfo(container, kind)
+    return ContainerInfo(container, kind, records[-1], records[-2] if len(records) > 1 else None)

@@ -18,7 +18,7 @@ GUARANTEED_ADJUSTMENT, BEST_EFFORT_ADJUSTMENT = -997, 1000
 BURSTABLE_MIN = 1000 + GUARANTEED_ADJUSTMENT  # the score of a Guaranteed container that uses all memory
 
 
-def adjustment(pod: Obj, name: str, memory: int) -> int:
+def oom_score_adjust(pod: Obj, name: str, memory: int) -> int:
     """`oom_score_adj` of a container, on a machine with so many bytes of `memory`."""
     spec = pod["spec"]
     quality = qos_class(spec)
@@ -36,7 +36,7 @@ def adjustment(pod: Obj, name: str, memory: int) -> int:
 def adjustment_of(container: Container, pod: Obj, memory: int) -> int:
     """Return the `oom_score_adj` that a container was created with. A resize does not change it."""
     stored = container.config.oom_score_adj
-    return adjustment(pod, container.name, memory) if stored is None else stored
+    return oom_score_adjust(pod, container.name, memory) if stored is None else stored
 
 
 def victim_of(

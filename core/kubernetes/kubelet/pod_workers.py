@@ -19,37 +19,37 @@ from core.journal.events import RuntimeCalled
 from core.kubernetes.client import Phase, Reconciler, Result, again
 from core.kubernetes.client.calls import delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.kubelet.addresses import Addresses
 from core.kubernetes.kubelet.admission import (
     REJECTED,
-    Demand,
-    Occupancy,
+    AdmittedPods,
+    PodRequests,
     Rejection,
     admit,
-    demand_of,
+    pod_requests,
     refuse_under_pressure,
 )
 from core.kubernetes.kubelet.eviction.manager import EvictionManager
-from core.kubernetes.kubelet.eviction.thresholds import EVERY, allocatable
+from core.kubernetes.kubelet.eviction.thresholds import MONITORING_INTERVAL, allocatable
+from core.kubernetes.kubelet.ipam import IPAllocator
 from core.kubernetes.kubelet.node import (
     BY_NAME,
     NETWORK_DOWN,
     by_name,
-    gets_range,
     node_capacity,
     node_reference,
+    pod_cidr_changed,
     pressures_of,
 )
 from core.kubernetes.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait
 from core.kubernetes.kubelet.pod.allocation import as_allocated
-from core.kubernetes.kubelet.pod.given import refers_to
-from core.kubernetes.kubelet.pod.look import Look, look_at
-from core.kubernetes.kubelet.pod.perform import Performer
+from core.kubernetes.kubelet.pod.context import SyncContext, sync_context
+from core.kubernetes.kubelet.pod.executor import Executor
 from core.kubernetes.kubelet.pod.plan import has_work, plan
-from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.projected import refers_to
+from core.kubernetes.kubelet.pod.rules.termination import termination_of
 from core.kubernetes.kubelet.pod.status import pod_status, rejected_status
 from core.kubernetes.kubelet.pod_network import check_cni, check_resolv_conf, missing_network, needs_sandbox
-from core.kubernetes.kubelet.resizes import Resizes
+from core.kubernetes.kubelet.resizes import ResizeManager
 from core.kubernetes.kubelet.static.mirror import MirrorPods
 from core.kubernetes.kubelet.static.source import StaticPods
 from core.kubernetes.kubelet.sysctls import SYSCTLS_MAX, refuse_sysctls, sysctls_of
@@ -74,7 +74,7 @@ RETRY = 2.0  # seconds until the next attempt while the API server does not answ
 REJECT_AFTER = 1.0
 """Seconds of age before a pod is rejected. A set whose template names a node it does not fit on makes the next pod at once,
 as in life; there each takes its time on the way, here the moment would never end."""
-LOOKS_MAX = (
+PASSES_MAX = (
     10_000  # at one pod at one moment; each but the last finds something to do, so more are a fault of the rules
 )
 FILES, MIRROR = "files:", "mirror:"  # the key that reads the node's files, and the prefix of the keys of mirror Pods
@@ -106,13 +106,13 @@ class PodWorkers(Reconciler):
         self.user = node_user(context.node)
         super().__init__(context)
         self.disk = context.disk
-        self.runtime = Runtime(self.disk, context.profile, self._note, context.volumes, context.tasks)
+        self.runtime = Runtime(self.disk, context.profile, self._record_runtime_call, context.volumes, context.tasks)
         self.allocatable = allocatable(node_capacity(self.disk), self.disk.settings)
-        self.occupancy = Occupancy()
-        self.resizes = Resizes(self.disk, self.occupancy, self.allocatable, self.events, self.wake)
+        self.occupancy = AdmittedPods()
+        self.resizes = ResizeManager(self.disk, self.occupancy, self.allocatable, self.events, self.wake)
         self.volumes = VolumeManager(self.node, self.client, self.events, self.informers)
         self.causes: dict[str, int] = {}  # by Pod, the last revision that another component wrote
-        self.hears_claims = False
+        self.watches_claims = False
         self.sources: set[tuple[str, str]] = set()
         self.files = NodeFiles(context.volumes, self.node)
         journal = UnitJournal(self.disk, KUBELET)
@@ -126,17 +126,17 @@ class PodWorkers(Reconciler):
         """Take up what the disk tells of; pods that are gone by now are swept."""
         self.runtime.recover(self.now)
         self.nodes = self.watch("nodes", self._on_node, among=(BY_NAME, self.node), **{BY_NAME: by_name})
-        self.addresses = Addresses(self.disk, lambda: self.nodes.get("", self.node))
-        self.hands = Performer(self.runtime, self.addresses, self.events)
-        self.evictions = EvictionManager(self.runtime, self.events, node_reference(self.node), self._living)
+        self.addresses = IPAllocator(self.disk, lambda: self.nodes.get("", self.node))
+        self.executor = Executor(self.runtime, self.addresses, self.events)
+        self.evictions = EvictionManager(self.runtime, self.events, node_reference(self.node), self._active_pods)
         self.enqueue(self.node)
         self.runtime.tasks.usage_watchers[self.node] = self._on_usage
         self.pods = self.watch("pods", self._on_pod, among=(BY_NODE, self.node), **{BY_NODE: by_node})
         self.listen(lambda: self.files.watch(lambda: self.enqueue(FILES)))
         self._read_files()
-        for pod in self._living_or_terminating():
+        for pod in self._unfinished_pods():
             if self.disk.sandboxes.of_pod(str(key_of(pod))):
-                self.occupancy.take(pod, demand_of(pod))
+                self.occupancy.take(pod, pod_requests(pod))
         for sandbox in self.disk.sandboxes:
             self.enqueue(sandbox.pod)
 
@@ -149,14 +149,14 @@ class PodWorkers(Reconciler):
         if key == FILES:
             return self._read_files()
         if key == VOLUMES_IN_USE:
-            await self._say_volumes()
+            await self._update_volumes_in_use()
             return None
         if key.startswith(MIRROR):
-            return await self._publish(key.removeprefix(MIRROR))
+            return await self._sync_mirror(key.removeprefix(MIRROR))
         if not self.disk.serving:
             return again(RETRY, noted("the container runtime is not responding"))
         if key == self.node:
-            return self._keep_house()
+            return self._run_eviction()
         pod = self._bound(key)
         if pod is None or is_mirror(pod):
             if pod is not None or key in self.static:
@@ -168,87 +168,90 @@ class PodWorkers(Reconciler):
             return None
         elif key in self.static:
             self.mirrors.log_refusal(key, f'pods "{pod["metadata"]["name"]}" already exists')
-        self._sweep(key, pod["metadata"]["uid"] if pod is not None else "")
+        self._remove_orphans(key, pod["metadata"]["uid"] if pod is not None else "")
         if pod is None or (is_finished(pod) and not is_deleting(pod)):
             waits = [] if pod is None else self._stop_finished(pod)
-            await self._say_volumes()
-            return self._sleep(waits)
+            await self._update_volumes_in_use()
+            return self._requeue(waits)
         if (waiting := self._wait_for_network(pod)) is not None:
             return waiting
         try:
-            return await self._sync(pod)
+            return await self._sync_pod(pod)
         except (Conflict, NotFound):
             raise  # the cache has the newer state by the time of the retry
         except ApiError as error:
             return again(RETRY, error.message)
 
-    async def _sync(self, pod: Obj) -> Result | None:
+    async def _sync_pod(self, pod: Obj) -> Result | None:
         uid = pod["metadata"]["uid"]
         if uid not in self.occupancy.pods:
-            demand, is_new = demand_of(as_allocated(pod, self.disk)), not is_deleting(pod) and not self._is_known(pod)
-            if is_new and (rejection := self._refuse(pod, demand)) is not None:
+            demand, is_new = (
+                pod_requests(as_allocated(pod, self.disk)),
+                not is_deleting(pod) and not self._has_sandbox(pod),
+            )
+            if is_new and (rejection := self._check_admission(pod, demand)) is not None:
                 return await self._reject(pod, rejection)
             self.occupancy.take(pod, demand)
         if claims_of(pod):
-            await self._see_to_volumes(pod)
-        self._hear_of_sources(pod)
+            await self._sync_claims(pod)
+        self._watch_sources(pod)
         tokens = await self.volumes.tokens(pod, self._content, self.now)
         if is_updated(pod):
-            look, waits = self._bring_forward(self.resizes.admit(pod, self.now), tokens)
-            look, waits = self.resizes.track(look, waits)
+            sync, waits = self._run_actions(self.resizes.admit(pod, self.now), tokens)
+            sync, waits = self.resizes.track(sync, waits)
         else:
-            look, waits = self._bring_forward(pod, tokens)
-        end = None if waits else end_of(look)  # nothing runs any more
-        status = pod_status(look, waits, end)
-        self.hands.report(look)
+            sync, waits = self._run_actions(pod, tokens)
+        end = None if waits else termination_of(sync)  # nothing runs any more
+        status = pod_status(sync, waits, end)
+        self.executor.mark_reported(sync)
         if end is not None:
             self.occupancy.release(uid)
             if is_deleting(pod):
-                self._sweep(str(key_of(pod)), "")
+                self._remove_orphans(str(key_of(pod)), "")
                 self.context.volumes.forget_pod(uid)
-                await self._say_volumes()
-                is_unseen = look.sandbox is None and not pod["metadata"].get("finalizers")
+                await self._update_volumes_in_use()
+                is_unseen = sync.sandbox is None and not pod["metadata"].get("finalizers")
                 return await self._delete(pod, None if is_unseen or is_finished(pod) else status)
         if status != pod.get("status"):
             await self.client.update_status("pods", {**pod, "status": status})
         if end is not None:
-            await self._say_volumes()
-        return self._sleep(waits)
+            await self._update_volumes_in_use()
+        return self._requeue(waits)
 
     def _stop_finished(self, pod: Obj) -> list[Action]:
         """Stop what still runs of a Pod whose phase is terminal, as after a rewind. Return what is waited for."""
         if all(sandbox.stopped_at is not None for sandbox in self.disk.sandboxes.of_pod(str(key_of(pod)))):
             return []
-        _, waits = self._bring_forward(pod, {})
+        _, waits = self._run_actions(pod, {})
         if not waits:
             self.occupancy.release(pod["metadata"]["uid"])
         return waits
 
     def _sync_static(self, key: str, mirror: Obj | None) -> Result | None:
-        """Like `_sync`, with the status in memory. A static Pod is always admitted."""
+        """Like `_sync_pod`, with the status in memory. A static Pod is always admitted."""
         wanted = self.static.wanted.get(key)
-        is_same = mirror and wanted and runtime_uid(mirror) == runtime_uid(wanted) and self._is_known(wanted)
+        is_same = mirror and wanted and runtime_uid(mirror) == runtime_uid(wanted) and self._has_sandbox(wanted)
         pod = self.static.current(key, self.now, mirror.get("status") if mirror and is_same else None)
         assert pod is not None
-        self._sweep(key, uid := pod["metadata"]["uid"])
+        self._remove_orphans(key, uid := pod["metadata"]["uid"])
         if is_finished(pod) and not is_deleting(pod):
             return None
         if (waiting := self._wait_for_network(pod)) is not None:
             return waiting
-        self.occupancy.take(pod, demand_of(pod))
-        look, waits = self._bring_forward(pod, {})
-        end = None if waits else end_of(look)
-        self.static.running[key] = {**pod, "status": pod_status(look, waits, end)}
-        self.hands.report(look)
+        self.occupancy.take(pod, pod_requests(pod))
+        sync, waits = self._run_actions(pod, {})
+        end = None if waits else termination_of(sync)
+        self.static.running[key] = {**pod, "status": pod_status(sync, waits, end)}
+        self.executor.mark_reported(sync)
         if end is not None:
             self.occupancy.release(uid)
             if is_deleting(pod):
-                self._sweep(key, "")
+                self._remove_orphans(key, "")
                 del self.static.running[key]
                 return again(0.0)
-        return self._sleep(waits)
+        return self._requeue(waits)
 
-    async def _publish(self, key: str) -> Result | None:
+    async def _sync_mirror(self, key: str) -> Result | None:
         """Make the mirror Pod of this name match its static Pod."""
         pod = self.static.running.get(key)
         if not self.has_api or (pod is None and key in self.static):
@@ -261,7 +264,7 @@ class PodWorkers(Reconciler):
         changed = [] if wait else self.static.scan(self.now)
         is_repaired = check_resolv_conf(self.disk, self.files)
         if check_cni(self.disk, self.files, self.now, is_reload=self.phase is Phase.RUNNING) or is_repaired:
-            changed += [*(str(key_of(pod)) for pod in self._living()), *self.static.wanted]
+            changed += [*(str(key_of(pod)) for pod in self._active_pods()), *self.static.wanted]
         for key in changed:
             self.enqueue(key)
         return again(wait) if wait else None
@@ -281,34 +284,34 @@ class PodWorkers(Reconciler):
         pod: Obj | None = self.pods.by_key(key)
         return pod if pod is not None and pod["spec"].get("nodeName") == self.node else None
 
-    def _sleep(self, waits: list[Action]) -> Result | None:
+    def _requeue(self, waits: list[Action]) -> Result | None:
         due = [wait.until for wait in waits if isinstance(wait, Wait) and wait.until is not None and wait.needs_timer]
         return again(min(due) - self.now) if due else None
 
     def _find_shared(self, resource: str, name: str) -> Obj | None:
         return self.informers(resource).get(SHARED_NAMESPACE, name)
 
-    def _bring_forward(self, pod: Obj, tokens: Mapping[str, str]) -> tuple[Look, list[Action]]:
+    def _run_actions(self, pod: Obj, tokens: Mapping[str, str]) -> tuple[SyncContext, list[Action]]:
         """Look, plan, perform, until nothing is left to be done now: the last look, and what is waited for."""
         services, find, key = self.informers("services"), self.volumes.finder(pod), str(key_of(pod))
-        for _ in range(LOOKS_MAX):
-            look = look_at(
+        for _ in range(PASSES_MAX):
+            sync = sync_context(
                 pod,
                 self.disk,
                 self.now,
                 find,
                 lambda: services,
-                self.hands.said_of(key, pod["metadata"]["uid"]),
+                self.executor.early_events(key, pod["metadata"]["uid"]),
                 self._content,
                 tokens,
                 self.context.volumes.quota.has_room,
                 self._find_shared,
             )
-            actions = plan(look)
+            actions = plan(sync)
             if not has_work(actions):
-                return look, actions
+                return sync, actions
             for action in actions:
-                self.hands.perform(look, action)
+                self.executor.execute(sync, action)
                 if isinstance(action, StartContainer | UpdateContainer):
                     self._on_usage()
             self.runtime.tasks.run_briefly(self.now, key)
@@ -320,26 +323,26 @@ class PodWorkers(Reconciler):
         if reported and reported - self.volumes.needed_by(self.pods.by_index(BY_NODE, self.node)):
             self.enqueue(VOLUMES_IN_USE)
 
-    async def _say_volumes(self) -> None:
+    async def _update_volumes_in_use(self) -> None:
         """Of a pod that is over the volumes are free, if it had any."""
         node = self.nodes.get("", self.node)
         if node is not None and mounted_on(node) and self.has_api:
             await self.volumes.report(self.pods.by_index(BY_NODE, self.node), self.occupancy.pods)
 
-    async def _see_to_volumes(self, pod: Obj) -> None:
+    async def _sync_claims(self, pod: Obj) -> None:
         """A node hears of claims from the first pod on that has one."""
-        if not self.hears_claims:
-            self.hears_claims = True
+        if not self.watches_claims:
+            self.watches_claims = True
             self.watch(CLAIMS, self._on_claim)
         await self.volumes.report(self.pods.by_index(BY_NODE, self.node), self.occupancy.pods)
-        if self._is_known(pod):
+        if self._has_sandbox(pod):
             await self.volumes.grow(pod, lambda key, size: self.runtime.resize_volume(key, size, self.now))
 
     def _content(self, volume: str) -> Content:
         """What lies in a volume."""
         return self.context.volumes.content(volume, self.node)
 
-    def _hear_of_sources(self, pod: Obj) -> None:
+    def _watch_sources(self, pod: Obj) -> None:
         """A node hears of each ConfigMap and Secret that a volume on it is made of, and of no other."""
         for source in refers_to(pod):
             if source not in self.sources:
@@ -347,22 +350,22 @@ class PodWorkers(Reconciler):
                 resource, key = source
                 self.watch(resource, self._on_source, among=(BY_KEY, key), **{BY_KEY: by_key})
 
-    def _keep_house(self) -> Result | None:
+    def _run_eviction(self) -> Result | None:
         """See to what is used on the node; not again before something starts, if nothing here can ever be too much."""
-        for pod in self.evictions.look(self.now):
+        for pod in self.evictions.synchronize(self.now):
             self.enqueue(key_of(pod))
-        wait = self.evictions.next_look(self.now)
+        wait = self.evictions.next_check(self.now)
         return None if wait is None else again(wait)
 
-    def _living(self) -> list[Obj]:
+    def _active_pods(self) -> list[Obj]:
         """The pods of the node that are not over, nor to be."""
-        return [pod for pod in self._living_or_terminating() if not is_deleting(pod)]
+        return [pod for pod in self._unfinished_pods() if not is_deleting(pod)]
 
-    def _living_or_terminating(self) -> list[Obj]:
+    def _unfinished_pods(self) -> list[Obj]:
         bound = (as_allocated(pod, self.disk) for pod in self.pods.by_index(BY_NODE, self.node) if not is_mirror(pod))
         return [pod for pod in (*bound, *self.static.running.values()) if not is_finished(pod)]
 
-    def _refuse(self, pod: Obj, demand: Demand) -> Rejection | None:
+    def _check_admission(self, pod: Obj, demand: PodRequests) -> Rejection | None:
         forbidden = refuse_sysctls(pod, self.disk.settings.unsafe_sysctls)
         if forbidden and (len(sysctls_of(pod)) > SYSCTLS_MAX or not self.disk.allows(SYSCTLS)):
             return forbidden
@@ -400,16 +403,16 @@ class PodWorkers(Reconciler):
             )
         if not requests:
             return None
-        for answer in await self.client.batch(requests):
-            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-                raise answer
+        for response in await self.client.batch(requests):
+            if isinstance(response, ApiError) and not isinstance(response, NotFound):
+                raise response
         return None
 
-    def _sweep(self, key: str, uid: str) -> None:
+    def _remove_orphans(self, key: str, uid: str) -> None:
         """Remove what the node has of pods named `key` other than `uid`: force-deleted, or replaced by a namesake."""
         self.occupancy.release_others(key, uid)
         if not uid:
-            self.hands.forget(key)
+            self.executor.forget(key)
             self.causes.pop(key, None)
         for container in self.disk.containers.of_pod(key):
             if container.pod_uid != uid:
@@ -417,29 +420,29 @@ class PodWorkers(Reconciler):
         for sandbox in self.disk.sandboxes.of_pod(key):
             if sandbox.pod_uid != uid:
                 self.occupancy.release(sandbox.pod_uid)
-                self.hands.stop_sandbox(sandbox, self.now)
+                self.executor.stop_sandbox(sandbox, self.now)
                 self.runtime.remove_pod_sandbox(sandbox)
                 self.context.volumes.forget_pod(sandbox.pod_uid)
 
-    def _is_known(self, pod: Obj) -> bool:
+    def _has_sandbox(self, pod: Obj) -> bool:
         """Whether the node has a sandbox of this very pod: then it was admitted once."""
         return any(each.pod_uid == pod["metadata"]["uid"] for each in self.disk.sandboxes.of_pod(str(key_of(pod))))
 
     def _on_usage(self) -> None:
         """Have the eviction manager look at its next interval."""
-        self.queue.add_after(self.node, EVERY - self.now % EVERY)
+        self.queue.add_after(self.node, MONITORING_INTERVAL - self.now % MONITORING_INTERVAL)
 
     def _on_node(self, event: WatchEvent) -> None:
         """Pods that waited for a network have one; others wait for volumes to be attached to the node."""
-        if gets_range(event):
+        if pod_cidr_changed(event):
             for pod in self.pods.by_index(BY_NODE, self.node):
                 self.enqueue(key_of(pod), event.revision)
-        if event.old is None or gets_range(event):
+        if event.old is None or pod_cidr_changed(event):
             for key in self.static.wanted:
                 self.enqueue(key, event.revision)
         before = event.old or {}
         if attached_to(before) != attached_to(event.object) or mounted_on(before) != mounted_on(event.object):
-            self._wake_users(event)
+            self._enqueue_claim_users(event)
             self._check_volumes(event.object)
 
     def _on_pod(self, event: WatchEvent) -> None:
@@ -452,7 +455,7 @@ class PodWorkers(Reconciler):
     def _on_claim(self, event: WatchEvent) -> None:
         """A pod may wait for its claim, and a claim that has grown for its pod."""
         if is_bound(event.object):
-            self._wake_users(event, event.key.name)
+            self._enqueue_claim_users(event, event.key.name)
 
     def _on_source(self, event: WatchEvent) -> None:
         """The files that are made of it may be others now."""
@@ -461,12 +464,12 @@ class PodWorkers(Reconciler):
             if source in refers_to(pod):
                 self.enqueue(key_of(pod), event.revision)
 
-    def _wake_users(self, event: WatchEvent, claim: str = "") -> None:
+    def _enqueue_claim_users(self, event: WatchEvent, claim: str = "") -> None:
         """The pods here that have volumes of claims, or one of this claim."""
         for pod in self.pods.by_index(BY_NODE, self.node):
             if claim in claims_of(pod).values() if claim else claims_of(pod):
                 self.enqueue(key_of(pod), event.revision)
 
-    def _note(self, call: str, subject: str, detail: str, took: float) -> None:
+    def _record_runtime_call(self, call: str, subject: str, detail: str, took: float) -> None:
         if self.context.is_watched():
             self.context.record(RuntimeCalled(self.node, call, subject, detail, took=took))

@@ -1,0 +1,196 @@
+"""Doing what was planned: the one place that calls the container runtime and says Events for a pod.
+
+Each action is done on the records as they are now, since a plan may have several. What must outlive the kubelet (pulls,
+what was told) is noted on the pod's sandbox.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import assert_never
+
+from core.kubernetes.client.recorder import Recorder
+from core.kubernetes.kubelet import prober
+from core.kubernetes.kubelet.ipam import IPAllocator
+from core.kubernetes.kubelet.pod.actions import (
+    Action,
+    CreateContainer,
+    CreateSandbox,
+    EmitEvent,
+    PullImage,
+    RunHook,
+    StartContainer,
+    StartProbes,
+    StopContainer,
+    StopSandbox,
+    UpdateContainer,
+    Wait,
+    WriteVolume,
+)
+from core.kubernetes.kubelet.pod.allocation import resources_in
+from core.kubernetes.kubelet.pod.context import SyncContext
+from core.kubernetes.kubelet.pod.pull_secrets import logins_for
+from core.kubernetes.kubelet.pod.rules.termination import loses_containers
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.descriptions.configmaps import refuses_unknown_images
+from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, require_known
+from core.kubernetes.runtime.records import Container, Pull, Said, Sandbox, State
+from core.kubernetes.runtime.signals import signal_named
+from core.kubernetes.runtime.tasks import START_ERROR
+
+
+class Executor:
+    """The hands of one kubelet."""
+
+    def __init__(self, runtime: Runtime, addresses: IPAllocator, events: Recorder) -> None:
+        self.runtime = runtime
+        self.disk = runtime.disk
+        self.addresses = addresses
+        self.events = events
+        self._early_events: dict[str, tuple[str, Mapping[str, Said]]] = {}
+        """By pod, its uid and what was told while it had no sandbox to note it on. Lost with the process, and told again."""
+
+    def execute(self, sync: SyncContext, action: Action) -> None:
+        """Do one action of a plan that was made from `sync`."""
+        now = sync.now
+        match action:
+            case EmitEvent():
+                self._emit(sync, action)
+            case WriteVolume():
+                self.runtime.write_volume(action.key, action.files, now, is_fixed=action.is_fixed)
+            case CreateSandbox():
+                self._create_sandbox(sync)
+            case StopSandbox():
+                self.stop_sandbox(self._sandbox(sync), now)
+            case PullImage():
+                self._pull(sync, action)
+            case CreateContainer():
+                self._create_container(sync, action)
+            case StartContainer():
+                self._start_container(sync, action.container)
+            case RunHook():
+                container, spec = self._container(sync, action.container), sync.container(action.container).spec
+                prober.start_hook(self.runtime.tasks, container, spec, action.hook, now)
+            case StartProbes():
+                container, spec = self._container(sync, action.container), sync.container(action.container).spec
+                for kind in action.kinds:
+                    prober.start_prober(self.runtime.tasks, container, spec, kind, now)
+            case UpdateContainer():
+                self.runtime.update_container(self._container(sync, action.container), action.config, now)
+            case StopContainer():
+                self._stop_container(sync, action)
+            case Wait():
+                pass
+            case _:
+                assert_never(action)
+
+    def mark_reported(self, sync: SyncContext) -> None:
+        """The pod's status is written from this look: the ends in it are known from now on."""
+        for info in sync.containers:
+            if info.record is not None and not info.record.reported and info.state(sync.now) is State.EXITED:
+                self.disk.containers.put(replace(info.record, reported=True))
+        if loses_containers(sync):
+            for container in self.disk.containers.of_pod(sync.key):
+                if container.state(sync.now) is State.EXITED and not container.is_removed:
+                    self.disk.containers.put(replace(container, is_removed=True))
+
+    def early_events(self, key: str, uid: str) -> Mapping[str, Said]:
+        """What was told of this very pod before it had a sandbox."""
+        known, said = self._early_events.get(key, ("", {}))
+        return said if known == uid else {}
+
+    def forget(self, key: str) -> None:
+        """The pod has a sandbox now, or is gone."""
+        self._early_events.pop(key, None)
+
+    def stop_sandbox(self, sandbox: Sandbox, now: float) -> None:
+        """Take a pod's network down, and give its address back."""
+        self.addresses.release(sandbox.ip)
+        self.runtime.stop_pod_sandbox(sandbox, now)
+
+    def _emit(self, sync: SyncContext, action: EmitEvent) -> None:
+        emit = self.events.warning if action.type == "Warning" else self.events.normal
+        emit(sync.pod, action.reason, action.message, sync.container(action.container).path if action.container else "")
+        if not action.topic:
+            return
+        known = self.early_events(sync.key, sync.uid) if sync.sandbox is None else self._sandbox(sync).said
+        times = known[action.topic].times if action.topic in known else 0
+        said = {**known, action.topic: Said(action.at, times + 1)}
+        if sync.sandbox is None:
+            self._early_events[sync.key] = (sync.uid, said)
+        else:
+            self.disk.sandboxes.put(replace(self._sandbox(sync), said=said))
+
+    def _create_sandbox(self, sync: SyncContext) -> None:
+        """Of the containers in a sandbox that is dead only the latest attempts are kept: they are the pod's past."""
+        dead = sync.sandbox
+        self.forget(sync.key)
+        ip = self.addresses.take(sync.pod)
+        self.runtime.run_pod_sandbox(sync.key, sync.uid, ip, sync.now, dead, resources_in(sync.pod["spec"]))
+        if dead is not None:
+            for info in sync.containers:
+                if info.previous is not None:
+                    self.runtime.remove_container(info.previous, sync.now)
+            self.runtime.remove_pod_sandbox(dead)
+
+    def _pull(self, sync: SyncContext, action: PullImage) -> None:
+        """Begin a pull; how it goes is noted on the sandbox."""
+        sandbox, now = self._sandbox(sync), sync.now
+        resolved_at = now + self.runtime.latencies.resolve
+        try:
+            logins = logins_for(action.image, sync.pod, sync.find)
+            description = find_description(action.image, sync.find, sync.find_shared)
+            if refuses_unknown_images(sync.find_shared) and not sync.registry.is_own(action.image):
+                require_known(action.image, description)
+            image = self.runtime.pull_image(action.image, now, description, logins)
+            pull = Pull(action.image, now, max(image.done_at, resolved_at))
+        except PullError as error:
+            before = sandbox.pulls.get(action.container)
+            failures = before.failures + 1 if before is not None and before.image == action.image else 1
+            if error.reason == INVALID_IMAGE_NAME:
+                resolved_at = now  # nobody was asked
+            pull = Pull(action.image, now, resolved_at, failures, error.reason, error.message)
+        self.disk.sandboxes.put(replace(sandbox, pulls={**sandbox.pulls, action.container: pull}))
+
+    def _create_container(self, sync: SyncContext, action: CreateContainer) -> None:
+        """Of the dead attempts only the latest is kept; the pull is the past, and so is what was told of the older ones."""
+        sandbox, info = self._sandbox(sync), sync.container(action.container)
+        self.runtime.create_container(
+            sandbox, action.container, action.config, sync.now, attempt=action.attempt, backoff=action.backoff
+        )
+        if info.previous is not None:
+            self.runtime.remove_container(info.previous, sync.now)
+        if sandbox.applied is not None:
+            applied = sandbox.applied | {info.name: info.spec.get("resources") or {}}
+            sandbox = self.disk.sandboxes.put(replace(sandbox, applied=applied))
+        if sandbox.pulls or sandbox.said:
+            pulls = {name: pull for name, pull in sandbox.pulls.items() if name != action.container}
+            said = {topic: said for topic, said in sandbox.said.items() if topic.partition(" ")[0] != action.container}
+            self.disk.sandboxes.put(replace(sandbox, pulls=pulls, said=said))
+
+    def _start_container(self, sync: SyncContext, name: str) -> None:
+        started = self.runtime.start_container(self._container(sync, name), sync.now)
+        if started.reason == START_ERROR:
+            self._emit(sync, EmitEvent("Warning", "Failed", f"Error: {started.message}", name))
+        else:
+            self._emit(sync, EmitEvent("Normal", "Started", "Container started", name))
+
+    def _stop_container(self, sync: SyncContext, action: StopContainer) -> None:
+        container, spec = self._container(sync, action.container), sync.container(action.container).spec
+        prober.stop_probers(self.runtime.tasks, container, sync.now)
+        replaced = container.replaced or action.replaced
+        container = replace(container, grace=action.grace, deadline=action.deadline, replaced=replaced)
+        if action.kill_after is None:
+            self.disk.containers.put(container)
+        else:
+            signal = signal_named((spec.get("lifecycle") or {}).get("stopSignal") or "")
+            self.runtime.stop_container(container, sync.now, action.kill_after, signal)
+
+    def _sandbox(self, sync: SyncContext) -> Sandbox:
+        """The pod's sandbox as it is now."""
+        assert sync.sandbox is not None
+        return self.disk.sandboxes.records[sync.sandbox.id]
+
+    def _container(self, sync: SyncContext, name: str) -> Container:
+        """The newest attempt of a container as it is now."""
+        attempts = [each for each in self.disk.containers.of_pod(sync.key) if each.name == name]
+        return next(each for each in reversed(attempts) if each.pod_uid == sync.uid)
