@@ -5,6 +5,9 @@ a component does no I/O, and the engine can batch the calls of many reconciliati
 cache with indexes and handlers. `WorkQueue` deduplicates, delays and rate-limits keys. `Recorder` writes Events, and
 `Reconciler` is the base of every control loop. The caller supplies the transport to the API server.
 
+Upstream: `k8s.io/client-go`, and `pkg/reconcile` of controller-runtime. Ours has no HTTP, threads or typed objects:
+objects are dicts, and the engine runs all control loops in virtual time.
+
 Start with: `reconciler.py`.
 """
 

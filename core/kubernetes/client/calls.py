@@ -1,8 +1,9 @@
-"""The typed verbs. Awaiting one yields a `Call` to the driver, which answers with the object or throws the ApiError.
+"""The API client, whose verbs are coroutines that do no I/O.
 
-This is the sans-IO form of an API client: `await client.create(…)` reads as in any client library, yet nothing here
-waits, locks or talks. The driver collects the calls of all reconciles that stand at an `await`, executes them as one
-batch in one transaction, and resumes each with its own answer.
+`await client.create(…)` yields a `Call` to the engine. The engine collects the calls of all suspended reconciliations,
+executes them in one transaction, and resumes each reconciliation with its response.
+
+Upstream: client-go `dynamic`.
 """
 
 from collections.abc import Generator, Sequence
@@ -19,7 +20,7 @@ STATUS_UPDATE_FIELDS = ("apiVersion", "kind", "metadata", "status")
 
 @dataclass(slots=True)
 class Call:
-    """Requests handed to the driver; the value sent back is one answer or error for each."""
+    """An awaitable batch of API requests. The engine executes it, and sends back an object or an error for each."""
 
     requests: Sequence[Request]
 
@@ -28,34 +29,34 @@ class Call:
 
 
 class Client:
-    """Verbs with one identity. Resources are named as kubectl does: `pods`, `deployments.apps`.
+    """An API client that acts as one user. Resources have their kubectl names, such as `deployments.apps`.
 
-    Every method raises the ApiError the server answered (NotFound, Conflict, Invalid, Forbidden, StoreTimeout …). Objects
-    returned are shared with the cache: `clone` before changing one.
+    Every method except `batch` raises the server's ApiError, such as NotFound or Conflict. Returned objects are shared
+    with the cache, so `clone` one before you change it.
     """
 
     def __init__(self, user: User) -> None:
         self.user = user
 
     async def batch(self, requests: Sequence[Request]) -> Responses:
-        """Many requests at once, each with its own answer or error; nothing is raised."""
+        """Send several requests together, and return an object or an ApiError for each, without raising it."""
         for request in requests:
             request.user = self.user
         return await Call(requests)
 
     async def request(self, request: Request) -> Obj:
-        """One request, whatever it is: the other verbs are this with a name."""
+        """Send one request, and return the response object. Raises ApiError."""
         (response,) = await self.batch([request])
         if isinstance(response, ApiError):
             raise response
         return response
 
     async def get(self, resource: str, namespace: str, name: str, subresource: str = "") -> Obj:
-        """The object, or a part of it: `subresource="scale"` answers a Scale."""
+        """Read an object, or a subresource such as `scale`, from the API server."""
         return await self.request(Request("get", resource, namespace, name, subresource))
 
     async def list(self, resource: str, namespace: str = "", **options: Any) -> Obj:
-        """A List object. `options` under their wire names: labelSelector, fieldSelector, limit …"""
+        """Return a List of the resource's objects. `options` are query parameters, such as `labelSelector`."""
         return await self.request(Request("list", resource, namespace, options=options))
 
     async def create(self, resource: str, obj: Obj, *, name: str = "", subresource: str = "") -> Obj:
@@ -67,7 +68,7 @@ class Client:
         return await self.request(update_request(resource, obj, subresource))
 
     async def update_status(self, resource: str, obj: Obj) -> Obj:
-        """As `update`, for the status alone: what else differs in `obj` is left as it is stored."""
+        """Replace the object's `status` subresource. Changes to its spec are ignored."""
         return await self.update(resource, obj, "status")
 
     async def patch(
@@ -80,21 +81,21 @@ class Client:
         subresource: str = "",
         patch_type: PatchType = PatchType.MERGE,
     ) -> Obj:
-        """Change what `patch` names, without a precondition unless it carries a resourceVersion or uid."""
+        """Patch an object, and return the result. A `resourceVersion` or `uid` in the patch is a precondition."""
         return await self.request(Request("patch", resource, namespace, name, subresource, patch, patch_type))
 
     async def delete(self, resource: str, namespace: str, name: str, **options: Any) -> Obj:
-        """`options`: gracePeriodSeconds, propagationPolicy, preconditions={"uid": …, "resourceVersion": …}."""
+        """Delete an object. `options` are fields of DeleteOptions, such as `gracePeriodSeconds` or `preconditions`."""
         return await self.request(delete_request(resource, namespace, name, **options))
 
 
 def create_request(resource: str, obj: Obj, *, name: str = "", subresource: str = "") -> Request:
-    """The request for `create`, to go into a `batch`."""
+    """Build a create request for `Client.batch`."""
     return Request("create", resource, obj["metadata"].get("namespace", ""), name, subresource, obj)
 
 
 def update_request(resource: str, obj: Obj, subresource: str = "") -> Request:
-    """The request for `update`, to go into a `batch`. With a status goes only what is read of the rest."""
+    """Build an update request for `Client.batch`. A status update omits the object's spec."""
     meta = obj["metadata"]
     if subresource == "status":
         obj = {name: obj[name] for name in STATUS_UPDATE_FIELDS if name in obj}
@@ -102,5 +103,5 @@ def update_request(resource: str, obj: Obj, subresource: str = "") -> Request:
 
 
 def delete_request(resource: str, namespace: str, name: str, **options: Any) -> Request:
-    """The request for `delete`, to go into a `batch`; `options` as there."""
+    """Build a delete request for `Client.batch`. `options` are fields of DeleteOptions."""
     return Request("delete", resource, namespace, name, options=options)

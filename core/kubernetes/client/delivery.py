@@ -1,30 +1,30 @@
-"""Which processes were told of changes: taken down while informers deliver, when somebody watches the cluster."""
+"""Records which components received each watch event, so that the dashboard can draw the deliveries."""
 
 from collections.abc import Container, Iterable, Iterator
 
 from core.journal.events import WatchDelivered
 from core.kubernetes.client.transport import WatchEvent
 
-NAMED_MAX = 60  # processes on nodes that are named when they are told the same; of more only the number is told
+NAMED_MAX = 60  # node components listed as receivers of one event; above this, only their number is recorded
 
-ALSO_MAX = 200  # earlier changes that are named beside the newest
+ALSO_MAX = 200  # earlier revisions listed with the newest one
 
 
 class Delivery:
-    """One catching up of a process's informers. False as long as nobody was told of anything.
+    """The receivers of the watch events in one call of `Informers.catch_up`. It is false while it is empty.
 
-    deaf   processes whose handlers run but which cannot hear: paused, or on a node that is cut off
+    Components in `unreachable`, which are paused or on a partitioned node, are not recorded.
     """
 
     def __init__(self, unreachable: Container[str] = ()) -> None:
         self._unreachable = unreachable
-        self._received: dict[int, tuple[WatchEvent, set[str]]] = {}  # by revision: who was told of that change
+        self._received: dict[int, tuple[WatchEvent, set[str]]] = {}  # revision → event, receivers
 
     def __bool__(self) -> bool:
         return bool(self._received)
 
     def record(self, watchers: Iterable[str], event: WatchEvent) -> None:
-        """These processes, named as a fault names them, are told of `event`."""
+        """Record that the components `watchers`, such as `kubelet/worker-1`, received `event`."""
         for watcher in watchers:
             if watcher not in self._unreachable:
                 if (received := self._received.get(event.revision)) is None:
@@ -32,7 +32,7 @@ class Delivery:
                 received[1].add(watcher)
 
     def journal_events(self) -> Iterator[WatchDelivered]:
-        """What was told to the same watchers is one happening, with the newest of the changes."""
+        """Yield one journal event for each set of watchers, with the newest change that they received."""
         by_watchers: dict[tuple[str, ...], list[WatchEvent]] = {}
         for received, by in self._received.values():
             by_watchers.setdefault(tuple(sorted(by)), []).append(received)

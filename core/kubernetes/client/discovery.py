@@ -14,7 +14,7 @@ class _Discovery:
 
 
 def discover(informers: Informers) -> Registry:
-    """Return the registry at the informers' revision. Like `Reconciler.watch`, it must not be called from a handler."""
+    """Return the cluster's built-in and custom API resources. Do not call this from an event handler."""
     known = informers.once(_Discovery)
     definitions = list(known.informer)
     if definitions != known.definitions:

@@ -1,7 +1,8 @@
-"""Informers: a local, indexed copy of a resource kept up by list and watch, and the handlers it calls.
+"""Informers: local, indexed caches of API resources, which list and watch, and call event handlers.
 
-Handlers only enqueue names. As with client-go's SharedInformerFactory, one informer a resource is shared by all the
-components of a process; each component adds its own handlers and indexes.
+Upstream: client-go `tools/cache` and `informers`. Ours have no reflector or DeltaFIFO: the engine calls
+`Informers.catch_up`, which delivers the events of all resources in revision order. Components share one informer for
+each resource, and add their own handlers and indexes.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -18,7 +19,7 @@ T = TypeVar("T")
 
 
 class SyntheticEvent:
-    """The event an informer makes of a listed object that it had not seen, or had seen differently."""
+    """A watch event that an informer generates itself, for a list, a resync or a newly added handler."""
 
     __slots__ = ("actor", "cause", "key", "object", "old", "resource", "revision", "time", "type")
 
@@ -35,7 +36,7 @@ class SyntheticEvent:
 
 
 class Informer:
-    """One resource. Objects are shared and read-only."""
+    """The cache, indexes and event handlers of one API resource. Cached objects are shared and read-only."""
 
     def __init__(self, resource: str) -> None:
         self.resource = resource
@@ -46,11 +47,11 @@ class Informer:
         self._value_handlers: dict[str, dict[str, list[Handler]]] = {}
 
     def get(self, namespace: str, name: str) -> Obj | None:
-        """The copy as of the informers' revision; None when there is none. `namespace` is '' for cluster-scoped kinds."""
+        """Return a cached object, or None. `namespace` is empty for a cluster-scoped resource."""
         return self.objects.get(Key(namespace, name))
 
     def by_key(self, key: str) -> Obj | None:
-        """The object whose `Key` prints as `key` (`namespace/name`, or `name` for cluster-scoped ones)."""
+        """Return the cached object with the key `namespace/name` (only `name` if it is cluster-scoped), or None."""
         namespace, _, name = key.rpartition("/")
         return self.objects.get(Key(namespace, name))
 
@@ -58,11 +59,11 @@ class Informer:
         return iter(self.objects.values())
 
     def by_index(self, index: str, value: str) -> list[Obj]:
-        """The objects for which the index function `index` named `value`, in the order they came."""
+        """Return the cached objects that the index `index` has under `value`, in insertion order."""
         return list(self._indexes[index].get(value, {}).values())
 
     def add_index(self, name: str, function: IndexFunction) -> None:
-        """Index objects by the values `function` names for each. Adding a name again is harmless."""
+        """Index the objects by the values that `function` returns for each. An existing index is kept."""
         if name in self._index_functions:
             return
         self._index_functions[name] = function
@@ -73,18 +74,20 @@ class Informer:
         self._indexes[name] = table
 
     def add_event_handler(self, handler: Handler) -> Callable[[], None]:
-        """Call `handler` for every change, and at once for every object already here. Answers its removal.
+        """Call `handler` for every cached object now, and for every later change. Return a function that removes it.
 
-        What the handler raises at what is here is raised, and then it is not added."""
+        If the handler raises an exception for a cached object, it is not added.
+        """
         for key, obj in list(self.objects.items()):
             handler(SyntheticEvent("ADDED", self.resource, key, obj, None))
         self._handlers.append(handler)
         return lambda: self._handlers.remove(handler)
 
     def add_indexed_handler(self, index: str, value: str, handler: Handler) -> Callable[[], None]:
-        """As `on_event`, for the objects that the index `index` has under `value`, before or after the change.
+        """Add an event handler for the objects that `index` has under `value`, and return a function that removes it.
 
-        A thousand kubelets each hear of their own pods only, and a change costs one look-up, not a thousand calls.
+        This works like a field selector: each kubelet receives only its own Pods, at the cost of one lookup for each
+        change. An object can match before or after the change.
         """
         handlers = self._value_handlers.setdefault(index, {}).setdefault(value, [])
         for obj in self.by_index(index, value):
@@ -94,14 +97,14 @@ class Informer:
 
     @property
     def selectors(self) -> list[str]:
-        """Of which objects handlers hear: `''` is all; `spec.nodeName=worker-1` those that an index has under a value."""
+        """The field selectors that handlers watch, such as `spec.nodeName=worker-1`. An empty one selects everything."""
         chosen = [
             f"{name}={value}" for name, values in self._value_handlers.items() for value, on in values.items() if on
         ]
         return [""] if self._handlers else chosen
 
     def concerns(self, event: WatchEvent) -> bool:
-        """Whether a handler hears of such a change."""
+        """Return whether any of this informer's handlers would receive `event`."""
         states = [obj for obj in (event.object, event.old) if obj is not None]
         return bool(self._handlers) or any(
             by_value.get(value)
@@ -111,7 +114,7 @@ class Informer:
         )
 
     def deliver(self, event: WatchEvent) -> None:
-        """Take in one change and tell the handlers."""
+        """Apply a watch event to the cache and its indexes, and call the handlers."""
         old = self.objects.get(event.key)
         if event.type == "DELETED":
             if old is None:
@@ -129,7 +132,7 @@ class Informer:
             handler(event)
 
     def replace(self, objects: Iterable[Obj]) -> int:
-        """Take in a fresh list: what differs from the copy becomes events. Answers how many."""
+        """Replace the cache with a new list, deliver an event for each difference, and return the number of events."""
         fresh = {key_of(obj): obj for obj in objects}
         events = [
             SyntheticEvent("DELETED", self.resource, key, old, old)
@@ -145,7 +148,7 @@ class Informer:
         return len(events)
 
     def resync(self) -> None:
-        """Tell the handlers of every object again: the periodic safety net against a missed event."""
+        """Send every cached object to the handlers again, as a MODIFIED event."""
         for key, obj in list(self.objects.items()):
             event = SyntheticEvent("MODIFIED", self.resource, key, obj, obj)
             for handler in tuple(self._handlers):
@@ -158,7 +161,7 @@ class Informer:
     def _reindex(
         self, table: dict[str, dict[Key, Obj]], function: IndexFunction, key: Key, old: Obj | None, new: Obj | None
     ) -> list[str]:
-        """Answers every value concerned, those it has now first."""
+        """Update one index for a changed object. Return its current index values, then those that it has lost."""
         before = list(function(old)) if old else []
         after = list(function(new)) if new else []
         gone = [] if before == after else [value for value in before if value not in after]
@@ -174,9 +177,9 @@ class Informer:
 
 
 class Informers:
-    """The informers of one process for one cluster, all at one revision.
+    """The shared informer factory of one cluster. All its informers are at the same revision.
 
-    delivery   where those who hear of changes enter themselves, while there is one
+    While `delivery` is set, handlers record in it which events they receive.
     """
 
     def __init__(self, transport: Transport) -> None:
@@ -187,19 +190,19 @@ class Informers:
         self._made: dict[Callable[[Informers], Any], Any] = {}
 
     def once(self, make: "Callable[[Informers], T]") -> T:
-        """What `make` makes of these informers, once for all who share them. It goes when they do."""
+        """Return `make(self)`, which is computed once and shared by all users of this informer factory."""
         if make not in self._made:
             self._made[make] = make(self)
         made: T = self._made[make]
         return made
 
     def __call__(self, resource: str, **indexes: IndexFunction) -> Informer:
-        """The informer of `resource`, listed and up to this factory's revision."""
+        """Return the shared informer of `resource` with `indexes` added. The first call creates it from a list."""
         informer = self._informers.get(resource)
         if informer is None:
             objects, revision = self.initial_list(resource)
             if self._informers and revision > self.revision:
-                self.catch_up()  # so that none of this is told to the new one, whose list holds it
+                self.catch_up()  # first, because the new informer's list already includes these events
                 objects, revision = self.initial_list(resource)
             informer = self._informers[resource] = Informer(resource)
             informer.replace(objects)
@@ -212,22 +215,24 @@ class Informers:
         return informer
 
     def initial_list(self, resource: str) -> tuple[list[Obj], int]:
-        """What a new informer begins with, and the revision it is of."""
+        """Return the objects that fill a new informer's cache, and their revision."""
         return self.transport.list_all(resource)
 
     def watched(self) -> dict[str, list[str]]:
-        """The resources that handlers hear of, each with its selectors."""
+        """Return the resources that have event handlers, each with the field selectors of those handlers."""
         found = {resource: informer.selectors for resource, informer in self._informers.items()}
         return {resource: found[resource] for resource in sorted(found) if found[resource]}
 
     def concerns(self, event: WatchEvent) -> bool:
-        """Whether any handler hears of such a change."""
+        """Return whether any event handler would receive `event`."""
         informer = self._informers.get(event.resource)
         return informer is not None and informer.concerns(event)
 
     def catch_up(self, delivery: Delivery | None = None) -> int:
-        """Deliver every change since the last call, in the order they happened; answers how many. `delivery` says afterwards
-        who was told."""
+        """Deliver the watch events since the last call, and return their number. `delivery` records the receivers.
+
+        If the last revision has expired, relist and return -1.
+        """
         try:
             events = self.transport.events_since(self.revision)
         except Expired:
@@ -241,16 +246,16 @@ class Informers:
         return len(events)
 
     def dispatch(self, event: WatchEvent) -> None:
-        """Have the informer of its resource deliver it, if there is one."""
+        """Pass a watch event to the informer of its resource, if there is one."""
         informer = self._informers.get(event.resource)
         if informer is not None:
             informer.deliver(event)
 
     def relist(self) -> int:
-        """List everything anew: after a gap, and periodically. Answers how many objects were not as they were known.
+        """List every resource again, and return the number of objects that differed from the caches.
 
-        Others may write between two lists, so watching goes on from the oldest of them: some changes come twice, none is
-        missed.
+        Writes can happen between two lists, so the watch resumes at the oldest list revision. An event may therefore
+        arrive twice, but none is lost.
         """
         found, revisions = 0, []
         for informer in self._informers.values():
@@ -261,6 +266,6 @@ class Informers:
         return found
 
     def resync(self) -> None:
-        """Tell every handler of every object again."""
+        """Send every cached object of every informer to its handlers again."""
         for informer in self._informers.values():
             informer.resync()

@@ -1,14 +1,13 @@
-"""Leader election: the Lease that names the one working instance of a component (`kubectl get leases -n kube-system`).
+"""Leader election: a Lease in `kube-system` names the active replica of a control plane component.
 
-The leader renews the Lease. If it cannot do so for ten seconds, or finds another holder, the process exits and is restarted.
-A standby takes the Lease when it has seen no renewal for fifteen seconds. Each start of a process has its own identity, so a
-restart shows as a new holder and one more transition. Behaves like client-go `tools/leaderelection`.
+The leader renews the Lease. If it cannot do so for ten seconds, or finds another holder, the process exits and is
+restarted. A standby acquires the Lease when it has seen no renewal for fifteen seconds. Each start of a process has its
+own identity, so a restart shows as a new holder and one more transition.
 
-Simplified for a process without a rival: it renews every ten seconds instead of every two, in the same transaction as the
-other Leases, so that an idle cluster stays idle. It takes over its predecessor's Lease without waiting for it to expire. Its
-loops wait for the Lease only after its predecessor lost it.
-
-Rivals in static Pods keep the same slow pace while all of them run.
+Upstream: client-go `tools/leaderelection`. Ours simplifies a component with one replica. It renews every ten seconds
+instead of every two, in the same transaction as the other Leases, so that an idle cluster stays idle. It takes over its
+predecessor's Lease before that expires, and its loops wait for the Lease only if the predecessor lost it. Replicas in
+static Pods also renew every ten seconds while all of them run.
 """
 
 import uuid
@@ -38,12 +37,12 @@ def process_id(random: Random) -> str:
 
 
 class LeaderElection(Reconciler):
-    """Keeps the Lease `lease_name`, or waits for it. The driver of the process sets these attributes:
+    """The control loop that acquires and renews the Lease `lease_name`. The engine sets these attributes:
 
     leads           whether the other loops of the process run; kept current here afterwards
     has_rival       whether a second process of this kind exists
     running_since   when the process was started or resumed: it cannot have observed the Lease any earlier
-    steady_from     from when on all rivals run undisturbed, so that nobody needs to watch the Lease closely
+    steady_from     the time from which all replicas are healthy, so the Lease is renewed less often
     host            the name of its machine
     on_turn         called with True when the process becomes the leader, and with False when it has to exit
     """
@@ -62,7 +61,7 @@ class LeaderElection(Reconciler):
         self.steady_from = inf
         self.on_turn: Callable[[bool], None] = lambda leads: None
         self._failing_since: float | None = None
-        self._may_lead = context.is_driven  # it led under another driver, and has not read the Lease under this one
+        self._may_lead = context.is_driven  # it led under another worker, and has not read the Lease under this one
         self._observed: tuple[Obj, float] | None = None  # another holder's record, and when it was first read
         self._unreachable_until = -inf  # of a standby that has never read the Lease
 
@@ -73,11 +72,11 @@ class LeaderElection(Reconciler):
 
     @property
     def component(self) -> str:
-        """Events about the Lease are signed by the process."""
+        """The source component of the Events about the Lease."""
         return self.lease_name
 
     def start(self) -> None:
-        """Nothing is watched: the Lease is looked at when it is time to renew it."""
+        """Enqueue the first attempt to acquire the Lease. The loop polls the Lease instead of watching it."""
         self.enqueue(self.lease_name)
 
     def check_now(self) -> None:
@@ -111,7 +110,10 @@ class LeaderElection(Reconciler):
         self.on_turn(leads)
 
     def _record_failure(self, began: float) -> None:
-        """The renew deadline counts from the first failed attempt, so a driver that is merely late loses no Lease."""
+        """Record a failed attempt on the Lease, and give up leadership once the renew deadline has passed.
+
+        The deadline counts from the first failure, so a simulator worker that is merely late loses no Lease.
+        """
         if self._failing_since is None:
             self._failing_since = max(began, self.now - self.request_timeout)
         if (self.leads or self._may_lead) and self.now >= self._failing_since + RENEW_DEADLINE:
@@ -120,7 +122,7 @@ class LeaderElection(Reconciler):
             self._unreachable_until = self.now + RETRY
 
     async def _try_acquire_or_renew(self) -> float:
-        """Renew or take the Lease. Returns 0 if this process holds it, else the seconds until it may take it."""
+        """Acquire or renew the Lease. Return 0 on success, or else the seconds until this process may acquire it."""
         now, lease = micro_timestamp(self.now), self.lease
         if lease is None:
             try:
@@ -137,14 +139,14 @@ class LeaderElection(Reconciler):
             transitions = spec.get("leaseTransitions", 0) + 1
             spec = spec | {"holderIdentity": self.identity, "acquireTime": now, "leaseTransitions": transitions}
         elif _renew_time(spec) >= self.now - self.now % self._period:
-            return 0.0  # renewed in this period already, perhaps under another driver
+            return 0.0  # renewed in this period already, perhaps under another worker
         self.lease = await self.client.update(LEASES, lease | {"spec": spec | {"renewTime": now}})
         if not is_ours:
             self._record_event(self.lease)
         return 0.0
 
     def _expires(self, spec: Obj) -> float:
-        """When this process may take the Lease from another holder.
+        """Return the time at which this process may acquire the Lease from another holder.
 
         It has to read the same record twice, a retry period apart: after a stall of the worker that drives both processes,
         the leader's renewal is as late as this attempt.

@@ -1,8 +1,7 @@
-"""Informers whose watch loses an event: what periodic lists are for.
+"""Informers that drop one watch event, for the injected fault `drop`.
 
-A real watch loses nothing as long as it lasts, but its user may: by a bug, by a proxy between. The copy is then of the past,
-and nobody notices, until the same object changes once more or is listed. Only the fault `drop` makes these
-(`core.simulator.engine.injection.dropped_events`).
+A real watch loses no events, but a faulty client or proxy can. The cache then stays stale until the object changes
+again or the informer relists.
 """
 
 from enum import StrEnum
@@ -15,19 +14,17 @@ from core.lib.language import noted
 
 
 class Recovery(StrEnum):
-    """What told of the state that was missed after all."""
+    """How a cache became current again after a dropped watch event."""
 
     CHANGE = noted("a later change")
     LIST = noted("a list")
 
 
 class LossyInformers(Informers):
-    """The informers of one process, which is not told of the next change of `resource` that would wake it; of any resource
-    that matters when it is ''.
+    """An informer factory that drops the next watch event of `resource` that one of its handlers would receive.
 
-    like     informers of the same process, that miss nothing: these begin with what those know
-    lost     the event it was not told of
-    mended   by what it knows better since
+    An empty `resource` matches all but the frequently written ones in `CHATTER`. The caches start as copies of those in
+    `like`. `lost` is the dropped event, and `mended` is how the cache has recovered.
     """
 
     def __init__(self, like: Informers, resource: str = "") -> None:
@@ -38,11 +35,11 @@ class LossyInformers(Informers):
         self.mended: Recovery | None = None
 
     def initial_list(self, resource: str) -> tuple[list[Obj], int]:
-        """Not newer than what the process was told: what came after may be the event to lose."""
+        """Return the original informer's objects and revision. A new list could already include the event to drop."""
         return list(self.like(resource)), self.like.revision
 
     def dispatch(self, event: WatchEvent) -> None:
-        """All but the one."""
+        """Drop the first matching watch event, and deliver all others."""
         if self.lost is None and self._is_chosen(event) and self.concerns(event):
             self.lost = event
             return
@@ -51,7 +48,7 @@ class LossyInformers(Informers):
             self.mended = self.mended or Recovery.CHANGE
 
     def relist(self) -> int:
-        """Whatever was missed is found."""
+        """List every resource again, and record that this has made up for the dropped event."""
         found = super().relist()
         if self.lost is not None:
             self.mended = self.mended or Recovery.LIST

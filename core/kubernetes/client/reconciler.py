@@ -1,15 +1,16 @@
-"""What a control loop is made of: an identity, informers, a queue, and `reconcile`.
+"""The base class of control loops, which combines an API client, informers, a work queue and `reconcile`.
 
-Handlers only enqueue a key. `reconcile(key)` reads the whole state from the informers, compares desired with actual,
-writes what is missing, and does not know what happened: level, not edge. Example: a ReplicaSet wants 5 pods and 3 exist,
-so reconcile creates 2, whether it was woken by a new ReplicaSet, two lost pods, or a re-list.
+Reconciliation is level-triggered. Event handlers only enqueue a key. `reconcile(key)` reads the informers, compares the
+desired state with the actual state, and writes the difference. For example, if a ReplicaSet specifies 5 Pods and has 3,
+it creates 2, whichever event enqueued the key. It returns `DONE` or `again(seconds)`. If it raises an exception, the
+key is retried with backoff.
 
-The vocabulary of results is small: DONE; `again(after)`; an ApiError or any exception (back after the backoff).
+A loop starts in two steps: `start` declares its watches, and `open` begins them, so a handler never runs before all
+informers exist. If a handler or a timer raises an exception, only its own loop fails, and the engine restarts it. A
+loop can be rebuilt at any time, so keep in memory only what you can recompute.
 
-A loop is wired in two strokes. `start` declares what it watches; `open` begins all of it, once everything is declared. So
-no handler ever meets a loop that knows one half of its informers and not the other, whatever order they are declared in. A
-handler or a timer that raises takes its own loop out of service, and nobody else's: the driver starts it anew, from a list.
-A reconciler may hold memory, but only what it can do without: it is dropped and built anew whenever its process is.
+Upstream: controller-runtime `pkg/reconcile` and `pkg/controller`. Ours combines both in one class, and runs
+reconciliations as coroutines instead of on worker goroutines.
 """
 
 import random
@@ -34,27 +35,28 @@ from core.lib.kube.requests import User
 
 @dataclass(slots=True, frozen=True)
 class Result:
-    """`after` seconds until the key wants to be handled again; None: when something changes."""
+    """The outcome of a reconciliation. The key is requeued in `after` seconds, unless that is None."""
 
     after: float | None = None
-    note: str = ""  # what was done, for the journal and the picture
+    note: str = ""  # what was done, for the journal and the diagram
 
 
 DONE = Result()
 
 
 def again(after: float, note: str = "") -> Result:
-    """Handle the key again in `after` seconds, whatever happens."""
+    """Return a result that requeues the key in `after` seconds, like `RequeueAfter` in controller-runtime."""
     return Result(after, note)
 
 
 @dataclass(slots=True, frozen=True)
 class Context:
-    """What a loop is given. `random` is seeded per loop; `record` journals a happening: a fine one only while somebody
-    watches, and `is_watched` says so before it is built.
+    """The dependencies that the engine passes to a control loop. Loops on a node get a `runtime.NodeContext`.
 
-    `starts` numbers the starts of the simulated process: built anew under the same number, a component has not started
-    again, it is only driven from elsewhere: `is_driven` says so. What lives on a node is given a `runtime.NodeContext`.
+    random      a generator that is seeded for this loop
+    record      writes a journal event; detailed events are kept only while `is_watched()` is true
+    starts      how often the simulated process has started
+    is_driven   whether that process was already running, and another worker has only taken it over
     """
 
     agenda: "Agenda[Reconciler]"
@@ -75,7 +77,7 @@ class Context:
 
 
 class Phase(StrEnum):
-    """A loop's life: its watches are declared, then all begin, then end together."""
+    """The lifecycle phase of a control loop: declaring its watches, running or stopped."""
 
     DECLARING = "declaring"
     RUNNING = "running"
@@ -83,18 +85,18 @@ class Phase(StrEnum):
 
 
 class Reconciler:
-    """Base of every control loop. A subclass sets `name` and `user`, wires informers in `start`, and reconciles."""
+    """The base class of control loops. A subclass sets `name` and `user`, and implements `start` and `reconcile`."""
 
     name: ClassVar[str]
-    """As on the diagram and in the journal: `deployment`, `scheduler`, `heartbeat`. Alone in its process; see `LoopId`."""
+    """As on the diagram and in the journal: `deployment`, `scheduler`, `heartbeat`. Unique in its component."""
     user: User
     """Its identity at the API server; a class attribute, or set in __init__ by what runs on a node."""
     in_flight_max: ClassVar[int] = 64
+    """The maximum number of concurrent reconciliations."""
     request_timeout: ClassVar[float] = inf  # virtual seconds
-    """Reconciles of this loop that may stand at an `await` at the same time."""
 
     def __init__(self, context: Context, queue: Queue | None = None) -> None:
-        """`queue`: for a loop whose keys do not wait in a plain `WorkQueue`."""
+        """Create the loop's API client, Event recorder and work queue. `queue` replaces the default `WorkQueue`."""
         self.context = context
         self.id = context.id
         self.target = context.id.target
@@ -111,11 +113,11 @@ class Reconciler:
 
     @property
     def component(self) -> str:
-        """How it signs its Events; for controllers `<name>-controller`."""
+        """The source component of the loop's Events, by default `<name>-controller`."""
         return f"{self.name}-controller"
 
     def start(self) -> None:
-        """Declare what is watched: `self.watch(…)`. Called once; no handler is called before `open`."""
+        """Declare the loop's watches with `self.watch`. The engine calls this once, before any handler runs."""
         raise NotImplementedError
 
     def open(self) -> None:
@@ -126,19 +128,18 @@ class Reconciler:
         self.phase = Phase.RUNNING
 
     def stop(self) -> None:
-        """The component was killed, or the loop has failed: take the handlers away."""
+        """Remove the loop's event handlers, because its component was killed or the loop has failed."""
         self.phase = Phase.STOPPED
         for unsubscribe in self._subscriptions:
             unsubscribe()
         self._subscriptions.clear()
 
     async def reconcile(self, key: str) -> Result | None:
-        """Bring actual towards desired for `key`; None means DONE."""
+        """Move the actual state of the object `key` toward its desired state. Returning None means `DONE`."""
         raise NotImplementedError
 
     def compare(self, key: str, *found: tuple[str, int, int]) -> None:
-        """Say what `reconcile` counted, how many there are and how many there are to be, before it acts on the difference:
-        its panel shows it."""
+        """Record (label, actual, desired) counts from a reconciliation, for the controller's panel in the dashboard."""
         if self.context.is_watched():
             self.found[key] = tuple(Compared(*one) for one in found)
 
@@ -148,15 +149,15 @@ class Reconciler:
         return self.agenda.now
 
     def enqueue(self, key: Key | str, cause: int = 0) -> None:
-        """Ask for `key` to be handled now; `cause` is the revision that made it necessary."""
+        """Add `key` to the work queue. `cause` is the revision of the change that triggered this."""
         self.queue.add_after(str(key), 0.0, cause)
 
     def watch(
         self, resource: str, handler: Handler | None = None, *, among: tuple[str, str] | None = None, **indexes: Any
     ) -> Any:
-        """The informer of `resource`, with `handler` (default: enqueue the object itself) on its changes.
+        """Watch `resource`, and return its informer. The default handler enqueues the key of the changed object.
 
-        among   an index and a value: hear only of the objects that the index has under it
+        `among` is an index name and a value. It limits the handler to the objects with that value.
         """
         informer = self.informers(resource, **indexes)
         guarded = self._guarded(handler or self._enqueue_object)
@@ -167,14 +168,14 @@ class Reconciler:
         return informer
 
     def listen(self, subscribe: "Subscribe") -> None:
-        """Declare a subscription: it begins with all the others, or at once when they have begun."""
+        """Register an event subscription. It begins when the loop starts running, or immediately if it already runs."""
         if self.phase is Phase.RUNNING:
             self._subscriptions.append(subscribe())
         else:
             self._declared.append(subscribe)
 
     def enqueue_owner(self, kind: str) -> Callable[[WatchEvent], None]:
-        """A handler that enqueues the controlling owner of `kind`, of the old and the new state of an object."""
+        """Return a handler that enqueues a changed object's old and new controlling owner, if its kind is `kind`."""
 
         def handler(event: WatchEvent) -> None:
             for obj in (event.object, event.old):
@@ -188,7 +189,7 @@ class Reconciler:
         self.enqueue(event.key, event.revision)
 
     def _guarded(self, handler: Handler) -> Handler:
-        """`handler`, whose failure is this loop's own. While the watches begin it is raised, to whoever starts the loop."""
+        """Wrap an event handler so that an exception fails only this loop. During startup, the exception propagates."""
 
         def guarded(event: WatchEvent) -> None:
             if self.phase is Phase.STOPPED:
@@ -206,15 +207,15 @@ class Reconciler:
 
 
 Subscribe = Callable[[], Callable[[], None]]
-"""Begins a subscription and answers how to end it."""
+"""A function that begins a subscription, and returns the function that cancels it."""
 
 
 def by_controller_uid(obj: Obj) -> list[str]:
-    """Index function: the uid of the controlling owner."""
+    """Index an object by the UID of its controlling owner."""
     owner = controller_of(obj)
     return [owner["uid"]] if owner else []
 
 
 def by_namespace(obj: Obj) -> list[str]:
-    """Index function: the namespace; '' for what belongs to the cluster."""
+    """Index an object by its namespace, which is empty for a cluster-scoped object."""
     return [obj["metadata"].get("namespace", "")]

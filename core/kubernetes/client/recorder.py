@@ -1,8 +1,10 @@
-"""Events: what a component says about an object (`kubectl get events`).
+"""Records the core/v1 Events that `kubectl get events` shows.
 
-Fire and forget, as in client-go `tools/events`: the driver puts what was recorded into its next batch. The same thing
-said again within ten minutes becomes a higher `count` on the same Event rather than a new one, and about one object no
-more than 25 are written at once. From the tenth different message with the same reason, the messages share one Event.
+An Event that repeats within ten minutes increments `count` on the existing one. The spam filter allows a burst of 25
+Events for each object. From the tenth different message with the same reason, the messages share one Event.
+
+Upstream: client-go `tools/record`. Ours has no broadcaster: the engine adds each write to its next batch, and does not
+make the component wait for it.
 """
 
 import hashlib
@@ -16,11 +18,11 @@ from core.lib.kube.requests import PatchType, Request, User
 from core.lib.kube.times import timestamp
 
 Send = Callable[[Request, Callable[[], object]], object]
-"""Takes a request to be put into the next batch, and whom to tell when it failed."""
+"""Adds a request to the next batch, with a function to call if it fails."""
 
 SAME_FOR = 600.0  # seconds
 BURST = 25  # events about one object that are written at once; client-go's spam filter
-REFILL = 300.0  # seconds until one more is
+REFILL = 300.0  # seconds until the spam filter allows one more
 REMEMBERED_MAX = 4096
 SIMILAR_MAX = 10  # different messages; client-go's aggregator
 
@@ -35,17 +37,17 @@ class Recorder:
         self.send = send
         self.host = host
         self._seen: dict[tuple[Any, ...], tuple[str, int, float]] = {}  # → event name, count, last time
-        self._full_at: dict[tuple[str, str], float] = {}  # object → when its burst is whole again
+        self._full_at: dict[tuple[str, str], float] = {}  # object → when its token bucket is full again
         self._similar: dict[tuple[Any, ...], tuple[list[str], float]] = {}  # → recent messages, last time
         self._last_time, self._order = 0.0, 0
         self._forget_at = 0.0
 
     def normal(self, obj: Obj, reason: str, message: str, field_path: str = "") -> None:
-        """Say what was done. `reason` is one word in CamelCase, by which people filter."""
+        """Record a Normal Event about `obj`. `reason` is one word in CamelCase."""
         self._record("Normal", obj, reason, message, field_path)
 
     def warning(self, obj: Obj, reason: str, message: str, field_path: str = "") -> None:
-        """Say what went wrong; `field_path` names the part of the object it concerns, as `spec.containers{web}`."""
+        """Record a Warning Event about `obj`. `field_path` names a part of it, such as `spec.containers{web}`."""
         self._record("Warning", obj, reason, message, field_path)
 
     def _record(self, kind: str, obj: Obj, reason: str, message: str, field_path: str) -> None:
@@ -93,10 +95,10 @@ class Recorder:
         self.send(create, lambda: self._seen.pop(same, None))
 
     def name_of(self, about: str, same: object) -> str:
-        """The name of an Event about the object `about`.
+        """Generate a unique name for a new Event about the object named `about`. `same` is its deduplication key.
 
-        The real name ends in the time in nanoseconds. Here many things happen in one moment of virtual time: their order
-        follows the time, so that a list is in the order of happening, and a digest keeps components apart, repeatably.
+        Upstream appends the time in nanoseconds. Many Events share one virtual time, so ours adds a counter, which
+        keeps lists in order, and a reproducible digest, which keeps components apart.
         """
         now = self.agenda.now
         if now >= self._forget_at:  # each new Event gets a name, and only new Events add entries
@@ -108,13 +110,13 @@ class Recorder:
         return f"{about[:226]}.{time_in_name(now)}{self._order:03x}{digest}"
 
     def forget_expired(self, now: float) -> None:
-        """Drop the entries that no longer affect any Event."""
+        """Drop the expired entries of the caches that deduplicate, aggregate and rate-limit Events."""
         self._seen = {same: entry for same, entry in self._seen.items() if now - entry[2] < SAME_FOR}
         self._similar = {key: entry for key, entry in self._similar.items() if now - entry[1] < SAME_FOR}
         self._full_at = {subject: full_at for subject, full_at in self._full_at.items() if full_at > now}
 
     def reference(self, obj: Obj) -> Obj:
-        """Whom an Event is about: as much as is known of the object."""
+        """Return the ObjectReference to `obj`, for an Event's `involvedObject`."""
         meta = obj["metadata"]
         named = {name: meta[name] for name in ("name", "namespace", "uid", "resourceVersion") if meta.get(name)}
         return {"apiVersion": obj.get("apiVersion", "v1"), "kind": obj["kind"], **named}
@@ -132,9 +134,9 @@ class Recorder:
         return len(messages) == SIMILAR_MAX
 
     def _is_spam(self, subject: tuple[str, str], now: float) -> bool:
-        """Whether so much was said about the object lately that no more is written: a set of 500 pods is not 500 Events.
+        """Take a token from an object's Event rate limit, and return True if there was none left.
 
-        A token bucket, kept as the moment it is full again: each event moves that on by `REFILL`.
+        The token bucket is stored as the time at which it is full again. Each Event adds `REFILL` to that time.
         """
         full_at = max(self._full_at.get(subject, now), now) + REFILL
         if full_at - now > BURST * REFILL:

@@ -1,8 +1,9 @@
-"""Events in the form of events.k8s.io, as the scheduler writes them: when something happened, and by which action.
+"""Records Events with the fields of events.k8s.io (`eventTime`, `action` and `series`), as the scheduler does.
 
-They have an `eventTime` and an `action` where those of `recorder` have two timestamps and a `count`. The same thing done
-again within six minutes makes a series of the Event rather than a new one, whatever is said of it; a series is counted in
-memory and written when it begins and every half hour. As client-go `tools/events`, with its own clock in `agenda`.
+An Event that repeats within six minutes becomes a series, even if its message differs. A series is counted in memory,
+and written when it begins and then at most every 30 minutes.
+
+Upstream: client-go `tools/events`.
 """
 
 from dataclasses import dataclass
@@ -20,7 +21,7 @@ REFRESH = 1800.0  # seconds; refreshTime
 
 @dataclass(slots=True)
 class Series:
-    """What was done again and again: its Event, how often, when last, and when that was written last."""
+    """A repeating Event: its name, its count, and when it last occurred and was last written."""
 
     name: str
     count: int
@@ -29,21 +30,21 @@ class Series:
 
 
 class SeriesRecorder(Recorder):
-    """Records events of one component; `host` is where the instance of it that reports runs."""
+    """An Event recorder that combines repeated Events into a series. `host` is the reporting instance's machine."""
 
     def __init__(self, component: str, user: User, agenda: Agenda[Any], send: Send, host: str = "") -> None:
         super().__init__(component, user, agenda, send, host)
         self._series: dict[tuple[Any, ...], Series] = {}
 
     def forget_expired(self, now: float) -> None:
-        """Also drop the series that have ended."""
+        """Drop expired cache entries, including the Event series that have ended."""
         super().forget_expired(now)
         self._series = {same: series for same, series in self._series.items() if now - series.last < SERIES_FOR}
 
     def record(
         self, obj: Obj, reason: str, action: str, note: str, *, warning: bool = False, related: Obj | None = None
     ) -> None:
-        """`action`: what was done, or tried, to `obj` (and to `related`), in one word."""
+        """Record an Event about `obj`, or extend its series. `action` names the operation, such as `Binding`."""
         kind = "Warning" if warning else "Normal"
         meta, now = obj["metadata"], self.agenda.now
         namespace = meta.get("namespace") or "default"

@@ -1,4 +1,4 @@
-"""The plug between a client and an API server."""
+"""The interfaces through which clients and informers reach an API server."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -9,53 +9,53 @@ from core.lib.kube.requests import Request
 
 
 class WatchEvent(Protocol):
-    """One change as a watch delivers it, read-only: `core.kubernetes.apiserver.store.watchcache.Event` is one."""
+    """A read-only watch event: one change to one API object."""
 
     @property
     def type(self) -> str:
-        """`ADDED`, `MODIFIED` or `DELETED`."""
+        """The event type: `ADDED`, `MODIFIED` or `DELETED`."""
 
     @property
     def resource(self) -> str:
-        """As kubectl names it: `pods`, `deployments.apps`."""
+        """The changed object's resource, such as `pods` or `deployments.apps`."""
 
     @property
     def key(self) -> Key:
-        """Namespace and name."""
+        """The changed object's namespace and name."""
 
     @property
     def object(self) -> Obj:
-        """The new state; the last one when it was deleted."""
+        """The object after the change, or its last state if it was deleted."""
 
     @property
     def old(self) -> Obj | None:
-        """The state before, as far as it is known here; None for what is new."""
+        """The object before the change, or None if it is new or its earlier state is unknown."""
 
     @property
     def revision(self) -> int:
-        """The store's revision that this change made: later changes have higher ones."""
+        """The etcd revision of the change."""
 
     @property
     def actor(self) -> str:
-        """Who wrote it; '' when that is not known, as after a list."""
+        """The name of the user who made the change. It is empty for an event that comes from a list."""
 
     @property
     def cause(self) -> int:
-        """The revision that its author was handling when it wrote; 0 when there was none."""
+        """The revision of the earlier change that the writer was reacting to, or 0."""
 
     @property
     def time(self) -> float:
-        """When it was written, in virtual seconds since the Unix epoch."""
+        """The time of the change, in virtual seconds since the Unix epoch."""
 
 
 class Transport(Protocol):
-    """An API server, in-process or not. Objects it answers are shared: read-only."""
+    """A connection to an API server. The objects that it returns are shared and read-only."""
 
     def execute(self, requests: Sequence[Request]) -> list[Obj | ApiError]:
-        """Answer each request in order; one that fails is answered by its error."""
+        """Execute API requests in order, and return an object or an error for each."""
 
     def list_all(self, resource: str) -> tuple[list[Obj], int]:
-        """All objects of a resource and the revision they are read at."""
+        """Return all objects of a resource, and the revision of that list."""
 
     def events_since(self, revision: int) -> Sequence[WatchEvent]:
-        """All changes after `revision` in order. Raises Expired when they are no longer kept: list again."""
+        """Return the watch events after `revision`, in order. Raises Expired if the caller has to relist."""

@@ -1,9 +1,12 @@
-"""The work queue of a control loop, as client-go's `util/workqueue`: deduplicating, delaying, rate-limited.
+"""The work queue of a control loop, which deduplicates, delays and rate-limits keys.
 
-- A key added many times before it is handled is handled once.
-- A key is never handled by two at a time: added again while it is handled, it is handled again afterwards.
-- Keys come out in the order they went in; delayed ones when they are due.
-- A failed key comes back after 5 ms, doubling to 1000 s; `forget` ends its bad record.
+- A key that is added many times before it is processed is processed once.
+- A key that is added while it is being processed is processed again afterward, never concurrently.
+- Keys leave in FIFO order, and delayed keys join when they are due.
+- A failed key is retried after 5 ms, doubling up to 1000 s, until `forget` resets its backoff.
+
+Upstream: client-go `util/workqueue`. Ours never blocks, and has no overall rate limit. Each key carries its cause: the
+revision of the change that enqueued it.
 """
 
 from collections import deque
@@ -19,29 +22,29 @@ BACKOFF_MAX = 1000.0
 
 
 class Queue(Protocol):
-    """What a driver needs of a queue: `WorkQueue` is one, the scheduler brings its own."""
+    """The interface of a control loop's queue, which `WorkQueue` and the scheduling queue implement."""
 
     def get(self) -> tuple[str, int] | None:
-        """The next key, now being handled, and the revision that asked for it; None when none is ready."""
+        """Start processing the next key. Return it with the revision that enqueued it, or None if no key is ready."""
 
     def done(self, key: str) -> None:
-        """Whoever got the key has handled it, well or not."""
+        """Mark a key as no longer being processed, whether or not processing succeeded."""
 
     def forget(self, key: str) -> None:
-        """It was handled well: its back-off begins anew."""
+        """Reset the backoff of a key after it was processed successfully."""
 
     def add_after(self, key: str, delay: float, cause: int = 0) -> None:
-        """Ask for the key in `delay` seconds of virtual time; at once for 0."""
+        """Enqueue a key after `delay` virtual seconds."""
 
     def add_rate_limited(self, key: str, cause: int = 0) -> float:
-        """Ask for the key after its back-off, which it answers in seconds."""
+        """Enqueue a key after its backoff, and return that delay in seconds."""
 
     def has_ready(self) -> bool:
-        """Whether `get` would answer a key now."""
+        """Return whether a key is ready to be processed."""
 
 
 class DelayedKey(NamedTuple):
-    """A key that comes back at `due`: after so many `failures` in a row, or because its loop wants to look again then."""
+    """A key that will be enqueued at `due`, with its number of consecutive failures (0 for a plain requeue)."""
 
     due: float
     key: str
@@ -49,7 +52,7 @@ class DelayedKey(NamedTuple):
 
 
 class QueueSnapshot(NamedTuple):
-    """A queue as it stands: the first keys in each place, and how many there are in each."""
+    """The first ready, in-progress and delayed keys of a work queue, and the total number in each state."""
 
     waiting: tuple[str, ...]
     working: tuple[str, ...]
@@ -61,7 +64,7 @@ EMPTY = QueueSnapshot((), (), (), (0, 0, 0))
 
 
 class WorkQueue:
-    """The keys of `owner`, which stands on the agenda while one is ready."""
+    """A rate-limited work queue. While it has a ready key, the control loop `owner` is scheduled to run."""
 
     def __init__(self, agenda: Agenda[Any], owner: Any) -> None:
         self.agenda = agenda
@@ -73,7 +76,7 @@ class WorkQueue:
         self._delayed: dict[str, float] = {}
 
     def add(self, key: str, cause: int = 0) -> None:
-        """Ask for `key` to be handled. `cause` is the revision that made it necessary; the newest one counts."""
+        """Enqueue a key unless it is already waiting. `cause` is the triggering revision, and the newest one is kept."""
         if key in self._dirty:
             self._dirty[key] = max(cause, self._dirty[key])
             return
@@ -83,7 +86,7 @@ class WorkQueue:
             self.agenda.mark_ready(self.owner)
 
     def add_after(self, key: str, delay: float, cause: int = 0) -> None:
-        """Add `key` in `delay` seconds; of several delays the shortest counts."""
+        """Enqueue a key after `delay` seconds. If it is already delayed, the earlier time applies."""
         due = self.agenda.now + delay
         if delay <= 0:
             self.add(key, cause)
@@ -92,7 +95,7 @@ class WorkQueue:
             self.agenda.at(due, lambda: self._due(key, due, cause), self.owner)
 
     def add_rate_limited(self, key: str, cause: int = 0) -> float:
-        """Add `key` after its backoff; answers the delay in seconds."""
+        """Count a failure, enqueue the key after its exponential backoff, and return that delay in seconds."""
         failures = self._failures.get(key, 0)
         self._failures[key] = failures + 1
         delay = backoff(BACKOFF_BASE, BACKOFF_MAX, failures + 1)
@@ -100,11 +103,11 @@ class WorkQueue:
         return delay
 
     def forget(self, key: str) -> None:
-        """`key` was handled well: its backoff begins anew."""
+        """Reset the backoff of a key after it was processed successfully."""
         self._failures.pop(key, None)
 
     def get(self) -> tuple[str, int] | None:
-        """The next key and its cause, now being handled; None when nothing is ready. Call `done` afterwards."""
+        """Return the next key and the revision that enqueued it, or None if none is ready. Call `done` afterward."""
         if not self._order:
             return None
         key = self._order.popleft()
@@ -112,18 +115,18 @@ class WorkQueue:
         return key, self._dirty.pop(key)
 
     def done(self, key: str) -> None:
-        """`key` is no longer being handled; if it was added meanwhile, it is ready again."""
+        """Mark a key as processed, and enqueue it again if it was added in the meantime."""
         self._processing.discard(key)
         if key in self._dirty:
             self._order.append(key)
             self.agenda.mark_ready(self.owner)
 
     def has_ready(self) -> bool:
-        """Whether `get` would answer a key."""
+        """Return whether a key is ready to be processed."""
         return bool(self._order)
 
     def snapshot(self, most: int) -> QueueSnapshot:
-        """What is in it, for whoever watches: no more than `most` keys of each place."""
+        """Return the queue's contents for the dashboard, with up to `most` keys in each state."""
         if not (self._order or self._processing or self._delayed):
             return EMPTY
         soonest = nsmallest(most, [(due, key) for key, due in self._delayed.items()])

@@ -5,6 +5,10 @@ decides and performs the next actions for one Pod through the container runtime.
 `startup/` the configuration. Pure modules cover admission, backoff, probes and environment variables.
 `serving.py` and `inspection.py` handle requests to the kubelet, such as for logs.
 
+Upstream: `pkg/kubelet`. Ours has no PLEG, because the runtime wakes a Pod's worker directly, and each worker writes its
+Pod's status itself. Backoffs are stored on the node's disk, so they survive a restart of the kubelet. There are no CPU,
+memory, topology or device managers.
+
 Start with: `pod_workers.py`.
 """
 

@@ -1,7 +1,8 @@
-"""The kubelet's own check of a pod that was bound to it: it trusts no scheduler.
+"""Kubelet admission: checks that a Pod that is bound to the node can run there.
 
-Reference: kubelet `lifecycle/predicate.go`. A pod that fails is rejected for good: phase Failed with the reason and message
-of here, and whoever manages it makes another.
+A rejected Pod enters the phase Failed for good, and its controller has to replace it.
+
+Upstream: `pkg/kubelet/lifecycle/predicate.go`.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -25,7 +26,7 @@ WRONG_OS_FIELD = "Failed to admit pod as the OS field doesn't match node OS"
 TAINTED = "Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate"
 
 UNDER_PRESSURE = "The node had condition: [{conditions}]. "
-CRITICAL = 2_000_000_000  # the priority from which on a pod is neither turned away nor evicted
+CRITICAL = 2_000_000_000  # the lowest priority that is exempt from node-pressure rejection and eviction
 SHORT_OF_MEMORY = {"key": MEMORY_PRESSURE, "effect": NO_SCHEDULE}
 
 HostPort = tuple[str, str, int]  # address, protocol, port
@@ -33,7 +34,7 @@ HostPort = tuple[str, str, int]  # address, protocol, port
 
 @dataclass(frozen=True, slots=True)
 class Rejection:
-    """Why a pod cannot run on the node, as its status says it."""
+    """The reason and the message with which the kubelet rejects a Pod or a resize."""
 
     reason: str
     message: str
@@ -41,7 +42,7 @@ class Rejection:
 
 @dataclass(frozen=True, slots=True)
 class PodRequests:
-    """What a pod takes of its node: millicores, bytes and numbers by resource, and ports of the host."""
+    """A Pod's total resource requests (in millicores, bytes or units) and its host ports."""
 
     requests: Mapping[str, int]
     ports: list[HostPort]
@@ -49,7 +50,7 @@ class PodRequests:
 
 @dataclass(slots=True)
 class AdmittedPods:
-    """What the admitted pods of a node hold, kept up pod by pod."""
+    """Tracks the resources and host ports that a node's admitted Pods hold."""
 
     pods: dict[str, PodRequests] = field(default_factory=dict)  # by uid
     used: dict[str, int] = field(default_factory=dict)
@@ -57,7 +58,7 @@ class AdmittedPods:
     on_release: Callable[[], None] = lambda: None
 
     def take(self, pod: Obj, demand: PodRequests) -> None:
-        """The pod is admitted; taking twice takes once."""
+        """Add an admitted Pod's requests to the node's totals, unless the Pod is already counted."""
         uid = pod["metadata"]["uid"]
         if uid in self.pods:
             return
@@ -67,7 +68,7 @@ class AdmittedPods:
             self.used[name] = self.used.get(name, 0) + value
 
     def release(self, uid: str) -> None:
-        """The pod holds nothing of the node any more."""
+        """Free the resources of the Pod with this UID, and call `on_release`."""
         if (demand := self.pods.pop(uid, None)) is None:
             return
         for name, value in demand.requests.items():
@@ -75,13 +76,13 @@ class AdmittedPods:
         self.on_release()
 
     def resize(self, pod: Obj, demand: PodRequests) -> None:
-        """Change what an admitted Pod holds."""
+        """Replace the recorded requests of an admitted Pod after an in-place resize."""
         if self.pods[pod["metadata"]["uid"]] != demand:
             self.release(pod["metadata"]["uid"])
             self.take(pod, demand)
 
     def release_others(self, key: str, uid: str) -> None:
-        """What a pod of this name holds that is gone, though it may never have had a sandbox; `uid` stays."""
+        """Free the resources of an earlier Pod with the same `namespace/name` but a UID other than `uid`."""
         known = self.uids.get(key)
         if known is not None and known != uid:
             del self.uids[key]
@@ -89,13 +90,15 @@ class AdmittedPods:
 
 
 def pod_requests(pod: Obj) -> PodRequests:
-    """What the pod's spec asks for."""
+    """Return the total resource requests and the host ports in a Pod's spec."""
     return PodRequests(size_of(pod["spec"]).requests, host_ports(pod["spec"]))
 
 
 def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | None:
-    """A node that is short of something takes no more pods, but critical ones; one short of memory alone also those that
-    say how much they need, or tolerate it. Reference: kubelet `eviction/eviction_manager.go` (Admit)."""
+    """Return the rejection of a new Pod on a node with pressure conditions, or None to admit it.
+
+    Critical Pods are always admitted. MemoryPressure alone rejects only BestEffort Pods that do not tolerate it.
+    """
     if not pressures or int(pod["spec"].get("priority") or 0) >= CRITICAL:
         return None
     tolerations = pod["spec"].get("tolerations") or ()
@@ -113,10 +116,10 @@ def admit(
     held: AdmittedPods,
     allows: Allows = allows_nothing,
 ) -> Rejection | None:
-    """Why the pod cannot run here; None when it can.
+    """Check a Pod's OS, requests, host ports, node affinity and tolerations. Return its rejection, or None.
 
-    machine   what pods may request of what the node has by nature. What else is advertised in its status counts as well; an
-              extended resource that is not is the cluster's, not the node's, and is left out of account.
+    `machine` has the node's own allocatable resources, which those in the Node's status supplement. An extended
+    resource that the Node does not advertise is ignored.
     """
     if labels_of(pod).get(OS, "linux") != "linux" and not allows(KUBELET_ADMISSION):
         return Rejection("PodOSSelectorNodeLabelDoesNotMatch", WRONG_OS_LABEL)

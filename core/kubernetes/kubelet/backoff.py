@@ -1,39 +1,39 @@
-"""How long the kubelet waits before it tries again: 10 s, doubling to 300 s. Pure; the past is in the runtime's records.
+"""The backoff for container restarts and image pulls: 10 s, doubling up to 300 s.
 
-Reference: client-go `flowcontrol.Backoff` as the kubelet uses it for crashed containers and failed pulls. The real one keeps
-its table in memory and forgets it with the process; here each attempt's record carries what the next one waits.
+Upstream: client-go `flowcontrol.Backoff`, whose state is in memory. Ours stores the next delay in the runtime's record
+of each attempt, so it survives a restart of the kubelet.
 """
 
 from core.lib.kube.backoff import backoff
 from core.lib.language import noted
 
 BASE, MAX_BACKOFF = 10.0, 300.0  # seconds; MaxContainerBackOff
-RESET_AFTER = 2 * MAX_BACKOFF  # what ran this long starts with a clean record
+RESET_AFTER = 2 * MAX_BACKOFF  # a container that ran longer than this has its backoff reset
 
 
 def restart_delay(backoff: float, started: float, ended: float) -> float:
-    """Seconds from a container's end to its next start. `backoff`: what the attempt that ended carries."""
+    """Return the seconds from a container's exit to its restart: `backoff`, or 0 if it ran for over ten minutes."""
     return 0.0 if ended - started > RESET_AFTER else backoff
 
 
 def next_backoff(backoff: float, started: float, ended: float) -> float:
-    """What the next attempt carries."""
+    """Return the restart backoff that follows `backoff`: doubled up to the maximum, or reset after a long run."""
     if not backoff or ended - started > RESET_AFTER:
         return BASE
     return min(backoff * 2, MAX_BACKOFF)
 
 
 def pull_delay(failures: int) -> float:
-    """Seconds from the latest failed pull to the next, after `failures` in a row."""
+    """Return the seconds to wait before the next image pull, after `failures` consecutive failures."""
     return backoff(BASE, MAX_BACKOFF, failures)
 
 
 def times(number: int) -> str:
-    """How often, in a sentence."""
+    """Format a count for a message: "once", "twice" or "3 times"."""
     return {1: noted("once"), 2: noted("twice")}.get(number) or noted("{count} times", count=number)
 
 
 def go_duration(seconds: float) -> str:
-    """As Go prints a duration: 10s, 1m20s, 5m0s."""
+    """Format seconds as a Go duration, such as `10s` or `1m20s`."""
     minutes, rest = divmod(int(seconds), 60)
     return f"{minutes}m{rest}s" if minutes else f"{rest}s"

@@ -1,7 +1,8 @@
-"""A container's environment: literals, fields of the pod, keys of ConfigMaps and Secrets, services, and `$(VAR)` expansion.
+"""Builds a container's environment from literals, the downward API, ConfigMaps, Secrets and Services.
 
-Reference: kubelet `kubelet_pods.go` makeEnvironmentVariables, and `third_party/forked/golang/expansion`. What is asked for
-and missing makes the container wait with CreateContainerConfigError, until it appears.
+If a required source is missing, the container waits with CreateContainerConfigError until it appears.
+
+Upstream: `makeEnvironmentVariables` in `pkg/kubelet/kubelet_pods.go`, and `third_party/forked/golang/expansion`.
 """
 
 import base64
@@ -24,11 +25,11 @@ REFERENCE = re.compile(r"\$\$|\$\(([A-Za-z_.-][A-Za-z0-9_.-]*)\)")
 
 
 class ConfigError(Exception):
-    """Something the environment names is not there; the message is the container's, while it waits."""
+    """A container refers to a missing ConfigMap, Secret, key or container. The message goes into its status."""
 
 
 def default_variables(host: str, links: str) -> Mapping[str, str]:
-    """The variables that a container gets without asking for them: its hostname, and the addresses of Services."""
+    """Return the environment variables that every container gets: `HOSTNAME` and the Service links."""
     return {"HOSTNAME": host, **service_variables(links)}
 
 
@@ -41,7 +42,7 @@ def own_variables(
     host_ip: str,
     settings: Settings = DEFAULT_SETTINGS,
 ) -> dict[str, str]:
-    """The variables of `env` and `envFrom`, which can refer to the `given` ones. Raises ConfigError."""
+    """Resolve a container's `env` and `envFrom`, which can refer to the variables in `given`. Raises ConfigError."""
     result: dict[str, str] = {}
     for source in container.get("envFrom") or ():
         for kind, resource in (("configMapRef", "configmaps"), ("secretRef", "secrets")):
@@ -61,7 +62,7 @@ def own_variables(
 
 
 def expand(text: str, variables: Mapping[str, str]) -> str:
-    """`$(NAME)` replaced by its value; an unknown name stays as it is, `$$(NAME)` stands for `$(NAME)`."""
+    """Replace each `$(NAME)` with its value. An unknown name stays unchanged, and `$$` escapes a dollar sign."""
     if "$" not in text:
         return text
     return REFERENCE.sub(
@@ -71,7 +72,7 @@ def expand(text: str, variables: Mapping[str, str]) -> str:
 
 
 def linked_services(pod: Obj, services: Iterable[Obj]) -> list[Obj]:
-    """The Services a pod is told of: the API server's always, those of its namespace unless it wants none."""
+    """Return the Services that a Pod gets variables for: `kubernetes` and, with `enableServiceLinks`, its namespace's."""
     namespace = pod["metadata"].get("namespace", "")
     links = pod["spec"].get("enableServiceLinks", True)
     found: dict[str, Obj] = {}
@@ -107,7 +108,7 @@ def _value_from(
 
 
 def field_value(pod: Obj, path: str, ip: str, host_ip: str) -> str:
-    """What the downward API gives for `path`."""
+    """Return the value of a downward API `fieldPath`, such as `metadata.name`."""
     meta, spec = pod["metadata"], pod["spec"]
     match = re.fullmatch(r"metadata\.(labels|annotations)\['([^']+)'\]", path)
     if match:
@@ -128,9 +129,9 @@ def field_value(pod: Obj, path: str, ip: str, host_ip: str) -> str:
 
 
 def resource_value(pod: Obj, container: Obj, reference: Obj, settings: Settings = DEFAULT_SETTINGS) -> str:
-    """A request or limit of `container`, or of the container that `reference` names, in the units of its divisor.
+    """Return the request or limit that the `resourceFieldRef` in `reference` selects, in units of its divisor.
 
-    An unset limit is the pod's limit, or else the node's allocatable amount. Raises ConfigError.
+    An unset limit is the Pod's limit, or else the node's allocatable amount. Raises ConfigError.
     """
     if wanted := reference.get("containerName"):
         container = next((each for each in containers_of(pod["spec"]) if each["name"] == wanted), {})

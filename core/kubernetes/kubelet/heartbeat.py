@@ -1,9 +1,10 @@
-"""The kubelet's word about its node: registration, the Lease every 10 s, the status every 5 minutes and when it changed.
+"""The kubelet's heartbeats: it registers its Node, renews its Lease every 10 s, and updates the Node's status.
 
-One key, the node's name. The Lease is the cheap sign of life that the node controller watches (KEP-589); the status is
-large, so it is compared every ten seconds and written only when something but its heartbeat times is new, or five minutes
-have passed. Simplified: renewals fall on full tens of seconds of virtual time without jitter, so that the Leases of all
-nodes are one transaction, and an idle cluster idles.
+The Lease is the cheap heartbeat that the node lifecycle controller watches (KEP-589). The status is large, so the
+kubelet compares it every 10 s, and writes it only if it has changed or is five minutes old.
+
+Upstream: `pkg/kubelet/kubelet_node_status.go`. Ours renews at multiples of 10 s without jitter, so that the Leases of
+all nodes share one transaction.
 """
 
 from typing import ClassVar
@@ -43,29 +44,28 @@ STATUS_EVERY = 300.0  # seconds; nodeStatusReportFrequency
 STATUS_TRIES = 5  # nodeStatusUpdateRetry
 TIME_TOLERANCE = 1e-3  # seconds; times are written in microseconds
 POD_CIDR_WAIT = 1.0
-"""Seconds for which a new kubelet waits for its pods' addresses before it complains that it has none: they are given at
-once, and a node that was not ready for a moment would be tainted, and the taints taken off again."""
+"""Seconds for which a new kubelet waits for its Pod CIDR before it reports NotReady, which would briefly taint the node."""
 RETRY, RETRY_MAX = 0.4, 7.0  # seconds; the first and the longest pause while the API server does not answer
 
 MESSAGES = {
-    # reason of an Event → what it says
+    # reason of an Event → its message
     "Starting": "Starting kubelet.",
     "NodeAllocatableEnforced": "Updated Node Allocatable limit across pods",
     "Rebooted": "Node {node} has been rebooted, boot id: {boot}",
 }
 STATUS_IS_NOW = "Node {node} status is now: {reason}"  # of every other reason
 READY_EVENTS = {
-    # (whether it was ready, whether it is) → what is said of it
+    # (whether it was ready, whether it is) → the reason of the Event
     (False, True): "NodeReady",
     (True, False): "NodeNotReady",
 }
 
 
 class NodeHeartbeat(Reconciler):
-    """Keeps its own Node and Lease. Memory that may be lost: the lease as last answered, when the status was last sent.
+    """The control loop that registers a kubelet's Node, updates its status and renews its Lease.
 
-    A start of the kubelet reports and renews at once. Driven on by another of our processes it has not started: it finds in
-    the Node and the Lease when it last did, and waits for the next time.
+    A kubelet that has just started does all this immediately. If another simulator worker only takes it over, it reads
+    the times of its last heartbeats from the Node and the Lease, and keeps their schedule.
     """
 
     name: ClassVar[str] = "heartbeat"
@@ -85,8 +85,10 @@ class NodeHeartbeat(Reconciler):
         self.reference = node_reference(self.node)
 
     def _start_of_process(self, starts: int) -> tuple[float, bool]:
-        """When this start of the kubelet was, and whether it was told of: on the disk, since the simulated process does
-        not start again when another of our processes goes on driving it."""
+        """Return when this kubelet process started, and whether that start was already recorded.
+
+        The record is on the node's disk, because a move to another simulator worker is not a restart.
+        """
         noted = self.disk.note(KubeletStart)
         if noted is not None and noted.starts == starts:
             return noted.at, True
@@ -94,17 +96,17 @@ class NodeHeartbeat(Reconciler):
         return self.now, False
 
     def start(self) -> None:
-        """Only its own Node matters, and that is looked at when it is time to report, or when it got addresses for pods."""
+        """Watch the kubelet's own Node, and enqueue the first heartbeat."""
         self.nodes = self.watch("nodes", self._on_node, among=(BY_NAME, self.node), **{BY_NAME: by_name})
         self.enqueue(self.node)
 
     def _on_node(self, event: WatchEvent) -> None:
-        """With them the network can be set up, and the node is ready."""
+        """Enqueue a heartbeat when the Node gets its Pod CIDR, because it can then become Ready."""
         if pod_cidr_changed(event):
             self.enqueue(self.node, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Register the Node if there is none, report its conditions, and renew the Lease by which others know it lives."""
+        """Send one heartbeat: register the Node if it is missing, update its status, and renew its Lease."""
         if self.disk.settings.api_error:
             return None
         ready_at = self.started + PROFILES[self.context.profile].node
@@ -115,7 +117,7 @@ class NodeHeartbeat(Reconciler):
                 self._record_start(before)
             if not self.reported and not pod_cidr(node) and self.now < self.started + POD_CIDR_WAIT:
                 return again(self.started + POD_CIDR_WAIT - self.now)
-            is_up = self.now >= ready_at  # as told; when the writes have been answered it may be later than that
+            is_up = self.now >= ready_at  # read before the writes, during which time can pass
             await self._sync_status(
                 node, ready=is_up and self.disk.serving and self.disk.has_cni and bool(pod_cidr(node))
             )
@@ -130,8 +132,10 @@ class NodeHeartbeat(Reconciler):
         return again(LEASE_EVERY - self.now % LEASE_EVERY)
 
     async def _register(self) -> tuple[Obj, Obj]:
-        """Create the Node; that, and what it was before: nothing, if it is new. As in life this happens at the kubelet's
-        start; a Node deleted later comes back with the next heartbeat here, where a real kubelet waits for its restart."""
+        """Create the Node unless it exists. Return it and its previous state, which is empty for a new Node.
+
+        A deleted Node is registered again at the next heartbeat, whereas a real kubelet needs a restart.
+        """
         new = new_node(self.node, self.disk, self.now)
         try:
             return await self.client.create("nodes", new if self.has_cloud else without_cloud(new)), {}
@@ -140,7 +144,7 @@ class NodeHeartbeat(Reconciler):
             return node, node
 
     async def _ensure_csi_node(self, node: Obj) -> None:
-        """Say at each start which storage drivers the node has: that of the cloud's disks, and what others registered."""
+        """Create the node's CSINode, or add the cloud's disk driver to it, once after each start."""
         if self.has_csi_node:
             return
         try:
@@ -155,7 +159,7 @@ class NodeHeartbeat(Reconciler):
         self.has_csi_node = True
 
     def _record_start(self, known: Obj) -> None:
-        """Say that the kubelet starts; what it found on a new node, or that the node was rebooted since it was `known`."""
+        """Record the kubelet's startup Events, including Rebooted if the Node `known` has another boot ID."""
         self.announced = True
         self._record_event("Starting")
         for notice in self.disk.settings.notices:
@@ -169,15 +173,17 @@ class NodeHeartbeat(Reconciler):
             self._record_event("Rebooted", boot=boot)
 
     def _record_event(self, reason: str, **fields: str) -> None:
-        """An Event about the node."""
+        """Record an Event about the Node. `fields` fill the message template of `reason`."""
         emit = self.events.warning if reason == "Rebooted" else self.events.normal
         emit(
             self.reference, reason, MESSAGES.get(reason, STATUS_IS_NOW).format(node=self.node, reason=reason, **fields)
         )
 
     async def _sync_status(self, node: Obj, *, ready: bool) -> None:
-        """Tell the status if it is news. Somebody else's write in between (a taint, a label) is read, and the news told
-        again at once: waiting for the next heartbeat would leave a new node NotReady for up to ten seconds."""
+        """Update the Node's status if necessary, and retry immediately after a conflict.
+
+        Waiting for the next heartbeat would leave a new node NotReady for up to ten seconds.
+        """
         for _ in range(STATUS_TRIES - 1):
             try:
                 return await self._try_update_status(node, ready=ready)
@@ -186,7 +192,7 @@ class NodeHeartbeat(Reconciler):
         return await self._try_update_status(node, ready=ready)
 
     async def _try_update_status(self, node: Obj, *, ready: bool) -> None:
-        """Write the status if it is due, or says something new. Raises Conflict."""
+        """Write the Node's status if it has changed or is due, with an Event for each transition. Raises Conflict."""
         old = node.get("status") or {}
         current = node_status(self.node, self.disk, old, self.now, ready=ready)
         new = {**{name: value for name, value in old.items() if name != "images"}, **current}
@@ -205,7 +211,7 @@ class NodeHeartbeat(Reconciler):
                 self._record_event(UNDER_PRESSURE[kind][-1] if now else relief)
 
     async def _renew_lease(self, node: Obj) -> None:
-        """Renew the Lease, once in each ten seconds."""
+        """Create or renew the node's Lease, once in each ten-second interval."""
         stamp = micro_timestamp(self.now)
         if self.lease is None:
             try:
@@ -219,12 +225,12 @@ class NodeHeartbeat(Reconciler):
             if (self.lease.get("spec") or {}).get("renewTime") != stamp:
                 self.lease = await self.client.update(LEASES, fresh)
         except (Conflict, NotFound):
-            self.lease = None  # somebody changed or deleted it: the retry reads or creates it
+            self.lease = None  # another client changed or deleted it: the retry reads or creates it
             raise
         self.renews_at_once = False
 
     def _is_renewed(self, lease: Obj) -> bool:
-        """Whether it was renewed since the last full ten seconds."""
+        """Return whether the Lease was already renewed in the current ten-second interval."""
         renewed = (lease.get("spec") or {}).get("renewTime")
         return renewed is not None and self.now - parse_timestamp(renewed) < self.now % LEASE_EVERY + TIME_TOLERANCE
 

@@ -1,4 +1,4 @@
-"""Everything about one container of a node, for whoever opens the box: image, layers, mount, `config.json`, system calls.
+"""Collects a container's details for the dashboard: image layers, mounts, OCI `config.json`, cgroup and system calls.
 
 Computed on demand from the runtime's records, so it shows the container as it was created. Reading it changes nothing.
 """
@@ -36,8 +36,7 @@ GROUPS = ("containers", "initContainers", "ephemeralContainers")
 
 
 class MountedVolume(NamedTuple):
-    """A volume that the container has mounted at `path`: its name in the pod, and the files in it, each with its bytes; None
-    where nobody knows them."""
+    """A volume that is mounted at `path`, with the size of each file in bytes. None stands for unknown."""
 
     path: str
     name: str
@@ -46,14 +45,16 @@ class MountedVolume(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Inspection:
-    """
-    made     the container as the node's runtime has it
-    layers   of its image, each with the fraction of it that is fetched
-    mount    its root file system;  config  its `config.json`, in the OCI's form
+    """The runtime details of one container, as the dashboard shows them.
+
+    made     the runtime's record of the container
+    layers   its image layers, each with the fraction that has been pulled
+    mount    its root file system
+    config   its OCI `config.json`
     asked    its requests and limits
-    cgroup   where its control group lies, `limits` what stands in which file of it, `cpu_stat` what its `cpu.stat` counts
-    calls    the system calls that make and start it
-    mounts   its volumes, and what lies in them
+    cgroup   the path of its cgroup, whose files are in `limits` and `cpu_stat`
+    calls    the system calls that create and start it
+    mounts   its volumes, with their files
     """
 
     made: Container
@@ -72,7 +73,7 @@ class Inspection:
 def inspect(
     pod: Obj, name: str, disk: Disk, volumes: Volumes, now: float, find: Find, *, hides_secrets: bool = False
 ) -> Inspection | None:
-    """What the node knows of the container `name` of `pod`; None when it was never created there."""
+    """Return the runtime details of the Pod's container `name`, or None if the node does not have it."""
     uid, spec = runtime_uid(pod), pod["spec"]
     container = next((each for group in GROUPS for each in spec.get(group) or () if each["name"] == name), None)
     attempts = [each for each in disk.containers.of_pod(str(key_of(pod))) if (each.pod_uid, each.name) == (uid, name)]
@@ -122,7 +123,7 @@ def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterato
 
 
 def _files_of(container: Container, index: int, volumes: Volumes) -> Files:
-    """Return what a mount shows, by relative path. The path of a mounted file is empty."""
+    """Return the files in the container's volume mount at `index`, by relative path. A single file has an empty path."""
     mount = container.config.volume_mounts[index]
     key, folder = mount.key, mount.folder
     if mount.kind in PROJECTIONS:

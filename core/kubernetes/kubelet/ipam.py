@@ -1,4 +1,4 @@
-"""The addresses that a node's pods hold, out of the node's range; what is held is read from the node's disk at the start."""
+"""Allocates Pod IP addresses from a node's Pod CIDR, like the CNI plugin `host-local`."""
 
 from collections.abc import Callable
 
@@ -9,8 +9,7 @@ from core.linux.network.addresses import allocate
 
 
 class IPAllocator:
-    """Gives each pod an address in turn, and a pod on the host's network the host's. `node` answers the Node, which has the
-    range: a controller gives it one after it has registered."""
+    """The Pod IP allocator of one node, which restores its state from the node's sandboxes. `node` returns the Node."""
 
     def __init__(self, disk: Disk, node: Callable[[], Obj | None]) -> None:
         self.host = internal_ip(disk.node)
@@ -22,11 +21,11 @@ class IPAllocator:
 
     @property
     def range(self) -> str:
-        """Of the pods of this node; empty while it has none."""
+        """The node's Pod CIDR, or an empty string until it has one."""
         return pod_cidr(self.node())
 
     def take(self, pod: Obj) -> str:
-        """An address for a new sandbox of the pod, which can be served."""
+        """Allocate the next free IP address for a Pod's sandbox. A `hostNetwork` Pod gets the node's address."""
         if pod["spec"].get("hostNetwork"):
             return self.host
         self.latest = allocate(self.range, self.held, self.latest)
@@ -34,5 +33,5 @@ class IPAllocator:
         return self.latest
 
     def release(self, address: str) -> None:
-        """The sandbox that had it is stopped."""
+        """Free the IP address of a stopped sandbox."""
         self.held.discard(address)

@@ -48,7 +48,7 @@ VOLUME_METRICS = {
 
 @dataclass(frozen=True)
 class Scrape:
-    """One request to a node. `offset` converts to client time, and `find_pod` takes `namespace/name`."""
+    """The inputs for one scrape of a kubelet's metrics. `offset` converts virtual time to the client's time."""
 
     disk: Disk
     volumes: Volumes
@@ -60,7 +60,7 @@ class Scrape:
 
     @cached_property
     def stats(self) -> NodeStats:
-        """What the node and its containers use."""
+        """The resource usage of the node and its containers."""
         return node_stats(self.disk, self.volumes, self.now)
 
     @cached_property
@@ -72,7 +72,7 @@ class Scrape:
 
 
 def page(path: str, scrape: Scrape) -> str:
-    """Return the page at one of `core.lib.kube.consumption.METRICS_PATHS`."""
+    """Return the Prometheus text of `metrics`, `metrics/cadvisor` or `metrics/resource`."""
     build = {"metrics": _own, "metrics/cadvisor": _cadvisor, "metrics/resource": _resource}[path]
     return render(build(scrape), NOTICE)
 

@@ -1,4 +1,7 @@
-"""The Node object as its kubelet writes it: pure functions from the node's name, disk and clock."""
+"""Builds the Node, its status, its Lease and its CSINode, as the kubelet writes them.
+
+Upstream: `pkg/kubelet/nodestatus`.
+"""
 
 import hashlib
 from typing import Any
@@ -42,7 +45,7 @@ CONDITIONS = (
     ("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available", "NodeHasSufficientPID"),
 )
 UNDER_PRESSURE = {
-    # type → the same while it is short of that
+    # type → reason, message and Event while the condition is true
     "MemoryPressure": (
         "KubeletHasInsufficientMemory",
         "kubelet has insufficient memory available",
@@ -61,12 +64,12 @@ RUNTIME_DOWN = ("KubeletNotReady", "container runtime is down")
 
 
 def pod_cidr(node: Obj | None) -> str:
-    """The addresses for its pods; empty before the node IPAM controller gave it any."""
+    """Return a Node's Pod CIDR, or an empty string until the node IPAM controller assigns one."""
     return str(((node or {}).get("spec") or {}).get("podCIDR") or "")
 
 
 def pod_cidr_changed(event: WatchEvent) -> bool:
-    """Whether a change of a Node is that it got addresses for pods: only then can its kubelet set the network up."""
+    """Return whether a watch event changes the Pod CIDR of an existing Node."""
     return event.old is not None and pod_cidr(event.object) != pod_cidr(event.old)
 
 
@@ -74,12 +77,12 @@ BY_NAME = "metadata.name"  # as the field selector of a real kubelet's watch
 
 
 def by_name(node: Obj) -> list[str]:
-    """Index function: each kubelet hears of its own."""
+    """Index a Node by its name, so that each kubelet can watch only its own."""
     return [node["metadata"]["name"]]
 
 
 def new_node(name: str, disk: Disk, now: float) -> Obj:
-    """What a kubelet registers with `--cloud-provider=external`: no pod comes before the cloud has spoken of the machine."""
+    """Return the Node that a kubelet registers with `--cloud-provider=external`, tainted as uninitialized."""
     return {
         "apiVersion": "v1",
         "kind": "Node",
@@ -101,7 +104,7 @@ def new_node(name: str, disk: Disk, now: float) -> Obj:
 
 
 def node_reference(name: str) -> Obj:
-    """The Node as Events name it: the kubelet speaks of itself before it knows the object."""
+    """Return a minimal Node for use in Events, which the kubelet can record before it has read its Node."""
     return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}
 
 
@@ -114,10 +117,10 @@ def without_cloud(node: Obj) -> Obj:
 
 
 def node_status(name: str, disk: Disk, old: Obj, now: float, *, ready: bool) -> Obj:
-    """The status to report: conditions keep their lastTransitionTime while their status stays.
+    """Return the Node status that the kubelet reports, based on the previous status `old`.
 
-    What somebody else advertised in the capacity (`example.com/dongle: "4"`) stays, and can be allocated like the rest; the
-    machine's own numbers are the kubelet's (kubelet `nodestatus/setters.go`, MachineInfo). Its addresses are the cloud's.
+    It keeps extended resources, the addresses from the cloud provider, the conditions of other components, and the
+    `lastTransitionTime` of each unchanged condition.
     """
     resources = {**(old.get("capacity") or {}), **node_capacity(disk)}
     known = {condition["type"]: condition for condition in old.get("conditions", ())}
@@ -130,7 +133,7 @@ def node_status(name: str, disk: Disk, old: Obj, now: float, *, ready: bool) -> 
     ]
     why = READY if ready else NOT_READY if disk.serving else RUNTIME_DOWN
     conditions.append(_condition("Ready", "True" if ready else "False", *why, known, now))
-    merged = known | {condition["type"]: condition for condition in conditions}  # others' stay, and so does the order
+    merged = known | {condition["type"]: condition for condition in conditions}  # keeps other conditions, in order
     return {
         "addresses": old.get("addresses") or [{"type": "Hostname", "address": name}],
         "capacity": resources,
@@ -143,13 +146,13 @@ def node_status(name: str, disk: Disk, old: Obj, now: float, *, ready: bool) -> 
 
 
 def node_capacity(disk: Disk) -> dict[str, str]:
-    """Return what the machine has, with the kubelet's `maxPods`."""
+    """Return the node's `status.capacity`, with the kubelet's `maxPods` applied."""
     max_pods = disk.settings.max_pods
     return capacity(disk.node) | ({} if max_pods is None else {"pods": str(max_pods)})
 
 
 def pressures_of(disk: Disk, now: float) -> list[str]:
-    """The conditions that hold: what the eviction manager saw lately."""
+    """Return the node's pressure conditions, which the eviction manager observed within the transition period."""
     noted = disk.note(Pressures)
     lasts = max(
         disk.settings.pressure_transition, MONITORING_INTERVAL + 1
@@ -158,7 +161,7 @@ def pressures_of(disk: Disk, now: float) -> list[str]:
 
 
 def node_info(name: str, boot: int, version: str = VERSION) -> dict[str, str]:
-    """`status.nodeInfo`. Each start of the machine, `boot`, has an id of its own; the rest stays."""
+    """Return a Node's `status.nodeInfo`. The boot ID is derived from the boot counter `boot`."""
     machine = hashlib.sha256(f"machine {name}".encode()).hexdigest()[:32]
     return {
         "machineID": machine,
@@ -175,13 +178,13 @@ def node_info(name: str, boot: int, version: str = VERSION) -> dict[str, str]:
 
 
 def images(disk: Disk, now: float) -> list[dict[str, Any]]:
-    """The images on the node, the biggest first."""
+    """Return a Node's `status.images`, with the largest image first."""
     present = sorted((-image.size, image.name, image.id) for image in disk.images if image.done_at <= now)
     return [{"names": [digest, name], "sizeBytes": -size} for size, name, digest in present[:IMAGES_MAX]]
 
 
 def new_lease(node: Obj, renewed: str) -> Obj:
-    """The node's heartbeat, owned by the node so that it goes with it."""
+    """Return a new heartbeat Lease. The Node owns it, so it is deleted with the Node."""
     meta = node["metadata"]
     owner = {"apiVersion": "v1", "kind": "Node", "name": meta["name"], "uid": meta["uid"]}
     return {
@@ -193,7 +196,7 @@ def new_lease(node: Obj, renewed: str) -> Obj:
 
 
 def new_csi_node(node: Obj, *, has_disks: bool = True) -> Obj:
-    """What storage drivers the node has, and which built-in ones are migrated to drivers; owned by the node."""
+    """Return a new CSINode, which lists the node's CSI drivers and its migrated in-tree plugins."""
     meta = node["metadata"]
     owner = {"apiVersion": "v1", "kind": "Node", "name": meta["name"], "uid": meta["uid"]}
     return {
@@ -205,7 +208,7 @@ def new_csi_node(node: Obj, *, has_disks: bool = True) -> Obj:
 
 
 def disk_driver(node: str) -> Obj:
-    """The simulated driver of the cloud's disks, as its part on the node registers it."""
+    """Return the CSINode entry of the simulated cloud's disk driver."""
     return {"name": DISK_DRIVER, "nodeID": node, "topologyKeys": None, "allocatable": {"count": DISKS_MAX}}
 
 

@@ -1,14 +1,13 @@
-"""The pod workers of one kubelet: for each pod bound to the node, what the API server wants meets what the runtime has.
+"""The kubelet's Pod workers, which make the container runtime match the Pods that are bound to the node.
 
-A key is a pod's `namespace/name`. To reconcile it is to look at the pod, plan, and perform, until nothing is left to be done
-now (`core/kubernetes/kubelet/pod`); then one status is written if it differs, and the worker sleeps until the next moment
-at which anything can change by itself. State lives in two places only, the API server and the runtime's records on the
-node's disk, so a kubelet that is killed anywhere goes on where it was. Its memory (who holds what of the node, which
-addresses are given) is rebuilt from the disk.
+A key is a Pod's `namespace/name`. Its worker plans and executes actions until only waiting is left (see `pod/`), writes
+the status if it has changed, and requeues the Pod for the end of the earliest wait. All durable state is in the API
+server and on the node's disk, so a restarted kubelet continues where it stopped.
 
 The worker of a static Pod never calls the API server, which may be down. The key `mirror:namespace/name` publishes it.
 
-Reference: kubelet `kubelet.go` SyncPod / SyncTerminatingPod / SyncTerminatedPod.
+Upstream: `pkg/kubelet/pod_workers.go`, and `SyncPod`, `SyncTerminatingPod` and `SyncTerminatedPod` in `kubelet.go`.
+Ours uses one work queue instead of a goroutine for each Pod.
 """
 
 from collections.abc import Mapping
@@ -72,11 +71,9 @@ from core.lib.language import noted
 
 RETRY = 2.0  # seconds until the next attempt while the API server does not answer
 REJECT_AFTER = 1.0
-"""Seconds of age before a pod is rejected. A set whose template names a node it does not fit on makes the next pod at once,
-as in life; there each takes its time on the way, here the moment would never end."""
-PASSES_MAX = (
-    10_000  # at one pod at one moment; each but the last finds something to do, so more are a fault of the rules
-)
+"""The minimum age in seconds at which a Pod is rejected. A ReplicaSet replaces a rejected Pod immediately, so without
+this delay, a template with an unsuitable `nodeName` would keep virtual time from advancing."""
+PASSES_MAX = 10_000  # in one sync of a Pod; more indicate a bug in the rules
 FILES, MIRROR = "files:", "mirror:"  # the key that reads the node's files, and the prefix of the keys of mirror Pods
 VOLUMES_IN_USE = "volumes:"  # the key that corrects that field of the Node
 BY_NODE = "spec.nodeName"  # as the field selector of a real kubelet's watch
@@ -84,18 +81,18 @@ BY_KEY = "metadata.name"  # of one object in its namespace
 
 
 def by_node(pod: Obj) -> list[str]:
-    """Index function: the node a pod is bound to."""
+    """Index a Pod by the node that it is bound to."""
     node = pod["spec"].get("nodeName")
     return [node] if node else []
 
 
 def by_key(obj: Obj) -> list[str]:
-    """Index function: each object by itself."""
+    """Index an object by its `namespace/name`."""
     return [str(key_of(obj))]
 
 
 class PodWorkers(Reconciler):
-    """The pods of one node."""
+    """The control loop that admits, runs and terminates the Pods of one node, and reports their status."""
 
     context: NodeContext
     name: ClassVar[str] = "pod-workers"
@@ -123,7 +120,7 @@ class PodWorkers(Reconciler):
             self.events.send = lambda request, on_failure: None
 
     def start(self) -> None:
-        """Take up what the disk tells of; pods that are gone by now are swept."""
+        """Restore the kubelet's state from the node's disk, declare its watches, and enqueue every Pod with a sandbox."""
         self.runtime.recover(self.now)
         self.nodes = self.watch("nodes", self._on_node, among=(BY_NAME, self.node), **{BY_NAME: by_name})
         self.addresses = IPAllocator(self.disk, lambda: self.nodes.get("", self.node))
@@ -141,11 +138,11 @@ class PodWorkers(Reconciler):
             self.enqueue(sandbox.pod)
 
     def wake(self, key: str) -> None:
-        """Look at a Pod whose containers have changed. That continues the work that its last update caused."""
+        """Enqueue a Pod whose containers have changed, with the Pod's last update as the recorded cause."""
         self.enqueue(key, self.causes.get(key, 0))
 
     async def reconcile(self, key: str) -> Result | None:
-        """Bring one pod as far as it can get now. The node's own name stands for its housekeeping."""
+        """Sync one Pod. Special keys run the eviction check, read the node's files, or update mirror Pods and volumes."""
         if key == FILES:
             return self._read_files()
         if key == VOLUMES_IN_USE:
@@ -219,7 +216,7 @@ class PodWorkers(Reconciler):
         return self._requeue(waits)
 
     def _stop_finished(self, pod: Obj) -> list[Action]:
-        """Stop what still runs of a Pod whose phase is terminal, as after a rewind. Return what is waited for."""
+        """Stop any containers that still run in a Succeeded or Failed Pod, and return the remaining waits."""
         if all(sandbox.stopped_at is not None for sandbox in self.disk.sandboxes.of_pod(str(key_of(pod)))):
             return []
         _, waits = self._run_actions(pod, {})
@@ -228,7 +225,7 @@ class PodWorkers(Reconciler):
         return waits
 
     def _sync_static(self, key: str, mirror: Obj | None) -> Result | None:
-        """Like `_sync_pod`, with the status in memory. A static Pod is always admitted."""
+        """Sync a static Pod, which skips admission and keeps its status in memory."""
         wanted = self.static.wanted.get(key)
         is_same = mirror and wanted and runtime_uid(mirror) == runtime_uid(wanted) and self._has_sandbox(wanted)
         pod = self.static.current(key, self.now, mirror.get("status") if mirror and is_same else None)
@@ -259,7 +256,7 @@ class PodWorkers(Reconciler):
         return await self.mirrors.sync(key, pod, self._bound(key), self.nodes.get("", self.node))
 
     def _read_files(self) -> Result | None:
-        """Take up changes of the static Pods' manifests and of the CNI configuration."""
+        """Reload the static Pod manifests, the CNI configuration and `resolv.conf`, and enqueue the affected Pods."""
         wait = self.static.settles_in(self.now) if self.phase is Phase.RUNNING else 0.0
         changed = [] if wait else self.static.scan(self.now)
         is_repaired = check_resolv_conf(self.disk, self.files)
@@ -292,7 +289,7 @@ class PodWorkers(Reconciler):
         return self.informers(resource).get(SHARED_NAMESPACE, name)
 
     def _run_actions(self, pod: Obj, tokens: Mapping[str, str]) -> tuple[SyncContext, list[Action]]:
-        """Look, plan, perform, until nothing is left to be done now: the last look, and what is waited for."""
+        """Plan and execute a Pod's actions until only waits are left. Return the final snapshot and those waits."""
         services, find, key = self.informers("services"), self.volumes.finder(pod), str(key_of(pod))
         for _ in range(PASSES_MAX):
             sync = sync_context(
@@ -318,19 +315,24 @@ class PodWorkers(Reconciler):
         raise AssertionError(f"there is always something to do for {key}: {actions}")
 
     def _check_volumes(self, node: Obj) -> None:
-        """A write from before a restart can be committed after its Pod is gone."""
+        """Enqueue a correction if the Node's `volumesInUse` lists a volume that no Pod needs.
+
+        This happens if a write from before a restart is committed after its Pod is gone.
+        """
         reported = set(mounted_on(node))
         if reported and reported - self.volumes.needed_by(self.pods.by_index(BY_NODE, self.node)):
             self.enqueue(VOLUMES_IN_USE)
 
     async def _update_volumes_in_use(self) -> None:
-        """Of a pod that is over the volumes are free, if it had any."""
+        """Update the Node's `volumesInUse`, if it lists any, to release the volumes of terminated Pods."""
         node = self.nodes.get("", self.node)
         if node is not None and mounted_on(node) and self.has_api:
             await self.volumes.report(self.pods.by_index(BY_NODE, self.node), self.occupancy.pods)
 
     async def _sync_claims(self, pod: Obj) -> None:
-        """A node hears of claims from the first pod on that has one."""
+        """Report a Pod's persistent volumes as in use, and expand their file systems. The first call starts watching
+        claims.
+        """
         if not self.watches_claims:
             self.watches_claims = True
             self.watch(CLAIMS, self._on_claim)
@@ -339,11 +341,11 @@ class PodWorkers(Reconciler):
             await self.volumes.grow(pod, lambda key, size: self.runtime.resize_volume(key, size, self.now))
 
     def _content(self, volume: str) -> Content:
-        """What lies in a volume."""
+        """Return the files of the volume with this storage key."""
         return self.context.volumes.content(volume, self.node)
 
     def _watch_sources(self, pod: Obj) -> None:
-        """A node hears of each ConfigMap and Secret that a volume on it is made of, and of no other."""
+        """Start a watch for each ConfigMap and Secret that the Pod's volumes use."""
         for source in refers_to(pod):
             if source not in self.sources:
                 self.sources.add(source)
@@ -351,14 +353,14 @@ class PodWorkers(Reconciler):
                 self.watch(resource, self._on_source, among=(BY_KEY, key), **{BY_KEY: by_key})
 
     def _run_eviction(self) -> Result | None:
-        """See to what is used on the node; not again before something starts, if nothing here can ever be too much."""
+        """Run the eviction manager, enqueue the Pods that it affected, and schedule its next check if one is needed."""
         for pod in self.evictions.synchronize(self.now):
             self.enqueue(key_of(pod))
         wait = self.evictions.next_check(self.now)
         return None if wait is None else again(wait)
 
     def _active_pods(self) -> list[Obj]:
-        """The pods of the node that are not over, nor to be."""
+        """Return the node's Pods that have not finished and are not being deleted."""
         return [pod for pod in self._unfinished_pods() if not is_deleting(pod)]
 
     def _unfinished_pods(self) -> list[Obj]:
@@ -388,7 +390,7 @@ class PodWorkers(Reconciler):
         return None
 
     async def _delete(self, pod: Obj, status: Obj | None) -> Result | None:
-        """The final status and the object's removal; a finalizer may still hold it, then this was our part."""
+        """Write a terminated Pod's final status, and delete it with no grace period. A finalizer may still keep it."""
         meta = pod["metadata"]
         requests = []
         if status is not None and status != pod.get("status"):
@@ -409,7 +411,7 @@ class PodWorkers(Reconciler):
         return None
 
     def _remove_orphans(self, key: str, uid: str) -> None:
-        """Remove what the node has of pods named `key` other than `uid`: force-deleted, or replaced by a namesake."""
+        """Remove the containers, sandboxes and volumes of deleted Pods named `key`. The Pod with `uid` is kept."""
         self.occupancy.release_others(key, uid)
         if not uid:
             self.executor.forget(key)
@@ -425,15 +427,15 @@ class PodWorkers(Reconciler):
                 self.context.volumes.forget_pod(sandbox.pod_uid)
 
     def _has_sandbox(self, pod: Obj) -> bool:
-        """Whether the node has a sandbox of this very pod: then it was admitted once."""
+        """Return whether the node has a sandbox with this Pod's UID, which means that it has admitted the Pod."""
         return any(each.pod_uid == pod["metadata"]["uid"] for each in self.disk.sandboxes.of_pod(str(key_of(pod))))
 
     def _on_usage(self) -> None:
-        """Have the eviction manager look at its next interval."""
+        """Schedule an eviction check for the next monitoring interval, because a container's usage has changed."""
         self.queue.add_after(self.node, MONITORING_INTERVAL - self.now % MONITORING_INTERVAL)
 
     def _on_node(self, event: WatchEvent) -> None:
-        """Pods that waited for a network have one; others wait for volumes to be attached to the node."""
+        """Enqueue the affected Pods when the Node's Pod CIDR, attached volumes or volumes in use change."""
         if pod_cidr_changed(event):
             for pod in self.pods.by_index(BY_NODE, self.node):
                 self.enqueue(key_of(pod), event.revision)
@@ -446,26 +448,26 @@ class PodWorkers(Reconciler):
             self._check_volumes(event.object)
 
     def _on_pod(self, event: WatchEvent) -> None:
-        # What this kubelet wrote itself tells it nothing new, unless a static Pod has waited for the name.
+        # Ignore the kubelet's own writes, unless a deletion frees the name for a static Pod.
         is_freed = event.type == "DELETED" and str(event.key) in self.static and not is_mirror(event.object)
         if event.actor != self.user.name or is_freed:
             self.causes[str(event.key)] = event.revision
             self.enqueue(event.key, event.revision)
 
     def _on_claim(self, event: WatchEvent) -> None:
-        """A pod may wait for its claim, and a claim that has grown for its pod."""
+        """Enqueue the Pods that use a bound claim when it changes, so that they can start or expand the volume."""
         if is_bound(event.object):
             self._enqueue_claim_users(event, event.key.name)
 
     def _on_source(self, event: WatchEvent) -> None:
-        """The files that are made of it may be others now."""
+        """Enqueue the Pods whose volumes use a ConfigMap or Secret that has changed."""
         source = (event.resource, str(event.key))
         for pod in self.pods.by_index(BY_NODE, self.node):
             if source in refers_to(pod):
                 self.enqueue(key_of(pod), event.revision)
 
     def _enqueue_claim_users(self, event: WatchEvent, claim: str = "") -> None:
-        """The pods here that have volumes of claims, or one of this claim."""
+        """Enqueue the node's Pods that use the PersistentVolumeClaim `claim`, or any claim if that is empty."""
         for pod in self.pods.by_index(BY_NODE, self.node):
             if claim in claims_of(pod).values() if claim else claims_of(pod):
                 self.enqueue(key_of(pod), event.revision)

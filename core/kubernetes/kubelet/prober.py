@@ -27,14 +27,14 @@ SUCCESS, WARNING, FAILURE = "success", "warning", "failure"
 
 
 class Check(NamedTuple):
-    """One check of a probe: when it was due, and a result of `core.linux.programs.kubelet.checks`."""
+    """One run of a probe: when it was due, and its result, such as `success` or `failure`."""
 
     at: float
     result: str
 
     @property
     def has_succeeded(self) -> bool:
-        """A warning counts as a success."""
+        """Whether this run of the probe succeeded. A warning counts as a success."""
         return self.result in (SUCCESS, WARNING)
 
 
@@ -93,7 +93,7 @@ def hook_of(spec: Obj, kind: str) -> Obj | None:
 
 
 def hook_result(container: Container, kind: str) -> str | None:
-    """Return a hook's error message, nothing after a success, or None if it has not ended."""
+    """Return a hook's error message, an empty string if it succeeded, or None if it has not finished."""
     error = container.task.reports.get(kind, {}).get("error") if container.task is not None else None
     return None if error is None else to_text(error)
 
@@ -158,7 +158,7 @@ def start_hook(tasks: Tasks, container: Container, spec: Obj, kind: str, now: fl
 
 
 def port_of(spec: Obj, action: Obj) -> int | str:
-    """Return the port of an action: its number, or its name if the container has no such port."""
+    """Resolve the port of a probe or hook to a number. Return its name if the container has no port of that name."""
     port: int | str = action.get("port", 0)
     return next((each["containerPort"] for each in spec.get("ports") or () if each.get("name") == port), port)
 

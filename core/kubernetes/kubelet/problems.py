@@ -1,4 +1,4 @@
-"""What a running kubelet logs again and again while it cannot reach something, or while a Pod cannot start."""
+"""Generates the errors that a kubelet logs repeatedly while a connection fails or a Pod cannot start."""
 
 from collections.abc import Iterator
 
@@ -14,7 +14,7 @@ REFUSED, TIMEOUT = "connect: connection refused", "i/o timeout"
 
 
 def log_connections(disk: Disk, now: float, *, has_runtime: bool, dial_error: str, tls_error: str = "") -> None:
-    """Begin or end the lines about containerd and the API server. `dial_error` is why the latter does not respond."""
+    """Start or stop the kubelet's repeating log errors about its connections to containerd and the API server."""
     journal, settings = UnitJournal(disk, KUBELET), disk.settings
     lines = []
     if why := runtime_error(settings, has_runtime=has_runtime):
@@ -32,7 +32,7 @@ def log_connections(disk: Disk, now: float, *, has_runtime: bool, dial_error: st
 
 
 def pod_entries(disk: Disk, since: float) -> Iterator[Entry]:
-    """Yield the entries about the containers that wait for a restart or an image, for a kubelet that has run `since`."""
+    """Yield the kubelet's log entries for containers in a restart or pull backoff. `since` is when the kubelet started."""
     for sandbox in (each for each in disk.sandboxes if each.stopped_at is None):
         for name, pull in sandbox.pulls.items():
             if pull.failures:

@@ -1,7 +1,7 @@
 """Admits in-place resizes of the Pods on one node, and reports them in conditions and Events.
 
 Resources are first *desired* (the spec), then *allocated* (the node has reserved them), and then *applied* (the cgroups
-have them). The Pod's sandbox records the last two. Reference: kubelet `allocation/allocation_manager.go`.
+have them). The Pod's sandbox records the last two. Upstream: kubelet `allocation/allocation_manager.go`.
 """
 
 from collections.abc import Callable, Mapping
@@ -28,7 +28,7 @@ RETRY = 12.0  # seconds until a resize that failed is applied again: the Pod wor
 
 
 class ResizeManager:
-    """`wake` has the Pod with the given key synced."""
+    """Admits and tracks the in-place resizes of one node's Pods. `wake` enqueues a Pod by its key."""
 
     def __init__(
         self,
@@ -99,7 +99,9 @@ class ResizeManager:
         self.disk.sandboxes.put(replace(sandbox, allocated=allocated, applied=applied, resize_generation=generation))
 
     def _postpone(self, pod: Obj, rejection: Rejection, now: float) -> Obj:
-        """Return the PodResizePending condition."""
+        """Report a resize that does not fit, remember a deferred one for a retry, and return its PodResizePending
+        condition.
+        """
         generation, spec = pod["metadata"]["generation"], pod["spec"]
         condition = _condition(pod, RESIZE_PENDING, generation, now, rejection.reason, rejection.message)
         self._warn_once(pod, condition, _message(rejection.reason, pod, generation, rejection.message))
@@ -109,7 +111,7 @@ class ResizeManager:
         return condition
 
     def _retry_deferred(self) -> None:
-        """Higher priorities go first, then Guaranteed Pods, and then those that have waited longest."""
+        """Enqueue the Pods with a deferred resize: by priority, then Guaranteed Pods first, then by waiting time."""
         for key in sorted(self.deferred, key=self.deferred.__getitem__):
             self.wake(key)
         self.deferred.clear()

@@ -1,7 +1,8 @@
-"""The kubelet's own server (port 10250), as far as the API server asks it: `/containerLogs/NAMESPACE/POD/CONTAINER`.
+"""Serves container logs, like the kubelet's endpoint `/containerLogs` on port 10250.
 
-Which attempt of a container is meant is read from the pod's status, as the real kubelet does; what it printed comes from
-the node's runtime. Reference: kubelet `kubelet_pods.go` (validateContainerLogStatus), `server/server.go`.
+The Pod's status determines the container instance, and the node's runtime has its log.
+
+Upstream: `pkg/kubelet/server/server.go`, and `validateContainerLogStatus` in `kubelet_pods.go`.
 """
 
 from collections.abc import Iterator
@@ -30,7 +31,7 @@ WHY_WAITING = {
 
 
 def container_id(pod: Obj, name: str, *, previous: bool = False) -> str:
-    """The runtime's id of the attempt whose log is asked for. Raises BadRequest."""
+    """Return the ID of the current or `previous` container instance for a log request. Raises BadRequest."""
     words = {"name": name, "pod": pod["metadata"]["name"]}
     status = next((each for each in _statuses(pod) if each["name"] == name), None)
     if status is None:
@@ -75,5 +76,5 @@ def _statuses(pod: Obj) -> Iterator[Obj]:
 
 
 def _strip_scheme(reference: str) -> str:
-    """The id without the name of the runtime: `containerd://…`."""
+    """Return a container ID without the prefix `containerd://`."""
     return reference.rpartition("/")[2]

@@ -1,7 +1,8 @@
-"""What a whole node uses: its containers and their volumes, its images, and what runs on it outside of pods.
+"""Computes a node's resource usage on demand, from its containers, volumes, images and system daemons.
 
-It is worked out when somebody asks, from the records on the node's disk: one file system, which images, containers, logs and
-volumes share, but for those volumes that are kept in memory. Reference: kubelet `server/stats/summary.go`.
+Images, containers, logs and disk-backed volumes share one file system.
+
+Upstream: `pkg/kubelet/server/stats/summary.go`. Ours reads the runtime's records instead of cAdvisor.
 """
 
 from collections.abc import Mapping
@@ -28,21 +29,20 @@ NEVER = 1e12  # seconds
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """How much there is of something on the machine, and how much of that is used."""
+    """The capacity and the usage of one resource."""
 
     capacity: int
     used: int
 
     @property
     def available(self) -> int:
-        """Nobody can use more than there is."""
+        """The unused capacity, which is never negative."""
         return max(self.capacity - self.used, 0)
 
 
 @dataclass(frozen=True, slots=True)
 class NodeStats:
-    """Millicores; bytes of memory and of the disk, inodes, processes; what each container uses, by its id; and the bytes in
-    each volume that goes with a pod, by its key."""
+    """A node's usage of CPU, memory, disk, inodes and PIDs, with the usage by container ID and the bytes by volume."""
 
     cpu_millis: float
     memory: Amount
@@ -54,7 +54,7 @@ class NodeStats:
 
 
 def node_stats(disk: Disk, volumes: Volumes, now: float) -> NodeStats:
-    """All that the node's records tell."""
+    """Return the resource usage of a node and its containers at `now`."""
     uses = {container.id: usage(container, now) for container in disk.containers}
     return _summed(disk, uses, volumes.own_sizes(disk.node), now)
 
@@ -66,7 +66,7 @@ def window_stats(disk: Disk, volumes: Volumes, now: float) -> NodeStats:
 
 
 def peak_stats(disk: Disk, volumes: Volumes, until: float = NEVER) -> NodeStats:
-    """The usage at `until` if the annotations' growth goes on and every running container's log is full."""
+    """Return a node's worst-case usage at `until`, if simulated growth continues and all running containers' logs fill."""
     peaks = {each.id: usage(each, until) for each in disk.containers}
     peaks |= {each.id: replace(peaks[each.id], log_bytes=LOG_MAX) for each in disk.containers if each.exits_at is None}
     return _summed(disk, peaks, volumes.own_sizes(disk.node), until)
@@ -112,7 +112,7 @@ def _with_files_in_memory(disk: Disk, used: dict[str, Usage], sizes: Mapping[str
 
 
 def _contended(disk: Disk, used: dict[str, Usage], cores_millis: int) -> dict[str, Usage]:
-    """When the processors are not enough for all that want them, each container gets its share by its weight."""
+    """Return the containers' usage, with the CPU divided by cgroup weight if they demand more than the node has."""
     room = cores_millis - SYSTEM.cpu_millis
     if sum(each.cpu_millis for each in used.values()) <= room:
         return used

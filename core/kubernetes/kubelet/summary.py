@@ -1,7 +1,7 @@
-"""What the kubelet answers of its node's consumption: `/stats/summary` in full, and the little that metrics-server keeps.
+"""Builds the kubelet's `/stats/summary`, and the CPU and memory usage that metrics-server collects.
 
-Reference: kubelet `pkg/apis/stats/v1alpha1`. Simplified: there is no network in it, of volumes only those whose files
-somebody can read, and all memory that a process has is its working set.
+Upstream: `k8s.io/kubelet/pkg/apis/stats/v1alpha1`. Ours has no network statistics, lists only volumes whose files are
+simulated, and counts all of a process's memory as its working set.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -22,7 +22,7 @@ from core.lib.kube.times import timestamp
 
 
 class ClaimedVolume(NamedTuple):
-    """A claim's disk as a pod has it: the volume's name there, the claim's, and how many bytes the disk has."""
+    """A Pod's persistent volume: its name in the Pod, the key of its claim, and its capacity in bytes."""
 
     volume: str
     claim: str
@@ -30,13 +30,13 @@ class ClaimedVolume(NamedTuple):
 
 
 ClaimsOf = Callable[[str], Mapping[str, ClaimedVolume]]
-"""`namespace/name` of a pod → its disks, by the keys of their volumes."""
+"""`namespace/name` of a Pod → its disks, by the keys of their volumes."""
 
 NANO, NANOS_PER_MILLI = 1_000_000_000, 1_000_000
 
 
 def use_of(disk: Disk, volumes: Volumes, now: float) -> NodeUse:
-    """A container that runs for less than a window has no processor time that could be told."""
+    """Return a node's CPU and memory usage for metrics-server, without containers younger than the metrics window."""
     stats = window_stats(disk, volumes, now)
     pods: dict[str, dict[str, Used]] = {}
     for container in disk.containers:
@@ -47,7 +47,7 @@ def use_of(disk: Disk, volumes: Volumes, now: float) -> NodeUse:
 
 
 def summary(disk: Disk, volumes: Volumes, now: float, claims: ClaimsOf = lambda pod: {}) -> Obj:
-    """The whole document."""
+    """Return a node's `/stats/summary` response."""
     stats, stamp = window_stats(disk, volumes, now), timestamp(now)
     running = [container for container in disk.containers if container.state(now) is State.RUNNING]
     by_pod = groupby(sorted(running, key=lambda container: container.pod), key=lambda container: container.pod)
@@ -68,7 +68,7 @@ def summary(disk: Disk, volumes: Volumes, now: float, claims: ClaimsOf = lambda 
 
 
 def _disks(claims: Mapping[str, ClaimedVolume], volumes: Volumes, now: float) -> Iterator[Obj]:
-    """What lies on disks that the pod has claimed."""
+    """Yield the VolumeStats of each of a Pod's PersistentVolumeClaims."""
     for key, claimed in claims.items():
         space = Amount(claimed.capacity, volumes.size(key))
         namespace, _, name = claimed.claim.partition("/")
@@ -96,7 +96,7 @@ def _pod(pod: str, containers: list[Container], stats: NodeStats, now: float, di
 
 
 def _since_start(container: Container, used: Usage, now: float) -> Usage:
-    """A container that is younger than the window reports its average since it started."""
+    """Return `used`, with the CPU averaged since the container's start if it is younger than the metrics window."""
     age = now - (container.started_at or now)
     if not 0 < age < WINDOW:
         return used
@@ -105,7 +105,7 @@ def _since_start(container: Container, used: Usage, now: float) -> Usage:
 
 
 def _volume(key: str, size: int, stats: NodeStats, stamp: str) -> Obj:
-    """One that lies in memory has as much room as that."""
+    """Return the VolumeStats of a Pod's local volume, whose capacity is that of the node's disk or memory."""
     space = stats.disk if key.startswith(OWN) else stats.memory
     return {"name": key.rpartition("/")[2]} | _space(space, stamp) | {"usedBytes": size}
 

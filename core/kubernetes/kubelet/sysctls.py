@@ -1,4 +1,4 @@
-"""Decides which sysctls a Pod may set. Reference: kubelet `sysctl/allowlist.go`."""
+"""Decides which sysctls a Pod may set. Upstream: kubelet `sysctl/allowlist.go`."""
 
 from collections.abc import Sequence
 

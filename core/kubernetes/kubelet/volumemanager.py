@@ -1,10 +1,10 @@
-"""What a kubelet has to do with the API server because of volumes: it says which persistent ones it needs and that their
-file systems have grown, and asks for the tokens that lie in others.
+"""The kubelet's API calls for volumes: it reports volumes in use, completes expansions, and requests tokens.
 
-It writes `volumesInUse` of its Node's status before it mounts anything, and takes a volume off when no pod here needs it
-any more: the attach/detach controller goes by that. A claim whose disk was enlarged says so by a condition; the file
-system on it is enlarged where it is mounted, under the running pod. Reference: kubelet `volumemanager/volume_manager.go`
-(GetVolumesInUse), volume `operationexecutor` (NodeExpandVolume).
+The kubelet adds a volume to its Node's `volumesInUse` before the mount, and removes it when no Pod needs it, so that
+the attach/detach controller can detach it. File systems are expanded while the Pod runs.
+
+Upstream: `GetVolumesInUse` in `pkg/kubelet/volumemanager`, and `NodeExpandVolume`. Ours has no loop of its own: the Pod
+workers call it.
 """
 
 from collections.abc import Callable, Container, Iterable, Mapping
@@ -29,7 +29,7 @@ HAS_GROWN = 'MountVolume.NodeExpandVolume succeeded for volume "{volume}" {node}
 
 
 class VolumeManager:
-    """Of one node. Keeps nothing: what was said stands in the Node and the claims."""
+    """Makes one kubelet's API calls for volumes. All its state is in the Node and the claims."""
 
     def __init__(self, node: str, client: Client, events: Recorder, informers: Informers) -> None:
         self.node = node
@@ -38,7 +38,7 @@ class VolumeManager:
         self.informers = informers
 
     def finder(self, pod: Obj) -> Find:
-        """What the pod may refer to."""
+        """Return a function that looks up a cached object by resource and name, in the Pod's namespace or cluster-wide."""
         namespace = pod["metadata"]["namespace"]
         return lambda resource, name: self.informers(resource).get(home_of(resource, namespace), name)
 
@@ -47,7 +47,7 @@ class VolumeManager:
         return {unique_name(volume) for pod in pods for volume in volumes_needed(pod, self.finder(pod))}
 
     async def report(self, pods: Iterable[Obj], admitted: Container[str]) -> None:
-        """Say which volumes the node needs: those of the `pods` whose uid is among the `admitted`. Raises ApiError."""
+        """Set the Node's `volumesInUse` to the volumes of the Pods whose UID is in `admitted`. Raises ApiError."""
         node = self.informers("nodes").get("", self.node)
         here = [pod for pod in pods if pod["metadata"]["uid"] in admitted]
         needed = self.needed_by(here)
@@ -56,7 +56,7 @@ class VolumeManager:
             await self.client.patch("nodes", "", self.node, patch, subresource="status")
 
     async def grow(self, pod: Obj, resize: Callable[[str, int], None]) -> None:
-        """Enlarge the file systems of a pod's volumes whose disks have grown, with `resize(key, bytes)`. Raises ApiError."""
+        """Enlarge the file systems of a Pod's volumes whose disks have grown, with `resize(key, bytes)`. Raises ApiError."""
         find = self.finder(pod)
         for name in claims_of(pod).values():
             claim = find(CLAIMS, name)
@@ -74,8 +74,9 @@ class VolumeManager:
                 self.events.normal(obj, "FileSystemResizeSuccessful", text)
 
     async def tokens(self, pod: Obj, content: Callable[[str], Content], now: float) -> dict[str, str]:
-        """Those that belong into the pod's volumes, by `volume/path`: as they lie there, or new ones for what is missing or
-        old. Raises ApiError."""
+        """Return the ServiceAccount tokens for a Pod's volumes by `volume/path`, and renew any that are due. Raises
+        ApiError.
+        """
         found = {}
         for volume in projected_volumes(pod) if not is_deleting(pod) else ():
             for source in sources_of(volume):
@@ -92,8 +93,9 @@ class VolumeManager:
         return found
 
     async def _new_token(self, pod: Obj, volume: str, asked: Mapping[str, Any], old: str) -> str:
-        """Bound to the pod: it is worth nothing any more when that is gone. Who has an `old` one keeps it where there is no
-        other to be had."""
+        """Request a ServiceAccount token that is bound to the Pod. On failure, return `old` if there is one, or else
+        raise.
+        """
         meta = pod["metadata"]
         spec = {
             "audiences": [asked["audience"]] if asked.get("audience") else [],

@@ -2,6 +2,9 @@
 
 `iptables.py` builds the rules, and `kubeproxy.py` is the control loop.
 
+Upstream: `pkg/proxy`. Ours has the iptables mode and the removed userspace mode, but neither IPVS nor nftables. It
+supports only IPv4, and always replaces the whole rule set.
+
 Start with: `iptables.py`.
 """
 

@@ -1,4 +1,4 @@
-"""The rules kube-proxy's iptables mode makes of Services, as `iptables-save` shows them on a node.
+"""Generates the iptables rules for Services, in the format of `iptables-save`.
 
 A packet to a virtual IP meets, in the nat table:
 
@@ -12,8 +12,10 @@ The chain of each endpoint is tried with 1/n, then 1/(n-1) of the rest, …, so 
 in from outside (node ports, external IPs), KUBE-SVL-… picks among the endpoints of this node only. A Service without
 endpoints gets no chain but a REJECT in the filter table, so a client is refused at once instead of waiting.
 
-Chain names are the first 16 letters of base32(sha256(port name, protocol[, endpoint])): short, and the same on each node.
-As `pkg/proxy/iptables/proxier.go`, masquerading what does not come from a pod (`--cluster-cidr`). Left out: load balancer
+Chain names are the first 16 letters of base32(sha256(port name, protocol[, endpoint])): short, and the same on each
+node.
+
+Upstream: `pkg/proxy/iptables/proxier.go`. Ours masquerades traffic from outside the Pod CIDR, and omits load balancer
 source ranges, the packet counters (nfacct), and topology hints.
 """
 
@@ -90,19 +92,19 @@ REJECT, DROP = "REJECT --reject-with icmp-port-unreachable", "DROP"
 
 @lru_cache(maxsize=65536)
 def chain_name(prefix: str, *parts: str) -> str:
-    """`KUBE-SVC-NPX46M4PTMTKRN6Y`: the prefix and 16 letters of the hash of `parts`."""
+    """Return a chain name such as `KUBE-SVC-NPX46M4PTMTKRN6Y`: the prefix and 16 characters of the hash of `parts`."""
     digest = hashlib.sha256("".join(parts).encode()).digest()
     return prefix + base64.b32encode(digest).decode()[:16]
 
 
 def probability(choices: int) -> str:
-    """1/n as the kernel keeps it, in 31 bits: 0.33333333349."""
+    """Format 1/`choices` with the 31-bit precision of the iptables statistic module, such as 0.33333333349."""
     return f"{round(2**31 / choices) / 2**31:.11f}"
 
 
 @dataclass(slots=True)
 class Rules:
-    """The rules of one Service port, by where they go."""
+    """The iptables rules of one Service port, grouped by table and chain."""
 
     chains: list[str] = field(default_factory=list)  # in the nat table, each declared once
     own: list[str] = field(default_factory=list)  # rules of these chains
@@ -115,12 +117,12 @@ class Rules:
 
 
 def rules_of(port: ServicePort, node: str) -> Rules:
-    """What one port adds to the tables of `node`."""
+    """Return the iptables rules for one Service port on `node`."""
     return _Writer(port, node).write()
 
 
 def table_text(parts: Iterable[Rules]) -> str:
-    """Both tables in full, as `iptables-restore` takes them."""
+    """Return the complete filter and nat tables, in the format of `iptables-restore`."""
     listed = list(parts)
     lines = [*HEAD_FILTER, *RULES_FILTER]
     for part in listed:
@@ -141,12 +143,12 @@ def table_text(parts: Iterable[Rules]) -> str:
 
 
 def count_rules(text: str) -> int:
-    """The appended rules of an `iptables-save` text, chains and tables not counted."""
+    """Count the rules (the `-A` lines) in the output of `iptables-save`."""
     return text.count("\n-A ")
 
 
 class _Writer:
-    """Writes one port's rules, in the order of the real one's `syncProxyRules`."""
+    """Generates the iptables rules of one Service port, in the order of the upstream `syncProxyRules`."""
 
     def __init__(self, port: ServicePort, node: str) -> None:
         self.port = port
@@ -187,7 +189,7 @@ class _Writer:
         port, comment = self.port, f"{self.port.name} cluster IP"
         if endpoints:
             self.rules.services.append(f"-A KUBE-SERVICES {self._to(port.cluster_ip, port.port, comment)} -j {chain}")
-            # What does not come from a pod could not be answered past this node: it leaves under the node's address.
+            # Masquerade traffic from outside the Pod CIDR, so that the replies return through this node.
             match = self._to(port.cluster_ip, port.port, comment, f"! -s {CLUSTER_CIDR} ")
             self.rules.own.append(f"-A {chain} {match} -j KUBE-MARK-MASQ")
         else:
@@ -207,7 +209,7 @@ class _Writer:
                 match = self._to("", port.node_port, port.name)
                 rules.node_ports.append(f"-A KUBE-NODEPORTS {match} -j {self.external_chain}")
         if not endpoints:
-            # What the external chain let pass by all the same, because it may go anywhere, has another address by now.
+            # Traffic that the external chain sent to another node has passed DNAT, so these rules do not match it.
             why, verdict = (NO_LOCAL_ENDPOINTS, DROP) if self.everywhere else (NO_ENDPOINTS, REJECT)
             comment = f"{port.name} {why}"
             for _, ip in addresses:
@@ -245,7 +247,7 @@ class _Writer:
             rules.own.append(f"-A {chain} -j {self.local_chain}")
 
     def _service_chain(self, chain: str, endpoints: Sequence[Endpoint]) -> None:
-        """One endpoint each with the same probability; a client that was here before goes where it went."""
+        """Write a chain that picks an endpoint at random, or the client's previous one under session affinity."""
         port, rules = self.port, self.rules
         rules.chains.append(chain)
         named = [(endpoint, self._endpoint_chain_name(endpoint)) for endpoint in endpoints]

@@ -1,12 +1,11 @@
-"""kube-proxy, one on each node: keeps the node's iptables as the cluster's Services and EndpointSlices want them.
+"""The control loop of kube-proxy, which keeps a node's iptables rules in sync with Services and EndpointSlices.
 
-No packet ever passes through it: it writes rules, and the node's kernel applies them, also while kube-proxy is stopped, to
-endpoints that may be long gone. Changes that come in quick succession are written once, at most every second
-(`--iptables-min-sync-period`). The kernel's tables live on the node's disk (`Rules`): they outlive the
-process, but not a reboot.
+In iptables mode, no packet passes through kube-proxy. The node's kernel applies the rules, even stale ones while
+kube-proxy is stopped. The loop writes at most once a second (`--iptables-min-sync-period`). The rules are stored on the
+node's disk, and survive a restart of the process but not a reboot.
 
-Started in the historical userspace mode it writes the rules of `userspace.py` instead, and every connection goes through the
-process: what it then holds in memory (`Portals`) is kept beside the rules, for whoever walks a packet.
+In userspace mode, every connection passes through the process. Its listening ports and their endpoints (`Portals`) are
+stored with the rules, for the network simulation.
 """
 
 from core.kubernetes.client import DONE, Reconciler, Result, again
@@ -26,14 +25,14 @@ NO_PORTALS = Portals({}, [])
 
 
 class KubeProxy(Reconciler):
-    """One key: its node. Memory that may be lost: when it may write again."""
+    """The control loop that writes one node's iptables rules. Its only key is the node's name."""
 
     name = "kube-proxy"
     user = component("kube-proxy")
 
     @property
     def component(self) -> str:
-        """It signs as `kube-proxy`, being no controller."""
+        """The source component of kube-proxy's Events."""
         return self.name
 
     def __init__(self, context: NodeContext) -> None:
@@ -43,14 +42,14 @@ class KubeProxy(Reconciler):
         self.has_reported_leniency = False
 
     def start(self) -> None:
-        """Listens to the rule book of its process rather than to informers, so that its nodes share the work."""
+        """Subscribe to the rule cache that all nodes share, and enqueue the first sync."""
         self.next_sync = self.now
         self.cache = self.informers.once(RuleCache)
         self.listen(lambda: self.cache.subscribe(self.id.target, self._wake))
         self.enqueue(self.node)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the whole table if it differs from what the kernel has; `iptables-restore` is atomic."""
+        """Replace the node's iptables rules atomically if they differ from the desired rules."""
         self.next_sync = self.now + SYNC_PERIOD_MIN
         if self.in_userspace and not self._address():
             return again(SYNC_PERIOD_MIN, noted("waiting for the node's IP address"))
@@ -75,7 +74,7 @@ class KubeProxy(Reconciler):
         )
 
     def _userspace_rules(self) -> tuple[Table, Portals]:
-        """In userspace mode: rules that lead to this process, and where it passes connections on to."""
+        """Return the userspace mode's redirect rules, and the endpoints behind each port that kube-proxy listens on."""
         listens = userspace.proxy_ports(self.cache.ports(self.id.target))
         text = userspace.table_text(listens, self._address())
         services = {port.cluster_ip for port in listens.values()}
@@ -86,7 +85,7 @@ class KubeProxy(Reconciler):
         return Table(text, count_rules(text), len(services)), portals
 
     def _address(self) -> str:
-        """The node's own; empty before its kubelet has reported one."""
+        """Return the node's IP address, or an empty string if the Node has none yet."""
         node = self.informers("nodes").get("", self.node)
         return address_of(node) if node is not None else ""
 

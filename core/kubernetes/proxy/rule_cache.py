@@ -1,9 +1,8 @@
-"""The rules of a cluster's Services, worked out once for all the kube-proxies of a process.
+"""Caches the iptables rules of a cluster's Services for the kube-proxies of all nodes.
 
-Every node has the same rules but for Services that prefer endpoints of the same node, so what is rendered for one node
-serves the others: per Service, kept until it or its slices change; and as a whole text, for all nodes that agree in which
-endpoints are theirs. Each kube-proxy still decides for itself when it syncs, and writes its own node's table: a proxy that
-does not run leaves its node with the rules of the past.
+Rules differ between nodes only for Services with a Local traffic policy. The cache keeps a Service's rules until it or
+its EndpointSlices change, and shares the full text among nodes with the same local endpoints. Each kube-proxy still
+syncs on its own, so a stopped one leaves stale rules on its node.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -22,7 +21,7 @@ OF_SERVICE = "kube-proxy: slices of a service"  # an index; its name is shared w
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """What one node's kernel is given."""
+    """A node's complete iptables rules as text, with the number of rules and Services."""
 
     text: str
     rules: int
@@ -31,14 +30,14 @@ class Table:
 
 @dataclass(slots=True)
 class ServiceRules:
-    """One Service's ports. `shared` are the rules of those that are the same on each node."""
+    """One Service's cached rules that are the same on all nodes, and its ports whose rules depend on the node."""
 
     shared: list[Rules] = field(default_factory=list)
     by_node: list[ServicePort] = field(default_factory=list)
 
 
 class RuleCache:
-    """Listens while at least one proxy does."""
+    """The shared cache of iptables rules. It watches Services and EndpointSlices while a kube-proxy is subscribed."""
 
     def __init__(self, informers: Informers) -> None:
         self._informers = informers
@@ -52,7 +51,7 @@ class RuleCache:
         self._subscriptions: list[Callable[[], None]] = []
 
     def subscribe(self, proxy: str, wake: Callable[[int], None]) -> Callable[[], None]:
-        """Call `wake` with the revision of a change, once until `proxy` asked for its table; answers how to end it."""
+        """Call `wake` with the revision of the first change after each sync of `proxy`. Return an unsubscribe function."""
         if not self._proxies:
             self._subscriptions = [
                 self._services.add_event_handler(self._on_service),
@@ -62,7 +61,7 @@ class RuleCache:
         return lambda: self._unsubscribe(proxy)
 
     def table(self, node: str, proxy: str = "") -> Table:
-        """The table of `node` as of now; `proxy`, if it subscribed, is told of the next change again."""
+        """Return the current iptables rules for `node`, and notify the subscriber `proxy` of the next change."""
         self._mark_synced(proxy)
         self._refresh()
         local = tuple(self._local_endpoints(node))
@@ -73,7 +72,7 @@ class RuleCache:
         return table
 
     def ports(self, proxy: str) -> Iterator[ServicePort]:
-        """Every port of every Service as of now, for who writes other rules of them; `proxy` as in `table`."""
+        """Yield all Service ports for the userspace mode, and notify the subscriber `proxy` of the next change."""
         self._mark_synced(proxy)
         for service in sorted(self._services, key=key_of):
             yield from service_ports(service, self._slices.by_index(OF_SERVICE, str(key_of(service))))
@@ -101,7 +100,7 @@ class RuleCache:
             self._tables.clear()
 
     def _local_endpoints(self, node: str) -> Iterator[tuple[Any, ...]]:
-        """In what this node's rules may differ from another's."""
+        """Yield the node's endpoints for each port with a Local traffic policy. They form the cache key of its rules."""
         for rendered in self._rendered.values():
             for port in rendered.by_node:
                 local = port.local(node)

@@ -1,7 +1,8 @@
-"""What kube-proxy reads: each port of each Service that has a virtual IP, with the endpoints behind it.
+"""Converts Services and EndpointSlices into the Service ports and endpoints for which kube-proxy writes rules.
 
-From Services and their EndpointSlices, as `pkg/proxy` keeps its `ServicePortMap` and `EndpointsMap`. Headless Services and
-ExternalName ones have no virtual IP; DNS alone serves them. IPv4 only.
+Headless and ExternalName Services have no virtual IP, so only DNS serves them.
+
+Upstream: `ServicePortMap` and `EndpointsMap` in `pkg/proxy`. Ours supports only IPv4.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,7 +16,7 @@ CLIENT_IP_SECONDS = 10800  # the API server's default for sessionAffinityConfig
 
 @dataclass(frozen=True, slots=True, order=True)
 class Endpoint:
-    """One address behind a port, as `ip:port`; ordered by it, which fixes the order of the rules."""
+    """One backend of a Service port. Endpoints sort by `ip:port`, which determines the order of the rules."""
 
     address: str
     node: str
@@ -25,13 +26,13 @@ class Endpoint:
 
     @property
     def ip(self) -> str:
-        """Without the port."""
+        """The endpoint's IP address, without the port."""
         return self.address.partition(":")[0]
 
 
 @dataclass(frozen=True, slots=True)
 class ServicePort:
-    """`name` is `namespace/service:port`, without the colon when the port has no name."""
+    """One port of a Service, with its endpoints. `name` is `namespace/service`, plus `:port` for a named port."""
 
     name: str
     protocol: str
@@ -48,7 +49,7 @@ class ServicePort:
 
     @property
     def is_external(self) -> bool:
-        """Whether it can be reached from outside the cluster."""
+        """Whether the Service port has a node port, an external IP or a load balancer IP."""
         return bool(self.node_port or self.external_ips or self.load_balancer_ips)
 
     @property
@@ -57,11 +58,11 @@ class ServicePort:
         return self.is_internal_local or (self.is_external_local and self.is_external)
 
     def usable(self) -> list[Endpoint]:
-        """Where traffic goes: ready endpoints, or, when none is, those that still serve while they terminate."""
+        """Return the ready endpoints or, if there are none, those that are terminating but still serving."""
         return _usable(self.endpoints)
 
     def local(self, node: str) -> list[Endpoint]:
-        """As `usable`, among the endpoints on `node`: for traffic that may not leave it."""
+        """Return the endpoints on `node` that receive traffic under a Local traffic policy."""
         return _usable(endpoint for endpoint in self.endpoints if endpoint.node == node)
 
 
@@ -72,7 +73,7 @@ def _usable(endpoints: Iterable[Endpoint]) -> list[Endpoint]:
 
 
 def service_ports(service: Obj, slices: Iterable[Obj]) -> Iterator[ServicePort]:
-    """The ports of one Service; none when it has no virtual IP."""
+    """Yield a Service's ports with their endpoints, or nothing if it has no IPv4 cluster IP."""
     meta, spec = service["metadata"], service["spec"]
     cluster_ip = spec.get("clusterIP") or "None"
     if cluster_ip == "None" or spec.get("type") == "ExternalName" or ":" in cluster_ip:
@@ -116,7 +117,7 @@ def _endpoints(slices: Iterable[Obj], port_name: str, protocol: str) -> Iterator
                 if address in seen:
                     continue
                 seen.add(address)
-                # What is not said counts as ready (discovery/v1 EndpointConditions).
+                # An unset condition counts as ready (discovery/v1 EndpointConditions).
                 ready = conditions.get("ready") is not False
                 serving = conditions.get("serving", ready) is not False
                 yield Endpoint(
@@ -125,6 +126,6 @@ def _endpoints(slices: Iterable[Obj], port_name: str, protocol: str) -> Iterator
 
 
 def service_of_slice(obj: Obj) -> str:
-    """`namespace/name` of the Service a slice belongs to; empty when it belongs to none."""
+    """Return the `namespace/name` of an EndpointSlice's Service, or an empty string if it has none."""
     name = labels_of(obj).get(SERVICE_NAME)
     return f"{obj['metadata']['namespace']}/{name}" if name else ""

@@ -1,16 +1,15 @@
-"""The rules of kube-proxy's first mode, *userspace*: a historical exhibit. It was the default until Kubernetes 1.2 and was
-removed in 1.26.
+"""Generates the rules of kube-proxy's userspace mode, the default until Kubernetes 1.2, which was removed in 1.26.
 
-    pod ─► KUBE-PORTALS-CONTAINER ─► REDIRECT to a port of kube-proxy ═► kube-proxy takes the connection
+    Pod ─► KUBE-PORTALS-CONTAINER ─► REDIRECT to a port of kube-proxy ═► kube-proxy takes the connection
                                                                         ═► and makes a second one, to an endpoint
 
 Here kube-proxy is what its name says: it listens on a port of its own for each port of each Service, every byte passes
-through the process, and the pod sees the node as its client. Endpoints get connections in turn (`LoadBalancerRR`), and one
+through the process, and the Pod sees the node as its client. Endpoints get connections in turn (`LoadBalancerRR`), and one
 that does not take the connection is passed over: `core/linux/network/packet.py` walks it. The rules only lead to the
 process, so they never change with the endpoints, and are worth nothing without it.
 
-As `pkg/proxy/userspace/proxier.go`. The real one takes any free port; here it follows from the Service's name. Left out:
-`externalIPs`, whose rules tell bridges apart.
+Upstream: `pkg/proxy/userspace/proxier.go` in Kubernetes 1.25. Ours derives each listening port from the Service's name
+instead of taking any free one, and omits `externalIPs`.
 """
 
 import zlib
@@ -18,7 +17,7 @@ from collections.abc import Iterable, Mapping
 
 from core.kubernetes.proxy.services import ServicePort
 
-PORT_FIRST, PORTS = 32768, 28232  # the range from which a kernel gives a port to who does not ask for one
+PORT_FIRST, PORTS = 32768, 28232  # the kernel's ephemeral port range
 
 HEAD = """*filter
 :INPUT ACCEPT [0:0]
@@ -53,7 +52,7 @@ HOOKS = (
 
 
 def proxy_ports(ports: Iterable[ServicePort]) -> dict[int, ServicePort]:
-    """The ports that kube-proxy listens on, and for which port of which Service it does."""
+    """Assign a listening port of kube-proxy to each Service port, and return the Service ports by that number."""
     taken: dict[int, ServicePort] = {}
     for port in ports:
         number = zlib.crc32(f"{port.name}/{port.protocol}".encode())
@@ -64,7 +63,7 @@ def proxy_ports(ports: Iterable[ServicePort]) -> dict[int, ServicePort]:
 
 
 def table_text(listens: Mapping[int, ServicePort], address: str) -> str:
-    """Both tables in full. `listens` as `proxy_ports` answers it, `address` the node's own."""
+    """Return the filter and nat tables that redirect each Service port to kube-proxy at the node's `address`."""
     open_ports: list[str] = []
     portals: list[str] = []
     for number, port in listens.items():
@@ -77,8 +76,10 @@ def table_text(listens: Mapping[int, ServicePort], address: str) -> str:
 
 
 def _portal_rules(chain: str, destination: str, port: ServicePort, number: int, proxy: str) -> tuple[str, str]:
-    """What comes from a container is redirected to the interface it came in by, what the host sends to its own address:
-    otherwise the answers would come from another one than was asked."""
+    """Return the two rules that send a port's traffic to kube-proxy: REDIRECT for containers, and DNAT for the host.
+
+    With REDIRECT, the host would get replies from a different address than the one that it connected to.
+    """
     match = destination + _matching(port, number)
     return (
         f"-A KUBE-{chain}-CONTAINER {match} -j REDIRECT --to-ports {proxy.rpartition(':')[2]}",

@@ -5,6 +5,9 @@ containers. The low level, like runc, turns an image configuration and a Pod spe
 sequence of system calls. Processes run on the simulated kernel (`tasks.py`). The package does no I/O: all state is
 records on the node's `Disk`, which the engine stores.
 
+Upstream: the CRI plugin of containerd, and `libcontainer` of runc. Ours has no gRPC or shim: the kubelet calls it
+directly. It downloads no images, and runs simulated programs instead of their binaries.
+
 Start with: `cri.py`.
 """
 

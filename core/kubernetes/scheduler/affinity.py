@@ -1,7 +1,6 @@
-"""Selectors and pod affinity terms, compiled once: many pods of one template share them, and every cycle asks them.
+"""Compiles and caches label selectors and Pod affinity terms, which all Pods of one template share.
 
-A compiled selector is compared by its canonical text, so that counts of matching pods (`tallies.py`) can be shared by all
-that ask for the same selector.
+Compiled selectors are compared by their canonical text, so equal selectors share their counts in `pod_counts.py`.
 """
 
 from collections.abc import Mapping
@@ -14,12 +13,12 @@ from core.lib.kube.packing import packed
 from core.lib.kube.remembering import remembered
 from core.lib.kube.selectors import Labels, LabelTest, object_selector
 
-SELECTOR_MAX = 8_192  # bytes of JSON of what is kept compiled
+SELECTOR_MAX = 8_192  # bytes of JSON; a larger selector is not cached
 
 
 @dataclass(frozen=True, slots=True)
 class Selector:
-    """A compiled label selector. Equal when `text` is."""
+    """A compiled label selector. Two selectors are equal if their canonical `text` is equal."""
 
     text: str
     matches: LabelTest = field(compare=False, repr=False)
@@ -30,7 +29,7 @@ NOTHING = Selector("nothing", object_selector(None))
 
 
 def label_selector(selector: Mapping[str, Any] | None) -> Selector:
-    """metav1.LabelSelector: null selects nothing, an empty one everything."""
+    """Compile a LabelSelector. None matches nothing, and an empty selector matches everything."""
     if selector is None:
         return NOTHING
     return _compiled(packed(selector, orjson.OPT_SORT_KEYS))
@@ -46,7 +45,7 @@ def _compiled(text: bytes) -> Selector:
 
 @dataclass(frozen=True, slots=True)
 class AffinityTerm:
-    """A pod (anti-)affinity term: pods that `selector` matches in some namespaces, counted by `topology_key`."""
+    """A compiled Pod affinity or anti-affinity term: a label selector, its namespaces and a topology key."""
 
     topology_key: str
     namespaces: frozenset[str]
@@ -55,7 +54,7 @@ class AffinityTerm:
     weight: int = 0  # of a preferred term
 
     def matches(self, namespace: str, namespace_labels: Labels, labels: Labels) -> bool:
-        """Whether a pod with `labels` in `namespace` is one of those the term is about."""
+        """Return whether the term selects a Pod with `labels` in `namespace`."""
         if namespace not in self.namespaces and not self.namespace_selector.matches(namespace_labels):
             return False
         return self.selector.matches(labels)
@@ -63,7 +62,7 @@ class AffinityTerm:
 
 @dataclass(frozen=True, slots=True)
 class PodAffinity:
-    """`spec.affinity.podAffinity` and `podAntiAffinity` of one template in one namespace. Equal when `text` is."""
+    """The compiled `podAffinity` and `podAntiAffinity` of a Pod, compared by their canonical `text`."""
 
     text: str
     required: tuple[AffinityTerm, ...] = field(compare=False)
@@ -72,7 +71,7 @@ class PodAffinity:
 
 
 def pod_affinity(namespace: str, affinity: Mapping[str, Any] | None) -> PodAffinity | None:
-    """None when there is neither affinity nor anti-affinity to other pods."""
+    """Compile the inter-Pod terms of `spec.affinity`, or return None if it has none."""
     if not affinity or not (affinity.get("podAffinity") or affinity.get("podAntiAffinity")):
         return None
     parts = {name: affinity.get(name) for name in ("podAffinity", "podAntiAffinity")}

@@ -1,8 +1,10 @@
-"""What the scheduler knows of the cluster: nodes with running totals, and the pods placed on them.
+"""The scheduler's cache of nodes, and of the Pods that are assigned to them.
 
-A pod that was given a node is *assumed* there at once, before the API server has heard of it, so the next cycle counts
-with it; the informer's news of the binding confirms it, a failed binding forgets it. As `pkg/scheduler/backend/cache`;
-there a cycle works on a snapshot taken under a lock, here nothing else runs during a cycle, so the cache is the snapshot.
+The scheduler *assumes* a Pod on its selected node before it writes the Binding, so that the next cycle counts it. The
+watch event of the binding confirms the Pod, and a failed binding removes it.
+
+Upstream: `pkg/scheduler/backend/cache`. Ours needs no snapshot, because nothing else runs during a cycle. It also holds
+the nominated Pods.
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,7 +21,7 @@ from core.lib.kube.objects import Obj
 
 @dataclass(slots=True)
 class PodState:
-    """A pod that counts on a node; `is_assumed` until the informer has told of its binding."""
+    """A cached Pod and its node. `is_assumed` is true until the informer reports the binding."""
 
     info: PodInfo
     node: str
@@ -27,7 +29,7 @@ class PodState:
 
 
 class Cache:
-    """`order` lists the nodes zone by zone in turn, so that a cycle that looks at some of them sees all zones."""
+    """The nodes, and the assigned, assumed and nominated Pods, from which the scheduler makes its decisions."""
 
     def __init__(self) -> None:
         self.nodes: dict[str, NodeInfo] = {}
@@ -35,12 +37,12 @@ class Cache:
         self.tallies = PodCounts(self._assigned_pods)
         self.memo = NodeMemo()
         self.image_nodes: dict[str, int] = {}  # image name → nodes that have it
-        self.nominated: dict[str, dict[str, PodInfo]] = {}  # node → pods that were promised room there, by key
+        self.nominated: dict[str, dict[str, PodInfo]] = {}  # node → its nominated Pods, by key
         self._order: list[NodeInfo] | None = None
 
     @property
     def order(self) -> Sequence[NodeInfo]:
-        """The nodes there are, the first of each zone, then the second of each, …"""
+        """All nodes, interleaved by zone, so that a cycle that evaluates only some nodes still covers every zone."""
         if self._order is None:
             zones: dict[str, list[NodeInfo]] = {}
             for info in self.nodes.values():
@@ -53,7 +55,7 @@ class Cache:
     # Nodes.
 
     def set_node(self, node: Obj) -> NodeInfo:
-        """Take in a node, new or changed; pods may have come before their node did."""
+        """Add or update a Node, and return its `NodeInfo`, which may already contain Pods."""
         name = node["metadata"]["name"]
         info = self.nodes.get(name)
         if info is None:
@@ -68,7 +70,7 @@ class Cache:
         return info
 
     def remove_node(self, name: str) -> None:
-        """The Node object is gone. Its pods still count there until they are deleted themselves."""
+        """Remove a deleted Node. Its `NodeInfo` remains until its Pods are deleted too."""
         info = self.nodes[name]
         self.memo.invalidate(info)
         self._count_images(info, -1)
@@ -81,18 +83,18 @@ class Cache:
     # Pods.
 
     def assume_pod(self, info: PodInfo, node: str) -> None:
-        """Count a pod on the node it was just given, before the API server has heard of it."""
+        """Count a Pod on its selected node before the Binding is written."""
         self.pods[info.uid] = PodState(info, node, is_assumed=True)
         self._add_to_node(info, node)
 
     def forget_pod(self, uid: str) -> None:
-        """The binding failed. Nothing happens when the informer has confirmed it meanwhile: then it took effect."""
+        """Remove an assumed Pod whose binding failed. A Pod that the informer has confirmed stays."""
         placed = self.pods.get(uid)
         if placed is not None and placed.is_assumed:
             self.remove_pod(uid)
 
     def confirm(self, pod: Obj) -> bool:
-        """The informer shows `pod` on a node; answers whether it was assumed just there."""
+        """Mark a cached Pod as bound. Return False if the cache does not have it on its `spec.nodeName`."""
         placed = self.pods.get(pod["metadata"]["uid"])
         if placed is None or placed.node != pod["spec"]["nodeName"]:
             return False
@@ -101,14 +103,14 @@ class Cache:
         return True
 
     def add_pod(self, info: PodInfo, node: str) -> None:
-        """Count a pod that is bound, in the place of what was known of it."""
+        """Add a bound Pod to its node, and replace any earlier entry with the same UID."""
         if info.uid in self.pods:
             self.remove_pod(info.uid)
         self.pods[info.uid] = PodState(info, node, is_assumed=False)
         self._add_to_node(info, node)
 
     def remove_pod(self, uid: str) -> PodState | None:
-        """Count it no longer; where it was, None if it was nowhere."""
+        """Remove a Pod from the cache, and return its entry, or None if it had none."""
         placed = self.pods.pop(uid, None)
         if placed is not None:
             self._remove_from_node(placed.info, placed.node)
@@ -119,7 +121,7 @@ class Cache:
 
     @contextmanager
     def without(self, victims: Sequence[PodInfo], node: str) -> Iterator[None]:
-        """As if `victims` were gone from `node`: what preemption tries."""
+        """Temporarily remove `victims` from a node, for a dry run of preemption."""
         for victim in victims:
             self._remove_from_node(victim, node)
         try:
@@ -130,7 +132,7 @@ class Cache:
 
     @contextmanager
     def including(self, pods: Sequence[PodInfo], node: str) -> Iterator[None]:
-        """As if `pods` ran on `node` already: the pods that were promised room there."""
+        """Temporarily add nominated Pods to a node, so that the filters count them."""
         for pod in pods:
             self._add_to_node(pod, node)
         try:
@@ -142,7 +144,7 @@ class Cache:
     # Nominations.
 
     def nominate(self, info: PodInfo, node: str) -> None:
-        """Promise the pod room on `node`, for which others are being evicted; an earlier promise ends."""
+        """Record `node` as the Pod's nominated node, and replace any earlier nomination."""
         self.clear_nomination(info.key)
         self.nominated.setdefault(node, {})[info.key] = info
 
@@ -155,7 +157,7 @@ class Cache:
         ]
 
     def clear_nomination(self, key: str) -> None:
-        """The pod `key` was placed, deleted, or cannot have what it was promised."""
+        """Remove the node nomination of the Pod with this key, if it has one."""
         for node, pods in list(self.nominated.items()):
             if pods.pop(key, None) is not None and not pods:
                 del self.nominated[node]

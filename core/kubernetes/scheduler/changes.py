@@ -1,4 +1,4 @@
-"""What changed between two states of a node or a pod, in the terms of `events.Action`."""
+"""Classifies the updates of Nodes and Pods as `events.Action` flags, which decide whether a pending Pod is retried."""
 
 from core.kubernetes.scheduler.events import Action
 from core.lib.kube.objects import Obj, labels_of
@@ -6,7 +6,7 @@ from core.lib.kube.pods import is_updated, reserved_for
 
 
 def node_change(old: Obj | None, new: Obj) -> Action:
-    """NONE for a heartbeat: most updates of a node are one."""
+    """Return which of a Node's scheduling properties have changed. A heartbeat gives `Action.NONE`."""
     if old is None:
         return Action.ADD
     action = Action.NONE
@@ -22,7 +22,7 @@ def node_change(old: Obj | None, new: Obj) -> Action:
 
 
 def pod_change(old: Obj, new: Obj) -> Action:
-    """NONE when only the status changed, unless it reports a resize; a change of the spec shows in the generation."""
+    """Return which of a Pod's scheduling properties have changed. In the status, only a resize counts."""
     action = Action.NONE
     if labels_of(old) != labels_of(new):
         action |= Action.LABELS

@@ -1,7 +1,7 @@
-"""Which pods belong together: a selector of the Services a pod is behind and of the controller it comes from.
+"""Builds the selector for default topology spreading from a Pod's Services and its controller.
 
-`helper.DefaultSelector` of the real scheduler, which asks the listers anew for every pod. Here the answer is remembered
-for pods of the same labels and owner until a Service or a controller comes, goes or changes its selector.
+Upstream: `DefaultSelector` in `pkg/scheduler/framework/plugins/helper`. Ours caches the result for Pods with the same
+labels and owner, until the selector of a Service or a controller changes.
 """
 
 from collections.abc import Callable
@@ -22,14 +22,14 @@ OF_NAMESPACE = "scheduler: services of a namespace"  # an index; its name is sha
 
 
 class DefaultSelector:
-    """`informers` by resource: services (indexed by namespace) and those of CONTROLLERS."""
+    """Computes and caches the selector for the Pods that share a Pod's Services and controller."""
 
     def __init__(self, informers: dict[str, Informer]) -> None:
         self._informers = informers
         self._known: dict[tuple[Any, ...], Selector | None] = {}
 
     def __call__(self, pod: PodInfo) -> Selector | None:
-        """What selects the pod's siblings; None for a pod that is nobody's. Remembered for the next of its kind."""
+        """Return the combined selector of the Pod's Services and controller, or None if it has neither."""
         owner = controller_of(pod.pod) or {}
         key = (pod.namespace, tuple(sorted(pod.labels.items())), owner.get("uid", ""))
         if key not in self._known:
@@ -39,7 +39,7 @@ class DefaultSelector:
         return self._known[key]
 
     def on_change(self, old: Obj | None, new: Obj | None) -> None:
-        """Forget the answers if the selector is another one now."""
+        """Clear the cache if the selector of a Service or a controller has changed."""
         if _selector(old) != _selector(new):
             self._known.clear()
 
@@ -63,7 +63,7 @@ class DefaultSelector:
 
 
 def invalidator(siblings: DefaultSelector) -> Callable[[Any], None]:
-    """A handler of an informer that keeps `siblings` true."""
+    """Return an event handler that clears the cached default selectors when an object's selector changes."""
     return lambda event: siblings.on_change(event.old, None if event.type == "DELETED" else event.object)
 
 

@@ -1,7 +1,8 @@
-"""What the informers tell, as the scheduler keeps it: pods without a node wait in the queue, pods with one count on their
-node in the cache, and changes of nodes, volumes and pods wake those that may now fit.
+"""The scheduler's event handlers, which put pending Pods into the queue, and nodes and assigned Pods into the cache.
 
-Reference: `pkg/scheduler/eventhandlers.go`.
+They also requeue the unschedulable Pods that a change may help.
+
+Upstream: `pkg/scheduler/eventhandlers.go`.
 """
 
 from core.kubernetes.client.transport import WatchEvent
@@ -15,7 +16,7 @@ from core.lib.kube.pods import is_finished
 
 
 class EventHandlers:
-    """Handlers of watch events, one a resource. `scheduler_name`: pods that ask for another scheduler do not wait here."""
+    """Updates the scheduler's cache and queue from watch events. Only Pods for `scheduler_name` are queued."""
 
     def __init__(self, cache: Cache, queue: SchedulingQueue, scheduler_name: str) -> None:
         self.cache = cache
@@ -24,18 +25,18 @@ class EventHandlers:
         self.namespace_labels: dict[str, dict[str, str]] = {}
 
     def on_namespace(self, event: WatchEvent) -> None:
-        """Keep its labels, by which affinity terms select namespaces."""
+        """Track a Namespace's labels, for the `namespaceSelector` of affinity terms."""
         if event.type == "DELETED":
             self.namespace_labels.pop(event.key.name, None)
         else:
             self.namespace_labels[event.key.name] = labels_of(event.object)
 
     def on_volume(self, event: WatchEvent) -> None:
-        """Any change of a claim, a volume or a class may be what a pod waits for."""
+        """Requeue the Pods that wait for storage when a claim, a volume or another storage object changes."""
         self.queue.move(ClusterEvent(VOLUME, Action.ADD, event.old, event.object))
 
     def on_node(self, event: WatchEvent) -> None:
-        """A heartbeat changes nothing that matters here, and wakes nobody."""
+        """Update a Node in the cache, and requeue the Pods that the change may help. Heartbeats are ignored."""
         name = event.key.name
         if event.type == "DELETED":
             if name in self.cache.nodes:
@@ -50,12 +51,12 @@ class EventHandlers:
             self.queue.move(ClusterEvent(NODE, action, old, event.object))
 
     def on_pod(self, event: WatchEvent) -> None:
-        """A pod is waiting, placed or gone; here it passes from one to the next."""
+        """Put a pending Pod into the queue and an assigned Pod into the cache, and remove a deleted or finished one."""
         pod, key = event.object, str(event.key)
         uid = pod["metadata"]["uid"]
         is_gone = event.type == "DELETED" or is_finished(pod)
         if event.old is not None and event.old["metadata"]["uid"] != uid:
-            # Deleted and made anew under its name while nobody was looking: a re-list tells of the new one only.
+            # The Pod was deleted and recreated with the same name, and a relist reports only the new one.
             self._delete_from_cache(event.old, event.old["metadata"]["uid"])
         waiting = self.queue.pods.get(key)
         if waiting is not None and (is_gone or waiting.info.uid != uid or pod["spec"].get("nodeName")):

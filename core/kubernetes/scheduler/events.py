@@ -1,8 +1,9 @@
-"""What happens in the cluster, as far as a waiting pod may care, and which plugin cares about what (queueing hints).
+"""Cluster events and queueing hints, which decide when the scheduler retries an unschedulable Pod.
 
-A pod that did not fit waits in the unschedulable queue, with the names of the plugins that rejected it. When something
-changes, only pods whose rejecting plugin registered an interest in such a change are looked at, and if the interest has a
-hint function, it is asked whether this change could help this pod. As `framework.ClusterEventWithHint`.
+The queue remembers which plugins rejected each Pod. A change requeues the Pod only if one of those plugins has
+registered an `Interest` in it, and the interest's hint function, if any, returns True.
+
+Upstream: `ClusterEvent` and `ClusterEventWithHint` of the scheduling framework.
 """
 
 from collections.abc import Callable
@@ -14,7 +15,7 @@ from core.lib.kube.objects import Obj
 
 
 class Action(Flag):
-    """How an object changed."""
+    """Flags for the ways in which an object can change that matter to scheduling, like `ActionType` upstream."""
 
     NONE = 0
     ADD = auto()
@@ -36,7 +37,7 @@ VOLUME = "volume"
 
 @dataclass(frozen=True, slots=True)
 class ClusterEvent:
-    """One change. `old` and `new` as an informer gives them."""
+    """A change to a node, Pod or volume that may make a Pod schedulable, with the old and the new object."""
 
     subject: str
     action: Action
@@ -49,14 +50,14 @@ Hint = Callable[[PodInfo, ClusterEvent], bool]
 
 @dataclass(frozen=True, slots=True)
 class Interest:
-    """Changes that may help a pod one plugin rejected; without a `hint`, each of them does."""
+    """The cluster events after which a plugin's rejected Pods are retried. `hint` can narrow them for each Pod."""
 
     subject: str
     actions: Action
     hint: Hint | None = None
 
     def concerns(self, pod: PodInfo, event: ClusterEvent) -> bool:
-        """Whether the event may make `pod` schedulable, as far as this plugin is concerned."""
+        """Return whether `event` matches this registration, and so may make `pod` schedulable."""
         if event.subject != self.subject or not event.action & self.actions:
             return False
         return self.hint is None or self.hint(pod, event)

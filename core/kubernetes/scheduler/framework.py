@@ -1,14 +1,14 @@
-"""The scheduling framework: one small interface per extension point, and the values that travel between them.
+"""The scheduling framework: a base class for each extension point, and the values that plugins exchange.
 
-A plugin is a class that meets some of these interfaces; a profile (`profile.py`) calls every plugin that meets one, in the
-order of the registry (`plugins/__init__.py`). The points, in the order of a pod's way:
+A plugin subclasses one or more extension points. The profile calls the plugins of each point in the order of the
+registry in `plugins/__init__.py`. A Pod passes through the points in this order:
 
     PreEnqueue → QueueSort → PreFilter → Filter → (PostFilter) → PreScore → Score, Normalize
                → Reserve → Permit → PreBind → Bind → PostBind
 
-As `k8s.io/kube-scheduler/framework/interface.go`, with three differences. Score is asked for all nodes in one call, since
-in Python a call costs more than the arithmetic in it. PreBind and Bind are coroutines: they alone talk to the API server.
-Permit can admit or reject, not wait: none of the default plugins waits, and gang scheduling is not simulated.
+Upstream: `k8s.io/kube-scheduler/framework/interface.go`. Ours scores all nodes in one call, because Python calls are
+expensive. PreBind and Bind, which call the API server, are coroutines. Permit cannot wait, so there is no gang
+scheduling.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -26,16 +26,16 @@ SCORE_MAX = 100
 
 
 class Code(StrEnum):
-    """What a plugin's answer causes. Success is `None`, since it is by far the most frequent answer."""
+    """The status code of a plugin's result. Success has no code: the plugin returns None."""
 
     UNSCHEDULABLE = "Unschedulable"  # not now; evicting other pods might help
     UNRESOLVABLE = "UnschedulableAndUnresolvable"  # not now, and no eviction would help
-    SKIP = "Skip"  # from PreFilter and PreScore: this plugin has nothing to say about this pod
+    SKIP = "Skip"  # from PreFilter and PreScore: this plugin does not apply to this Pod
 
 
 @dataclass(frozen=True, slots=True)
 class Status:
-    """An answer other than success. `reasons` are what the user reads; `plugin` says whom to wake the pod for."""
+    """A plugin's result other than success, with the reasons that the user sees and the plugin's name."""
 
     code: Code
     reasons: tuple[str, ...] = ()
@@ -47,144 +47,145 @@ SKIP = Status(Code.SKIP)
 
 @dataclass(slots=True)
 class CycleState:
-    """Scratch data of one pod's cycle: what a plugin prepared for its own later points lives here, never on the plugin."""
+    """The data that plugins pass between extension points during one Pod's scheduling cycle."""
 
     data: dict[str, Any] = field(default_factory=dict)
     skip_filter: set[str] = field(default_factory=set)
     skip_score: set[str] = field(default_factory=set)
     only: frozenset[str] | None = None
-    """Names of the only nodes worth looking at, when a PreFilter could tell; `only_by` are the plugins that could."""
+    """The node names to which the PreFilter plugins in `only_by` have limited the search, or None for all nodes."""
     only_by: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)
 class PostFilterResult:
-    """What PostFilter achieved: evict `victims` from `node`, and the pod will fit there once they are gone."""
+    """The result of preemption: the nominated node, and the Pods to evict from it."""
 
     node: str
     victims: tuple[PodInfo, ...]
 
 
 class Plugin:
-    """Base of all plugins. `interests` are the cluster events that may make a pod this plugin rejected schedulable."""
+    """Base of all plugins. `interests` are the cluster events that may make a Pod this plugin rejected schedulable."""
 
     name: ClassVar[str]
     interests: ClassVar[tuple[Interest, ...]] = ()
 
 
 class PreEnqueue(Plugin):
-    """Before a pod may enter the active queue. Rejected: it waits, untried, until an update of the pod."""
+    """The extension point that decides whether a Pod may enter the active queue. It runs again on each Pod update."""
 
     def pre_enqueue(self, pod: PodInfo) -> Status | None:
-        """None lets the pod in."""
+        """Return None to admit the Pod to the active queue, or a Status to keep it gated."""
         raise NotImplementedError
 
 
 class QueueSort(Plugin):
-    """Which pod is tried first: the smaller key. Exactly one plugin has this."""
+    """The extension point that orders the scheduling queue. A profile has exactly one such plugin."""
 
     def sort_key(self, pod: PodInfo, since: float) -> tuple[float, ...]:
-        """`since`: when the pod came into the queue, in virtual seconds."""
+        """Return the Pod's sort key in the queue, where the smallest is first. `since` is when it was enqueued."""
         raise NotImplementedError
 
 
 class PreFilter(Plugin):
-    """Once per cycle, before any node is looked at. A rejection ends the cycle; SKIP leaves this plugin's Filter out."""
+    """The extension point that runs once in each scheduling cycle, before the nodes are filtered."""
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """What Filter needs for every node is worked out here, once, and left in `state.data`."""
+        """Store what `filter` needs in `state.data`. Return None, `SKIP` to skip `filter`, or a rejection of all nodes."""
         raise NotImplementedError
 
 
 class Filter(Plugin):
-    """Can the pod run on this node? The first rejection ends the question for the node."""
+    """The extension point that rules out the nodes on which a Pod cannot run."""
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """None: it can. UNRESOLVABLE: evicting pods would not change that."""
+        """Return None if the Pod can run on the node, or else a Status with the reasons."""
         raise NotImplementedError
 
     def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
-        """Return `filter` for one cycle. A plugin can override this to reuse the results of earlier cycles."""
+        """Return `filter` as a function of the node alone. Override this to reuse the results of earlier cycles."""
         return partial(self.filter, state, pod)
 
 
 class PostFilter(Plugin):
-    """When no node was left: try to make room. The reasons of a Status become the end of the message the user reads.
+    """The extension point that runs when no node is feasible, typically to preempt other Pods.
 
-    UNRESOLVABLE: nothing can be done, and a node promised to the pod earlier is no longer; UNSCHEDULABLE: it still may be.
+    The reasons of a returned Status are appended to the FailedScheduling message. UNRESOLVABLE also clears the Pod's
+    nominated node, and UNSCHEDULABLE keeps it.
     """
 
     def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
-        """`verdicts`: why each node was rejected, by name."""
+        """Return a node to nominate, or a Status that explains why there is none. `verdicts` has each node's rejection."""
         raise NotImplementedError
 
 
 class PreScore(Plugin):
-    """Once per cycle, with the nodes that passed. SKIP leaves this plugin's Score out."""
+    """The extension point that runs once in each scheduling cycle, before the feasible nodes are scored."""
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """What Score needs for every node is worked out here, once, and left in `state.data`."""
+        """Store what `score` needs in `state.data`. Return None, or `SKIP` to skip this plugin's `score`."""
         raise NotImplementedError
 
 
 class Score(Plugin):
-    """How good is each node? `score` answers raw numbers, `normalize` brings them to 0 … 100; then the weight counts."""
+    """The extension point that ranks feasible nodes. Scores are normalized to 0–100, and then weighted."""
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """A number for each of `nodes`, in their order."""
+        """Return a raw score for each of `nodes`, in the same order."""
         raise NotImplementedError
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
-        """`scores` as numbers from 0 to 100, the greatest for the best node."""
+        """Scale raw scores to 0–100, where higher is better. The default returns them unchanged."""
         return scores
 
 
 class Reserve(Plugin):
-    """The pod is assumed on the node: claim what belongs to it; `unreserve` gives it back when anything later fails."""
+    """The extension point that reserves resources for a Pod on its selected node before the binding."""
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """A Status gives the node up, and whoever reserved before gives back."""
+        """Reserve resources for the Pod on `node`. Return a Status to reject the node and undo all reservations."""
         raise NotImplementedError
 
     def unreserve(self, state: CycleState, pod: PodInfo, node: str) -> None:
-        """Must do no harm when `reserve` was never asked."""
+        """Release the Pod's reservation after a failure. This must be safe even if `reserve` was never called."""
         raise NotImplementedError
 
 
 class Permit(Plugin):
-    """The last word before binding."""
+    """The extension point that approves or denies the binding of a Pod to its selected node."""
 
     def permit(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """A Status gives the node up; None lets the pod be bound."""
+        """Return None to allow the binding, or a Status to deny it."""
         raise NotImplementedError
 
 
 class PreBind(Plugin):
-    """What must be written before the pod is bound. May raise ApiError: the pod is tried again."""
+    """The extension point for API writes that must precede the binding. After an ApiError, the Pod is retried."""
 
     async def pre_bind(self, client: Client, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """A Status gives the node up: the pod waits for what was ordered here."""
+        """Prepare the binding. Return None to continue, or a Status to requeue the Pod with `node` nominated."""
         raise NotImplementedError
 
 
 class Bind(Plugin):
-    """Tells the API server. May raise ApiError: the pod is tried again. The first plugin that binds is the only one."""
+    """The extension point that binds a Pod. Only the first such plugin runs. After an ApiError, the Pod is retried."""
 
     async def bind(self, client: Client, pod: PodInfo, node: str) -> None:
-        """Write `spec.nodeName`, by whatever way."""
+        """Assign the Pod to `node` through the API server."""
         raise NotImplementedError
 
 
 class PostBind(Plugin):
-    """After success, for tidying up."""
+    """The extension point for cleanup after a successful binding."""
 
     def post_bind(self, state: CycleState, pod: PodInfo, node: str) -> None:
-        """Nothing can go wrong any more, and nothing is asked."""
+        """Clean up after the Pod was bound to `node`. This cannot undo the binding."""
         raise NotImplementedError
 
 
 def default_normalize_score(scores: list[int], *, reverse: bool = False) -> list[int]:
-    """Scale so that the greatest is 100; `reverse` when less is better. As `helper.DefaultNormalizeScore`."""
+    """Scale scores so that the highest becomes 100. With `reverse`, the highest becomes 0 instead."""
     most = max(scores, default=0)
     if most == 0:
         return [SCORE_MAX] * len(scores) if reverse else scores

@@ -1,4 +1,4 @@
-"""What a plugin is given when it is made: the cache, and the other objects it may look up."""
+"""The framework handle, through which scheduler plugins read the cache and API objects."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -13,8 +13,11 @@ from core.lib.kube.objects import Obj
 
 @dataclass(slots=True)
 class Handle:
-    """`lookup(resource, namespace, name)` answers an object or None, `every(resource)` all of them; `siblings(pod)` selects
-    the pods of its owners."""
+    """A plugin's access to the scheduler's cache and informers.
+
+    `lookup(resource, namespace, name)` returns one object or None, and `every(resource)` returns all. `siblings(pod)`
+    returns the selector of the Pod's Services and controller.
+    """
 
     cache: Cache
     lookup: Callable[[str, str, str], Obj | None]
@@ -25,4 +28,4 @@ class Handle:
     budgets: Callable[[], Sequence[Obj]]
     """Every PodDisruptionBudget."""
     refilter: Callable[[CycleState, PodInfo, NodeInfo], Status | None]
-    """Runs PreFilter and the Filter plugins again for one node, in a state of its own: what preemption asks."""
+    """Runs PreFilter and the Filter plugins again for one node, with a new cycle state, for preemption."""

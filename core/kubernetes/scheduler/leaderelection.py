@@ -1,11 +1,11 @@
-"""The Lease `kube-system/kube-scheduler`, by which the scheduler is known to work."""
+"""Leader election for kube-scheduler."""
 
 from core.kubernetes.client import LeaderElection
 from core.lib.kube.requests import component
 
 
 class SchedulerLease(LeaderElection):
-    """The Lease `kube-scheduler` in kube-system."""
+    """The control loop that acquires and renews the Lease `kube-system/kube-scheduler`."""
 
     name = "leader-election"
     lease_name = "kube-scheduler"

@@ -1,4 +1,4 @@
-"""Results that depend only on one node and its Pods, kept until that node changes.
+"""Caches filter and score results that depend only on one node and its Pods, until that node changes.
 
 A cycle looks at hundreds of nodes in a large cluster, and the previous cycle has changed one of them.
 """
@@ -23,13 +23,13 @@ class _Results(dict[NodeInfo, Any]):
 
 
 class NodeMemo:
-    """The memoized functions of one scheduler cache."""
+    """A cache of the per-node results of filter and score functions."""
 
     def __init__(self) -> None:
         self._results: dict[Hashable, _Results] = {}
 
     def memoize(self, key: Hashable, function: Callable[[NodeInfo], T]) -> Callable[[NodeInfo], T]:
-        """`key` identifies the function, and everything that it reads besides the node."""
+        """Return `function` with its results cached by node. `key` must identify it and all its other inputs."""
         if key not in self._results:
             if len(self._results) >= FUNCTIONS_MAX:
                 self._results.clear()

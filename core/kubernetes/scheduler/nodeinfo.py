@@ -1,6 +1,6 @@
-"""A node as the scheduler reads it: its labels and taints, and running totals of what its pods have taken.
+"""The scheduler's summary of a node: its labels, its taints and the total requests of its Pods.
 
-The totals are kept up pod by pod, so a cycle never adds up a node's pods.
+The totals are updated incrementally, so a scheduling cycle never sums a node's Pods.
 """
 
 from typing import Any
@@ -15,7 +15,7 @@ from core.lib.kube.wellknown import REGION, ZONE
 
 
 class NodeInfo:
-    """`node` is None while only pods of it are known: they may be seen before their node is."""
+    """A node, with the resources, host ports and claims that its Pods use. `node` is None if only Pods are known."""
 
     __slots__ = (
         "allocatable",
@@ -55,7 +55,7 @@ class NodeInfo:
         self.claims: dict[str, int] = {}  # `namespace/name` → how many pods here use it
 
     def set_node(self, node: Obj) -> None:
-        """Read off the Node all that plugins ask about it, once a change instead of once a pod."""
+        """Store a Node, and extract the labels, taints, allocatable resources and images that plugins read."""
         spec, status = node.get("spec") or {}, node.get("status") or {}
         self.node = node
         self.labels = labels_of(node)
@@ -72,17 +72,17 @@ class NodeInfo:
         }
 
     def add(self, pod: PodInfo) -> None:
-        """The pod's requests and host ports count here from now on."""
+        """Add a Pod's requests, host ports and claims to the node's totals."""
         self.pods[pod.uid] = pod
         self._count(pod, 1)
 
     def remove(self, pod: PodInfo) -> None:
-        """What `add` counted is free again."""
+        """Subtract a Pod's requests, host ports and claims from the node's totals."""
         del self.pods[pod.uid]
         self._count(pod, -1)
 
     def has_conflict(self, address: str, protocol: str, port: int) -> bool:
-        """Whether the port is taken; 0.0.0.0 conflicts with every address."""
+        """Return whether a host port is in use on the node. 0.0.0.0 conflicts with every address."""
         taken = self.ports.get((protocol, port))
         return taken is not None and (address == ANY_ADDRESS or address in taken or ANY_ADDRESS in taken)
 

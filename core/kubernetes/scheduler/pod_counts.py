@@ -1,7 +1,6 @@
-"""How many pods that a selector matches run on each node: counted once, then kept up with every pod that comes or goes.
+"""Counts the Pods that match a selector on each node, for topology spreading and Pod affinity.
 
-Spreading and affinity ask this question in every cycle; the real scheduler walks all pods of all nodes for the answer, in
-parallel. Here a count that was asked for is remembered, so a cycle costs what it looks at and not what the cluster holds.
+The upstream scheduler scans all Pods in every cycle. Ours caches each count and updates it as Pods come and go.
 """
 
 from collections.abc import Callable, Iterable
@@ -10,12 +9,12 @@ from dataclasses import dataclass, field
 from core.kubernetes.scheduler.affinity import PodAffinity, Selector
 from core.kubernetes.scheduler.podinfo import PodInfo
 
-REMEMBERED = 256  # counts; the ones not asked for longest go first
+REMEMBERED = 256  # selectors; the least recently used one is dropped first
 
 
 @dataclass(slots=True)
 class SelectorCount:
-    """Matching pods by node name; only nodes with at least one stand in `counts`."""
+    """The number of Pods that match one selector, by node name. Nodes without a match are omitted."""
 
     namespaces: frozenset[str] | None  # None: all
     selector: Selector
@@ -23,13 +22,13 @@ class SelectorCount:
     counts: dict[str, int] = field(default_factory=dict)
 
     def counts_pod(self, pod: PodInfo) -> bool:
-        """Whether the pod is one of those that are counted."""
+        """Return whether a Pod matches this count's namespaces, selector and rule for terminating Pods."""
         if self.namespaces is not None and pod.namespace not in self.namespaces:
             return False
         return (self.terminating or not pod.terminating) and self.selector.matches(pod.labels)
 
     def change(self, node: str, by: int) -> None:
-        """`by` more (or fewer) on `node`; a node with none is not listed."""
+        """Add `by` to the count of `node`, and drop the entry if it reaches zero."""
         count = self.counts.get(node, 0) + by
         if count:
             self.counts[node] = count
@@ -39,15 +38,15 @@ class SelectorCount:
 
 @dataclass(slots=True)
 class PodCounts:
-    """`placed` gives every placed pod with its node, for a count that is asked for the first time."""
+    """An LRU cache of per-node Pod counts by selector. `placed` yields all assigned Pods, to fill a new entry."""
 
     placed: Callable[[], Iterable[tuple[PodInfo, str]]]
     _tallies: dict[tuple[frozenset[str] | None, str, bool], SelectorCount] = field(default_factory=dict)
     affinities: dict[PodAffinity, dict[str, int]] = field(default_factory=dict)
-    """Nodes by the affinity their pods have, so that the terms of a template are looked at once, not for each pod."""
+    """Nodes by the affinity their Pods have, so that the terms of a template are looked at once, not for each Pod."""
 
     def of(self, namespaces: frozenset[str] | None, selector: Selector, *, terminating: bool) -> dict[str, int]:
-        """Matching pods by node. Counted once, then kept up; what nobody asked for lately is forgotten."""
+        """Return the number of matching Pods on each node. `terminating` includes Pods that are being deleted."""
         key = (namespaces, selector.text, terminating)
         tally = self._tallies.pop(key, None)
         if tally is None:
@@ -57,11 +56,11 @@ class PodCounts:
                     tally.change(node, 1)
             if len(self._tallies) >= REMEMBERED:
                 del self._tallies[next(iter(self._tallies))]
-        self._tallies[key] = tally  # put back at the end: asked for last
+        self._tallies[key] = tally  # now the most recently used
         return tally.counts
 
     def change(self, pod: PodInfo, node: str, by: int) -> None:
-        """`pod` came to `node` (1) or left it (-1)."""
+        """Update all counts for a Pod that was added to `node` (`by` is 1) or removed from it (-1)."""
         for tally in self._tallies.values():
             if tally.counts_pod(pod):
                 tally.change(node, by)

@@ -1,4 +1,4 @@
-"""A pod as the scheduler reads it: everything the plugins ask for, worked out once when the pod is first seen."""
+"""The scheduler's summary of a Pod, with the values that plugins need computed in advance."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -21,7 +21,7 @@ HostPort = tuple[str, str, int]  # address on the host, protocol, port
 
 @dataclass(slots=True, eq=False)
 class PodInfo:
-    """`pod` is the newest object; the rest follows from its metadata and spec."""
+    """A Pod with its precomputed requests, host ports, tolerations and affinity terms."""
 
     pod: Obj
     key: str
@@ -42,7 +42,7 @@ class PodInfo:
 
     @property
     def spec(self) -> Obj:
-        """Of the whole Pod, for what is asked too seldom to be kept apart."""
+        """The Pod's full spec, for the fields that are not precomputed."""
         spec: Obj = self.pod["spec"]
         return spec
 
@@ -52,7 +52,7 @@ class PodInfo:
 
 @dataclass(frozen=True, slots=True)
 class Template:
-    """What follows from the spec alone, shared by the pods of one template."""
+    """The requests, host ports and images of a Pod spec, which all Pods of one template share."""
 
     demand: PodRequests
     host_ports: tuple[HostPort, ...]
@@ -60,7 +60,7 @@ class Template:
 
 
 def pod_info(pod: Obj) -> PodInfo:
-    """Read off a Pod what plugins ask; pods of one template share the dear parts of it."""
+    """Build the `PodInfo` of a Pod. The expensive parts are cached for each Pod template."""
     meta, spec = pod["metadata"], pod["spec"]
     key = key_of(pod)
     affinity = spec.get("affinity") or {}
@@ -89,7 +89,7 @@ def pod_info(pod: Obj) -> PodInfo:
 
 
 def _relevant_fields(container: Obj) -> Obj:
-    """What of a container asks something of a node. The rest (a mount has a random name) differs in pods of one template."""
+    """Return the fields of a container that affect scheduling. They are equal for all Pods of one template."""
     return {name: container[name] for name in ("image", "ports", "resources", "restartPolicy") if name in container}
 
 

@@ -1,4 +1,7 @@
-"""A profile: the plugins made and sorted by extension point. It calls them; what their answers mean is `schedule_one.py`'s."""
+"""A scheduling profile, which instantiates the plugins and runs them at each extension point.
+
+Upstream: `pkg/scheduler/framework/runtime`.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -33,7 +36,7 @@ Point = TypeVar("Point", bound=Plugin)
 
 @dataclass(frozen=True, slots=True)
 class PluginScores:
-    """What one plugin gave each node, in the order of the nodes: raw, and brought to 0 … 100."""
+    """One plugin's raw and normalized scores, in the order of the feasible nodes."""
 
     plugin: str
     weight: int
@@ -41,12 +44,12 @@ class PluginScores:
     normalized: list[int]
 
     def of(self, index: int) -> list[int]:
-        """`[raw, normalised, weighted]` of one node."""
+        """Return the raw, normalized and weighted score of the node at `index`."""
         return [self.raw[index], self.normalized[index], self.normalized[index] * self.weight]
 
 
 class Profile:
-    """The default profile, for pods with `schedulerName: default-scheduler`."""
+    """The default profile, for Pods with `schedulerName: default-scheduler`."""
 
     def __init__(self, handle: Handle, registry: dict[Any, int] = REGISTRY) -> None:
         handle.refilter = self.refilter
@@ -67,7 +70,7 @@ class Profile:
         self.interests: dict[str, tuple[Interest, ...]] = {plugin.name: plugin.interests for plugin in self.plugins}
 
     def pre_enqueue(self, pod: PodInfo) -> Status | None:
-        """The first objection, by which the pod waits outside of the active queue."""
+        """Run the PreEnqueue plugins, and return the first rejection, or None."""
         for plugin in self.pre_enqueues:
             status = plugin.pre_enqueue(pod)
             if status is not None:
@@ -75,7 +78,7 @@ class Profile:
         return None
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """The first rejection, which holds for all nodes; notes whose Filter can be left out."""
+        """Run the PreFilter plugins, and return the first rejection, or None. Record in `state` which filters to skip."""
         for plugin in self.pre_filters:
             status = plugin.pre_filter(state, pod)
             if status is not None:
@@ -85,11 +88,11 @@ class Profile:
         return None
 
     def filters_for(self, state: CycleState) -> list[Filter]:
-        """The Filter plugins that have something to say about this pod."""
+        """Return the Filter plugins that PreFilter has not skipped in this cycle."""
         return [plugin for plugin in self.filters if plugin.name not in state.skip_filter]
 
     def refilter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """PreFilter and Filter anew for one node: the cache was changed to ask "what if"."""
+        """Run the PreFilter and Filter plugins for one node with a new state, after a dry run has changed the cache."""
         fresh = CycleState()
         status = self.pre_filter(fresh, pod)
         for plugin in self.filters_for(fresh):
@@ -97,7 +100,7 @@ class Profile:
         return status
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> tuple[list[int], list[PluginScores]]:
-        """The weighted sum for each node, and how it came about."""
+        """Run the PreScore and Score plugins. Return each node's weighted total, and each plugin's scores."""
         for preparing in self.pre_scores:
             status = preparing.pre_score(state, pod, nodes)
             if status is not None and status.code is Code.SKIP:
@@ -114,7 +117,7 @@ class Profile:
         return list(map(sum, zip([0] * len(nodes), *weighted, strict=True))), detail
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """Reserve, then Permit; whoever rejects, everything reserved is given back."""
+        """Run the Reserve and Permit plugins. On the first rejection, undo all reservations and return it."""
         for plugin in self.reserves:
             status = plugin.reserve(state, pod, node)
             if status is not None:
@@ -128,7 +131,7 @@ class Profile:
         return None
 
     def unreserve(self, state: CycleState, pod: PodInfo, node: str) -> None:
-        """In the reverse order of `reserve`."""
+        """Call `unreserve` on all Reserve plugins, in reverse order."""
         for plugin in reversed(self.reserves):
             plugin.unreserve(state, pod, node)
 

@@ -1,16 +1,15 @@
-"""The scheduling queue: which pod is tried next, and which ones wait for what.
+"""The scheduling queue, which holds pending Pods and decides which one the scheduler tries next.
 
     gated ──gate gone──► active ──get──► a cycle ──no node──► unschedulable ──event──► backoff ──due──► active
                             ▲                └──binding failed──► backoff                  └─already due─►─┘
 
 - *active*: ready, by priority, then by age (the QueueSort plugin's key).
-- *backoff*: waiting out 1 s, doubling to 10 s with each attempt of the pod that failed.
+- *backoff*: waiting out 1 s, doubling to 10 s with each attempt of the Pod that failed.
 - *unschedulable*: no node fits; waiting for an event that may help (`events.py`), and for at most five minutes.
 - *gated*: `spec.schedulingGates` not empty; not tried at all.
 
-It meets `core.kubernetes.client.workqueue.Queue`, so the driver takes pods from it as it takes keys from any work queue. As
-`pkg/scheduler/backend/queue`; the real one also keeps the events that happen while a pod is in its cycle, which cannot
-happen here: a cycle is synchronous, and the pod waits in its queue again before anything else runs.
+Upstream: `pkg/scheduler/backend/queue`. Ours implements the client's `Queue`, so the engine treats it like any work
+queue. It does not track events for in-flight Pods, because nothing else runs during a scheduling cycle.
 """
 
 import heapq
@@ -31,7 +30,7 @@ UNSCHEDULABLE_MAX = 300.0  # podMaxInUnschedulablePodsDuration
 
 
 class SubQueue(StrEnum):
-    """In which of the queue's parts a pod is."""
+    """The part of the scheduling queue that holds a Pod."""
 
     ACTIVE = "active"
     BACKOFF = "backoff"
@@ -42,7 +41,7 @@ class SubQueue(StrEnum):
 
 @dataclass(slots=True)
 class QueuedPod:
-    """A pod that has no node yet. `since` is when it first came: its age does not begin anew with each attempt."""
+    """A pending Pod with its queue state. `since` is when it was first enqueued, and a retry does not reset it."""
 
     info: PodInfo
     since: float
@@ -56,10 +55,10 @@ class QueuedPod:
 
 @dataclass(slots=True)
 class SchedulingQueue:
-    """The pods that `owner`, a scheduler, has to place.
+    """The priority queue of the pending Pods of the scheduler `owner`.
 
-    `sort_key` and `gate` are the QueueSort and PreEnqueue plugins; `interests` are all plugins' by plugin name. `on_rest` is
-    told of each pod that goes into back-off, and until when.
+    `sort_key` and `gate` run the QueueSort and PreEnqueue plugins, and `interests` has each plugin's registered events.
+    `on_rest` is called with each Pod that enters backoff, and the time at which the backoff ends.
     """
 
     agenda: Agenda[Any]
@@ -75,10 +74,10 @@ class SchedulingQueue:
     _ready: int = 0
     _tickets: int = 0
 
-    # What the driver uses.
+    # The `Queue` interface, which the engine calls.
 
     def get(self) -> tuple[str, int] | None:
-        """The next pod in the order of the QueueSort plugin, now being scheduled, and what asked for it."""
+        """Pop the first active Pod, and return its key and the revision that enqueued it, or None if there is none."""
         while self._active:
             _, ticket, key = heapq.heappop(self._active)
             queued = self.pods.get(key)
@@ -92,44 +91,44 @@ class SchedulingQueue:
         return None
 
     def done(self, key: str) -> None:
-        """The cycle of `key` has ended. A pod that became active meanwhile can be got again."""
+        """Mark a Pod's scheduling attempt as finished, and requeue the Pod if it was activated in the meantime."""
         self._processing.discard(key)
         queued = self.pods.get(key)
         if queued is not None and queued.where is SubQueue.ACTIVE and not queued.ticket:
             self._push(queued)  # it became active again while its last cycle was still writing
 
     def forget(self, key: str) -> None:
-        """Nothing to forget: a pod's attempts count until it is bound or gone."""
+        """Do nothing. Unlike in a work queue, a Pod's backoff is not reset until it leaves the queue."""
 
     def add_after(self, key: str, delay: float, cause: int = 0) -> None:
-        """The pod rests for `delay` seconds, in the back-off part."""
+        """Move a queued Pod to the backoff queue for `delay` seconds."""
         queued = self.pods.get(key)
         if queued is not None:
             self._move_to_backoff(queued, delay)
 
     def add_rate_limited(self, key: str, cause: int = 0) -> float:
-        """A cycle broke off with an error: into backoff, unless it already waits for something."""
+        """Move an in-flight Pod to the backoff queue after an error. Return the delay, or 0 if it is not in flight."""
         queued = self.pods.get(key)
         if queued is None or queued.where is not SubQueue.IN_FLIGHT:
             return 0.0
         return self.back_off(queued)
 
     def has_ready(self) -> bool:
-        """Whether a pod is in the active part."""
+        """Return whether the active queue contains a Pod."""
         return self._ready > 0
 
     def __len__(self) -> int:
         return self._ready
 
-    # What the scheduler tells it.
+    # The methods that the scheduler calls.
 
     def add(self, info: PodInfo, cause: int) -> None:
-        """A pod without a node appeared."""
+        """Add a new pending Pod to the active queue, unless a PreEnqueue plugin gates it."""
         queued = self.pods[info.key] = QueuedPod(info, self.agenda.now, cause)
         self._admit(queued)
 
     def update(self, info: PodInfo, event: ClusterEvent, cause: int) -> None:
-        """A waiting pod changed; if it may be schedulable now, it is tried again."""
+        """Update a queued Pod, and requeue it if the change may have made it schedulable."""
         queued = self.pods[info.key]
         queued.info, queued.cause = info, cause
         match queued.where:
@@ -141,20 +140,20 @@ class SchedulingQueue:
                 self._requeue(queued)
 
     def remove(self, key: str) -> None:
-        """The pod is bound or gone."""
+        """Remove a Pod that was bound or deleted from the queue."""
         queued = self.pods.pop(key, None)
         if queued is not None:
             self._leave(queued)
 
     def back_off(self, queued: QueuedPod) -> float:
-        """Try again after its backoff; answers the delay in seconds."""
+        """Move a Pod to the backoff queue, and return the delay in seconds."""
         delay = self._backoff(queued)
         queued.retry_at = self.agenda.now + delay
         self._move_to_backoff(queued, delay)
         return delay
 
     def add_unschedulable(self, queued: QueuedPod, rejected_by: frozenset[str]) -> None:
-        """No node fits: wait for an event one of `rejected_by` is interested in."""
+        """Keep a Pod as unschedulable until an event that matters to a plugin in `rejected_by`, or for five minutes."""
         self._leave(queued)
         queued.where, queued.rejected_by = SubQueue.UNSCHEDULABLE, rejected_by
         queued.retry_at = self.agenda.now + self._backoff(queued)
@@ -162,7 +161,7 @@ class SchedulingQueue:
         self._at(queued, self.agenda.now + UNSCHEDULABLE_MAX, SubQueue.UNSCHEDULABLE)
 
     def move(self, event: ClusterEvent) -> list[str]:
-        """Something happened: wake the waiting pods it may help. Answers their keys."""
+        """Move the unschedulable Pods that `event` may help to the active or backoff queue, and return their keys."""
         if not self._unschedulable:
             return []
         helped = [queued for queued in self._unschedulable.values() if self._should_requeue(queued, event)]
@@ -170,11 +169,11 @@ class SchedulingQueue:
             self._requeue(queued)
         return [queued.info.key for queued in helped]
 
-    # How pods move.
+    # Moves between the subqueues.
 
     def _should_requeue(self, queued: QueuedPod, event: ClusterEvent) -> bool:
         if not queued.rejected_by:
-            return True  # nobody said why: anything may help
+            return True  # no plugin rejected it, so any event may help
         return any(
             interest.concerns(queued.info, event)
             for plugin in queued.rejected_by
@@ -214,7 +213,7 @@ class SchedulingQueue:
         self.on_rest(queued, self.agenda.now + delay)
 
     def _leave(self, queued: QueuedPod) -> None:
-        """Take it out of the queue it is in: its entries become void."""
+        """Remove a Pod from its current subqueue, and invalidate its heap entry and its timer."""
         if queued.where is SubQueue.ACTIVE and queued.ticket:
             self._ready -= 1
         self._unschedulable.pop(queued.info.key, None)

@@ -1,4 +1,4 @@
-"""What a pod asks of a node, as whole numbers: CPU in thousandths of a core, memory and disk in bytes."""
+"""Computes a Pod's resource requests as integers: CPU in millicores, and memory and storage in bytes."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -11,14 +11,14 @@ from core.lib.kube.quantities import counts
 CPU, MEMORY, EPHEMERAL, PODS = "cpu", "memory", "ephemeral-storage", "pods"
 
 SCORED_AT_LEAST = {CPU: "100m", MEMORY: "200Mi"}
-"""What a container that asks for nothing is taken to use when nodes are *scored*, so that even such pods spread."""
+"""The requests that scoring assumes for a container without any, so that such Pods spread too."""
 
 Amounts = dict[str, int]
 
 
 @dataclass(frozen=True, slots=True)
 class PodRequests:
-    """`amounts` by resource name; `scored_*` are CPU and memory as scoring takes them, never zero."""
+    """A Pod's total requests by resource. `scored_cpu` and `scored_memory` include the defaults that scoring assumes."""
 
     amounts: Amounts = field(default_factory=dict)
     scored_cpu: int = 0
@@ -26,13 +26,13 @@ class PodRequests:
 
 
 def pod_requests(spec: Obj) -> PodRequests:
-    """What a pod with this spec asks for."""
+    """Return the total resource requests of a Pod spec."""
     asked, scored = counts(resources_of(spec)), counts(resources_of(_with_default_requests(spec)))
     return PodRequests({name: value for name, value in asked.items() if value}, scored[CPU], scored[MEMORY])
 
 
 def requests_in_resize(pod: Obj, desired: PodRequests) -> PodRequests:
-    """Return what a Pod holds of its node. `desired` is the demand of its spec."""
+    """Return the resources that a Pod occupies during an in-place resize. `desired` has the requests in its spec."""
     held = {name: value for name, value in counts(reserved_for(pod)).items() if value}
     if held == desired.amounts:
         return desired

@@ -1,11 +1,10 @@
-"""One cycle: from a pod without a node to a decision. It reads top to bottom: filter, score, select.
+"""The scheduling cycle for one Pod: filter the nodes, score the feasible ones, and select the best.
 
-A cycle is synchronous and pure but for the cache it reads: the same cache and the same pod give the same decision. In a
-large cluster it does not look at all nodes: once enough fit, it stops, and the next cycle starts where this one ended.
-Of nodes with equal top scores each is taken in turn, as in the first schedulers, so that a run repeats exactly; a present
-one draws lots.
+A cycle is synchronous and makes no API calls: `scheduler.py` carries out its result. In a large cluster, filtering
+stops when enough nodes are feasible, and the next cycle continues from there.
 
-As `pkg/scheduler/schedule_one.go`. `scheduler.py` carries the decision out.
+Upstream: `pkg/scheduler/schedule_one.go`. Ours breaks ties by round robin instead of at random, so that a run is
+reproducible.
 """
 
 from collections.abc import Iterable, Sequence
@@ -22,13 +21,16 @@ from core.kubernetes.scheduler.profile import PluginScores, Profile
 
 FEASIBLE_MIN = 100  # minFeasibleNodesToFind: below this many nodes all are looked at
 PERCENT_MIN = 5  # minFeasibleNodesPercentageToFind
-RECORDED_MAX = 12  # nodes that are told of one decision
+RECORDED_MAX = 12  # nodes in the journal event of one cycle
 
 
 @dataclass(slots=True)
 class ScheduleResult:
-    """`winner` is empty when no node fits; then `message` is what the user reads, `nomination` what was done about it.
-    `start` and `turn` are what the cycles before had left (`Cycle`)."""
+    """The result of a scheduling cycle: the selected node `winner`, with the filter results and scores.
+
+    If no node fits, `winner` is empty, `message` explains why, and `nomination` has the result of preemption. `start`
+    and `turn` are the counters of `Cycle` before this cycle.
+    """
 
     pod: PodInfo
     state: CycleState
@@ -40,15 +42,17 @@ class ScheduleResult:
     feasible: Sequence[NodeInfo] = ()
     totals: Sequence[int] = ()  # of the feasible nodes, in their order; empty when there was nothing to compare
     scores: Sequence[PluginScores] = ()
-    equals: int = 0  # how many nodes had the best total, when it was the winner's turn
+    equals: int = 0  # the number of nodes that tied for the best score, or 0 without a tie
     rejected_by: frozenset[str] = frozenset()
     nomination: PostFilterResult | None = None
     breaks_promise: bool = False
-    """Whether the node the pod was promised earlier will not do any more."""
+    """Whether the Pod's nominated node has to be cleared."""
 
     def journal_event(self, heard: int = 0) -> Decided:
-        """What the journal keeps: a few nodes, the winner and the best first, then some of those that were ruled out.
-        `heard`: the revision up to which the scheduler knew of changes."""
+        """Return the journal event of this cycle, with the selected node, the next best ones and some rejected ones.
+
+        `heard` is the revision of the scheduler's informers.
+        """
         nodes, totals = self.feasible, self.totals
         best: Sequence[int] = range(len(nodes))
         if len(nodes) > RECORDED_MAX:
@@ -78,21 +82,21 @@ class ScheduleResult:
         )
 
     def scores_of(self, indexes: Iterable[int]) -> dict[str, dict[str, list[int]]]:
-        """Node → plugin → `[raw, normalised, weighted]`."""
+        """Return `[raw, normalized, weighted]` scores by node and plugin, for the feasible nodes at `indexes`."""
         return {self.feasible[index].name: {each.plugin: each.of(index) for each in self.scores} for index in indexes}
 
 
 class Cycle:
-    """Decides for one pod after the other. `start` and `turn` are all that one cycle leaves to the next."""
+    """Runs scheduling cycles. Between them, it keeps only the index of the next node and the counter for ties."""
 
     def __init__(self, profile: Profile, cache: Cache) -> None:
         self.profile = profile
         self.cache = cache
         self.start = 0  # where in the list of nodes the next cycle begins
-        self.turn = 0  # whose turn it is among equals
+        self.turn = 0  # the round-robin counter for ties
 
     def schedule_pod(self, pod: PodInfo) -> ScheduleResult:
-        """Filter, score, select; when no node is left, what PostFilter can do, and why not."""
+        """Filter and score the nodes, and select one for the Pod. If none is feasible, run the PostFilter plugins."""
         decision = ScheduleResult(pod, CycleState(), self.start, self.turn)
         nodes = self.cache.order
         if not nodes:
@@ -110,7 +114,7 @@ class Cycle:
     # Filter.
 
     def _find_feasible_nodes(self, decision: ScheduleResult, nodes: Sequence[NodeInfo]) -> list[NodeInfo]:
-        """The nodes that fit, at least as many as worth scoring; a verdict for each that does not."""
+        """Filter nodes until enough are feasible, and return those. Record each rejection in `decision`."""
         state, pod = decision.state, decision.pod
         filters = self.profile.filters_for(state)
         nominee = self.cache.nodes.get((pod.pod.get("status") or {}).get("nominatedNodeName", ""))
@@ -145,7 +149,7 @@ class Cycle:
 
     def _run_filters(self, state: CycleState, pod: PodInfo, node: NodeInfo, filters: Sequence[Filter]) -> Status | None:
         if self.cache.nominated and (nominated := self.cache.nominated_ahead_of(pod, node)):
-            # It must fit beside the pods that were promised room here, and also without them: they may never come.
+            # The Pod must fit both with and without the nominated Pods, which may never be bound here.
             with self.cache.including(nominated, node.name):
                 verdict = self.profile.refilter(state, pod, node)
             if verdict is not None:
@@ -163,7 +167,7 @@ class Cycle:
             return feasible[0].name  # nothing to compare
         decision.totals, decision.scores = self.profile.score(decision.state, decision.pod, feasible)
         best = max(decision.totals)
-        # By name, so that whose turn it is does not hang on where in the list this cycle began.
+        # Sort by name, so that the round robin does not depend on the node at which this cycle began.
         equals = sorted(node.name for node, total in zip(feasible, decision.totals, strict=True) if total == best)
         if len(equals) == 1:
             return equals[0]
@@ -198,6 +202,6 @@ class Cycle:
 
 
 def num_nodes_to_find(nodes: int) -> int:
-    """How many feasible nodes are enough: all of up to 100, falling from 50 % to 5 % as the cluster grows."""
+    """Return how many feasible nodes end the search: all up to 100, then from 50% down to 5% as the cluster grows."""
     percent = max(50 - nodes // 125, PERCENT_MIN)
     return nodes if nodes < FEASIBLE_MIN else max(nodes * percent // 100, FEASIBLE_MIN)

@@ -1,11 +1,11 @@
-"""kube-scheduler: gives every pod that has no node one, by writing a Binding. It starts nothing; kubelets do.
+"""The scheduler's control loop, which assigns each pending Pod to a node by writing a Binding.
 
-What informers tell keeps the queue and the cache (`eventhandlers.py`). `reconcile` takes one pod from the queue, decides
-(`schedule_one.py`), assumes the pod on its node and binds it. Cycles run one after the other without waiting for each
-other's bindings: the driver collects the bindings of a whole round into one transaction.
+`reconcile` takes one Pod from the queue, selects a node (`schedule_one.py`), assumes the Pod there and binds it. A
+cycle does not wait for earlier bindings, which the engine writes in one transaction. If no node fits, an Event and the
+PodScheduled condition report why. If preemption helps, the scheduler evicts the victims and sets
+`status.nominatedNodeName`.
 
-When nothing fits, the pod waits, an Event and its PodScheduled condition say why, and if evicting others would help, they
-are evicted and the pod is promised the node (`status.nominatedNodeName`).
+Upstream: `pkg/scheduler/scheduler.go`, and the binding cycle in `schedule_one.go`.
 """
 
 from typing import Any
@@ -45,7 +45,7 @@ STORAGE = (CLAIMS, VOLUMES, CLASSES, CSI_NODES, ATTACHMENTS)
 
 
 class Scheduler(Reconciler):
-    """Keys are pods. Memory that may be lost: the cache and the queue, both made anew from a list."""
+    """The control loop that schedules Pods. After a restart, it rebuilds its cache and queue from the informers."""
 
     name = "scheduler"
     user = component("kube-scheduler")
@@ -56,7 +56,7 @@ class Scheduler(Reconciler):
 
     @property
     def component(self) -> str:
-        """Pods ask for a scheduler by this name (`spec.schedulerName`)."""
+        """The source component of the scheduler's Events, which is its `schedulerName`."""
         return self.scheduler_name
 
     def __init__(self, context: Context) -> None:
@@ -81,7 +81,7 @@ class Scheduler(Reconciler):
         self.series = SeriesRecorder(self.component, self.user, context.agenda, context.send, HOST)
 
     def start(self) -> None:
-        """Nodes before pods: a pod that is placed needs its node, or one is made up for it."""
+        """Watch the resources that scheduling needs. Nodes come before Pods, so that assigned Pods find their nodes."""
         self._add_lister("namespaces", self.handlers.on_namespace)
         self._add_lister("services", invalidator(self.siblings), **{OF_NAMESPACE: by_namespace})
         for resource in CONTROLLERS.values():
@@ -93,7 +93,7 @@ class Scheduler(Reconciler):
         self._add_lister("pods", self.handlers.on_pod)
 
     async def reconcile(self, key: str) -> Result | None:
-        """One pod's way: decide, then bind, or say why not."""
+        """Run one scheduling cycle for a Pod, and then bind it or report why it is unschedulable."""
         queued = self.queue.pods.get(key)
         if queued is None:
             return DONE
@@ -138,7 +138,7 @@ class Scheduler(Reconciler):
         return Result(note=noted("bound to {name}", name=node))
 
     async def _nominate(self, pod: PodInfo, node: str) -> None:
-        """What the pod waits for was ordered for this node: keep room for it there (KEP-5278)."""
+        """Set the Pod's `nominatedNodeName`, which keeps its capacity on the node while it waits for PreBind (KEP-5278)."""
         self.cache.nominate(pod, node)
         if (pod.pod.get("status") or {}).get("nominatedNodeName") != node:
             name, status = pod.pod["metadata"]["name"], {"nominatedNodeName": node}
@@ -152,7 +152,7 @@ class Scheduler(Reconciler):
         self.series.record(pod, "FailedScheduling", "Scheduling", why, warning=True)
 
     def _unreserve(self, queued: QueuedPod, decision: ScheduleResult) -> bool:
-        """What was assumed did not come true: others may fit there now. Answers whether this pod still wants a node."""
+        """Undo a failed binding's reservations, and requeue the Pods that may now fit. Return whether the Pod is queued."""
         pod = queued.info
         self.profile.unreserve(decision.state, pod, decision.winner)
         self.cache.forget_pod(pod.uid)
@@ -186,7 +186,7 @@ class Scheduler(Reconciler):
         return Result(note=decision.message)
 
     def _status_patch(self, pod: Obj, decision: ScheduleResult) -> dict[str, Any]:
-        """What of the pod's status has to change; empty when it says so already."""
+        """Return the patch for an unschedulable Pod's PodScheduled condition and nominated node. It may be empty."""
         status: dict[str, Any] = {}
         known = condition(pod, "PodScheduled") or {}
         if [known.get(name) for name in ("status", "reason", "message")] != ["False", UNSCHEDULABLE, decision.message]:
@@ -200,7 +200,7 @@ class Scheduler(Reconciler):
         return status
 
     async def _evict(self, pod: PodInfo, nomination: PostFilterResult) -> None:
-        """Delete the victims; each learns why by a condition and an Event."""
+        """Preempt the victims: give each a DisruptionTarget condition, delete it, and record an Event."""
         message = PREEMPTING.format(scheduler=self.scheduler_name)
         for victim in nomination.victims:
             name = victim.pod["metadata"]["name"]
@@ -226,4 +226,4 @@ class Scheduler(Reconciler):
 
 
 def _ignore(event: WatchEvent) -> None:
-    """Looked up when needed; its changes wake nobody."""
+    """Ignore a watch event. This is the handler for resources that the scheduler only looks up."""

@@ -1,8 +1,10 @@
-"""The eviction manager: looks at what is used on the node, reports pressure, and ends a pod when nothing else helps.
+"""The eviction manager, which monitors a node's usage, reports pressure, reclaims resources and evicts Pods.
 
-An eviction is noted on the pod's sandbox, so that a kubelet killed in the middle goes on with it; the pod's worker does
-the rest (`core/kubernetes/kubelet/pod/rules/termination.py`). Reference: kubelet `eviction/eviction_manager.go`. Simplified: after
-an eviction the real one looks again as soon as the pod is gone.
+It records an eviction on the Pod's sandbox, so that it survives a restart of the kubelet. The Pod's worker then
+terminates the Pod.
+
+Upstream: `pkg/kubelet/eviction/eviction_manager.go`. After an eviction, upstream checks again as soon as the Pod is
+gone, and ours at the next interval.
 """
 
 from collections.abc import Callable, Iterator
@@ -33,7 +35,7 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_static
 from core.linux.kernel.processes import OOM_KILLED
 
-IDLE_PERIODS = (3600.0, 600.0, 60.0)  # seconds for which it need not look, if it is sure
+IDLE_PERIODS = (3600.0, 600.0, 60.0)  # seconds for which checks are skipped if no threshold can be met
 PRECISION = 0.05  # seconds; of the moment at which memory runs out
 EVICTED = "Evicted"
 RECLAIMING = "Attempting to reclaim {resource}"
@@ -41,7 +43,7 @@ SYSTEM_OOM = "System OOM encountered, victim process: {process}, pid: {pid}"
 
 
 class EvictionManager:
-    """Of one node, whose Events are about `node`. `pods` answers those that are bound to it and not over."""
+    """Performs node-pressure eviction on one node. `pods` returns the node's active Pods."""
 
     def __init__(self, runtime: Runtime, events: Recorder, node: Obj, pods: Callable[[], list[Obj]]) -> None:
         self.runtime = runtime
@@ -52,7 +54,7 @@ class EvictionManager:
         self.pods = pods
 
     def synchronize(self, now: float) -> list[Obj]:
-        """Do what is to be done now; answers the pods to which it was done."""
+        """Check the eviction thresholds and storage limits, and act on them. Return the evicted or OOM-killed Pods."""
         self._catch_up_logs(now)
         stats = self._stats(now)
         candidates = list(self._candidates(stats, now))
@@ -70,7 +72,7 @@ class EvictionManager:
         return self._reclaim(most_urgent(met), candidates, now)
 
     def next_check(self, now: float) -> float | None:
-        """Seconds until there may be something to do; None: only after a container's usage has changed."""
+        """Return the seconds until the next eviction check, or None if none is needed until a container's usage changes."""
         if self._is_safe_until(now, NEVER):
             return None
         wait = MONITORING_INTERVAL - now % MONITORING_INTERVAL
@@ -80,7 +82,7 @@ class EvictionManager:
         return wait if self._has_memory(self._stats(now + wait)) else self._time_to_oom(now, wait)
 
     def _is_safe_until(self, now: float, until: float) -> bool:
-        """Whether nothing that runs now can have led to anything by then."""
+        """Return whether even the worst-case usage until `until` causes no eviction, OOM kill or image collection."""
         worst = peak_stats(self.disk, self.volumes, until)
         settings = self.disk.settings
         if (
@@ -92,7 +94,7 @@ class EvictionManager:
         return not any(map(reasons.exceeded_limit, self._candidates(worst, now)))
 
     def _catch_up_logs(self, now: float) -> None:
-        """Run the lazy processes of each Pod that would exceed a limit with full logs."""
+        """Bring the lazily simulated logs up to date for each Pod whose logs could exceed its storage limit."""
         for each in self._candidates(peak_stats(self.disk, self.volumes, now), now):
             for container in self.disk.containers.of_pod(str(key_of(each.pod))) if reasons.exceeded_limit(each) else ():
                 self.runtime.tasks.running(container, now)
@@ -106,7 +108,7 @@ class EvictionManager:
         return stats.memory.available > 0 and pods.used <= pods.capacity
 
     def _time_to_oom(self, now: float, most: float) -> float:
-        """Seconds until no memory is left, which is so `most` seconds from now."""
+        """Return the seconds until the node runs out of memory, by bisection between 0 and `most`."""
         least = 0.0
         while most - least > PRECISION:
             middle = (least + most) / 2
@@ -114,7 +116,7 @@ class EvictionManager:
         return most
 
     def _candidates(self, stats: NodeStats, now: float) -> Iterator[Candidate]:
-        """The pods that run and are not on their way out."""
+        """Yield the running Pods that are not already being evicted, with their usage."""
         for pod in self.pods():
             key, uid = str(key_of(pod)), pod["metadata"]["uid"]
             sandboxes = [each for each in self.disk.sandboxes.of_pod(key) if each.pod_uid == uid]
@@ -125,7 +127,7 @@ class EvictionManager:
             yield Candidate(pod, used, {name: size for name, size in stats.volumes.items() if f"/{uid}/" in name})
 
     def _record_pressure(self, met: list[MetThreshold], now: float) -> list[MetThreshold]:
-        """Record the pressures, which the node reports for some time. Return the thresholds whose grace period is over."""
+        """Record the node's pressure conditions, and return the met thresholds whose grace period is over."""
         known = self.disk.note(Pressures) or Pressures({})
         soft = [each.threshold.signal for each in met if each.threshold.grace is not None]
         since = {signal: known.since.get(signal, now) for signal in soft}
@@ -134,12 +136,14 @@ class EvictionManager:
         return [each for each in met if now - since.get(each.threshold.signal, now) >= (each.threshold.grace or 0)]
 
     def _collect_images(self, stats: NodeStats, now: float) -> None:
-        """Long before anybody has to go, images that nobody uses do, down to the low threshold."""
+        """If disk usage has reached the high image GC threshold, remove unused images down to the low one."""
         if wanted := reclaiming.bytes_to_free(stats.disk, *self.disk.settings.image_gc):
             reclaiming.remove_unused_images(self.runtime, now, wanted)
 
     def _reclaim(self, met: MetThreshold, candidates: list[Candidate], now: float) -> list[Obj]:
-        """Take back what nobody uses; if that is not enough, evict the first who may go."""
+        """Reclaim unused disk space, or else evict the top-ranked Pod that is not critical or static. Return any
+        evicted Pod.
+        """
         resource = met.threshold.resource
         self.events.warning(self.node, "EvictionThresholdMet", RECLAIMING.format(resource=resource))
         if resource in (STORAGE, INODES) and self._reclaim_disk(now):
@@ -154,14 +158,14 @@ class EvictionManager:
         return []
 
     def _reclaim_disk(self, now: float) -> bool:
-        """Whether deleting dead containers and unused images is enough."""
+        """Remove dead containers and unused images, and return whether no eviction threshold is met afterward."""
         living = {pod["metadata"]["uid"] for pod in self.pods()}
         reclaiming.remove_dead_containers(self.runtime, living, now)
         reclaiming.remove_unused_images(self.runtime, now)
         return not thresholds_met(self._stats(now), self.disk.settings)
 
     def _evict(self, pod: Obj, eviction: Eviction, now: float) -> None:
-        """From now on the pod's worker ends it."""
+        """Record an Evicted Event and mark the Pod's sandbox, so that the Pod's worker terminates it."""
         self.events.warning(pod, EVICTED, eviction.message)
         if self.disk.allows(EVICTED_STATUS):
             self.events.warning(pod, "NotSimulated", EVICTED_STATUS.notice)
@@ -169,7 +173,7 @@ class EvictionManager:
         self.disk.sandboxes.put(replace(sandbox, evicted=eviction, said={**sandbox.said, EVICTED: Said(now)}))
 
     def _oom_kill(self, candidates: list[Candidate], stats: NodeStats, now: float) -> list[Obj]:
-        """The kernel finds no free page."""
+        """Kill the container with the highest OOM score, as the kernel would. Return a list with its Pod, if any."""
         found = victim_of(candidates, self.disk, stats, now)
         if found is None:
             return []

@@ -1,7 +1,9 @@
-"""When no page is left the kernel ends a process: the one with the highest score, of which the kubelet decides a part.
+"""Selects the container that the kernel's OOM killer ends when a node runs out of memory.
 
-A thousand points are all the memory of the machine; on top of what a process uses comes `oom_score_adj`, by the quality
-of service of its pod. Reference: kubelet `qos/policy.go`, Linux `mm/oom_kill.c`.
+The OOM score is the memory usage in thousandths of the node's memory, plus `oom_score_adj`, which the kubelet derives
+from the Pod's QoS class.
+
+Upstream: `pkg/kubelet/qos/policy.go`, and `mm/oom_kill.c` in Linux.
 """
 
 from collections.abc import Iterable
@@ -19,7 +21,7 @@ BURSTABLE_MIN = 1000 + GUARANTEED_ADJUSTMENT  # the score of a Guaranteed contai
 
 
 def oom_score_adjust(pod: Obj, name: str, memory: int) -> int:
-    """`oom_score_adj` of a container, on a machine with so many bytes of `memory`."""
+    """Return the `oom_score_adj` for the container `name`, on a node with `memory` bytes."""
     spec = pod["spec"]
     quality = qos_class(spec)
     if quality == GUARANTEED or spec.get("priorityClassName") == "system-node-critical":
@@ -42,7 +44,7 @@ def adjustment_of(container: Container, pod: Obj, memory: int) -> int:
 def victim_of(
     candidates: Iterable[Candidate], disk: Disk, stats: NodeStats, now: float
 ) -> tuple[Obj, Container] | None:
-    """The pod and its container whose process has the highest score; None when no container runs."""
+    """Return the Pod and the running container with the highest OOM score, or None if no container runs."""
     memory = stats.memory.capacity
     scored = [
         (

@@ -1,7 +1,8 @@
-"""Whom an eviction meets first: who uses more than it requested, then the least important, then by how much it is more.
+"""Ranks Pods for eviction: by whether their usage exceeds their requests, then by priority, then by the excess.
 
-Its quality of service never decides by itself: a pod that keeps within its requests outlives all that do not.
-Reference: kubelet `eviction/helpers.go` (rankMemoryPressure, rankDiskPressureFunc, rankPIDPressure).
+The QoS class is not a criterion by itself.
+
+Upstream: `rankMemoryPressure`, `rankDiskPressureFunc` and `rankPIDPressure` in `pkg/kubelet/eviction/helpers.go`.
 """
 
 from collections.abc import Iterable
@@ -16,31 +17,31 @@ from core.lib.kube.pods import requests_of
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A pod on the node, what each of its containers uses, by name, and the bytes in each of its own volumes, by key."""
+    """A Pod that could be evicted, with the usage of each container and the bytes in each local volume."""
 
     pod: Obj
     containers: dict[str, Usage]
     volumes: dict[str, int] = field(default_factory=dict)
 
     def uses(self, resource: str) -> int:
-        """All of it together. Files in memory are counted with the container that wrote them."""
+        """Return the Pod's total usage of `resource`. Memory-backed volumes are part of its containers' usage."""
         on_disk = sum(size for key, size in self.volumes.items() if key.startswith(OWN))
         own = sum(used_of(each, resource) for each in self.containers.values())
         return own + (on_disk if resource not in (MEMORY, PIDS) else 0)
 
     @property
     def priority(self) -> int:
-        """That of its PriorityClass."""
+        """The Pod's `spec.priority`, or 0."""
         return int(self.pod["spec"].get("priority") or 0)
 
 
 def used_of(usage: Usage, resource: str) -> int:
-    """What a container uses of `resource`, bytes or processes; files are judged by their bytes."""
+    """Return a container's usage of `resource`, in bytes or processes. For inodes, return its disk bytes."""
     return {MEMORY: usage.memory_bytes, PIDS: usage.processes}.get(resource, usage.disk_bytes)
 
 
 def ranked(candidates: Iterable[Candidate], resource: str) -> list[Candidate]:
-    """The first to go first."""
+    """Sort Pods in the order in which the kubelet evicts them when `resource` is low."""
     if resource == PIDS:
         return sorted(candidates, key=lambda each: (each.priority, -each.uses(PIDS)))
 

@@ -1,6 +1,6 @@
-"""Why a pod is evicted, in the words of its Event and its status.
+"""Builds the messages for an evicted Pod's Event and status.
 
-Reference: kubelet `eviction/helpers.go` (evictionMessage).
+Upstream: kubelet `eviction/helpers.go` (evictionMessage).
 """
 
 from core.kubernetes.kubelet.eviction.ranking import Candidate, used_of
@@ -16,7 +16,7 @@ POD_OVER_LIMIT = "Pod ephemeral local storage usage exceeds the total limit of c
 
 
 def eviction_message(met: MetThreshold, candidate: Candidate) -> str:
-    """The node was low on something, and which containers of the pod used more of it than they requested."""
+    """Return the message of a node-pressure eviction, which names the containers that exceeded their requests."""
     resource, (least, available) = met.threshold.resource, met.quantities
     text = LOW.format(resource=resource, least=least, available=available)
     for container in containers_of(candidate.pod["spec"]):
@@ -29,7 +29,7 @@ def eviction_message(met: MetThreshold, candidate: Candidate) -> str:
 
 
 def exceeded_limit(candidate: Candidate) -> str:
-    """It fills more of the disk than its own limits allow, whether the node is short or not; empty if it does not."""
+    """Return the eviction message if a Pod exceeds an emptyDir or ephemeral-storage limit, or else an empty string."""
     spec, sizes = candidate.pod["spec"], {key.rpartition("/")[2]: size for key, size in candidate.volumes.items()}
     for volume in spec.get("volumes") or ():
         most = (volume.get("emptyDir") or {}).get("sizeLimit")

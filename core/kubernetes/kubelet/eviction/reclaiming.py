@@ -1,8 +1,7 @@
-"""What a kubelet deletes before it evicts anybody: containers that have ended for good, and images that no container uses.
+"""Garbage collection of dead containers and unused images, which the kubelet tries before it evicts Pods.
 
-
-Reference: kubelet `images/image_gc_manager.go`, `kuberuntime_gc.go`. Simplified: of the images that nobody uses, the one
-that was pulled first counts as the one that was used least lately.
+Upstream: `pkg/kubelet/images/image_gc_manager.go` and `kuberuntime_gc.go`. Ours removes images in the order in which
+they were pulled, not in which they were last used.
 """
 
 from collections.abc import Collection
@@ -15,14 +14,14 @@ AGE_LEAST = 120.0  # seconds; imageMinimumGCAge
 
 
 def remove_dead_containers(runtime: Runtime, living: Collection[str], now: float) -> None:
-    """Of all pods but those that live, by uid: their logs go with them."""
+    """Remove the exited containers, with their logs, of all Pods whose UID is not in `living`."""
     for container in runtime.disk.containers:
         if container.pod_uid not in living and container.state(now) is State.EXITED:
             runtime.remove_container(container, now)
 
 
 def remove_unused_images(runtime: Runtime, now: float, least: int = 0) -> None:
-    """At least so many bytes of them, or all for 0."""
+    """Remove unused images of the minimum age, oldest first, until `least` bytes are freed. 0 removes them all."""
     used = {name for container in runtime.disk.containers for name in (container.image, container.image_id)}
     freed = 0
     for image in sorted(runtime.disk.images, key=lambda image: image.done_at):
@@ -32,6 +31,6 @@ def remove_unused_images(runtime: Runtime, now: float, least: int = 0) -> None:
 
 
 def bytes_to_free(disk: Amount, low: int, high: int) -> int:
-    """Bytes that are too many: nothing below the high threshold, then all above the low one."""
+    """Return the bytes that image GC must free to reach `low` percent disk usage, or 0 if usage is below `high`."""
     percent = 100 - disk.available * 100 // disk.capacity
     return disk.used - disk.capacity * low // 100 if percent >= high and high < 100 else 0

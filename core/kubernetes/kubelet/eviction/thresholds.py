@@ -1,7 +1,7 @@
-"""When a node is short of something: the eviction thresholds of the kubelet, and what they leave allocatable.
+"""The kubelet's eviction signals and thresholds, and the allocatable resources that result from them.
 
-Of process numbers there is no default; this cluster's kubelets run with `pid.available<10%`. There is one file system,
-so images and pods press on each other. Reference: kubelet `eviction/defaults_linux.go`, `eviction/helpers.go`.
+Upstream: `pkg/kubelet/eviction/defaults_linux.go` and `helpers.go`. Ours adds the default `pid.available<10%`, and
+nodefs and imagefs are always the same file system.
 """
 
 from collections.abc import Iterable, Mapping
@@ -35,7 +35,7 @@ DEFAULT_HARD = {
 
 
 class Threshold(NamedTuple):
-    """`least` is the quantity or percentage that has to be available. Only a soft threshold has a `grace` period."""
+    """An eviction threshold: the quantity or percentage `least` must stay available. A soft one has a `grace` period."""
 
     signal: str
     least: str
@@ -43,7 +43,7 @@ class Threshold(NamedTuple):
 
     @property
     def resource(self) -> str:
-        """What the signal measures."""
+        """The resource that the eviction signal measures, such as `memory`."""
         return SIGNALS[self.signal]
 
     @property
@@ -53,7 +53,7 @@ class Threshold(NamedTuple):
 
 
 def thresholds_of(settings: Settings) -> list[Threshold]:
-    """Return the hard thresholds, then the soft ones. That for memory also holds for what the reserves leave to Pods."""
+    """Return the hard eviction thresholds, then the soft ones. With reserved memory, the Pods' cgroup gets one too."""
     hard = _hard(settings)
     if NODE_MEMORY in hard and settings.limits_pods and settings.reserved.get(MEMORY):
         hard = {PODS_MEMORY: hard[NODE_MEMORY]} | hard
@@ -74,7 +74,7 @@ def amount_of(text: str, capacity: int) -> int:
 
 
 def observe(signal: str, stats: NodeStats, settings: Settings) -> Amount:
-    """Return the capacity and the usage that a signal compares."""
+    """Return the capacity and the usage behind an eviction signal, such as `memory.available`."""
     if signal == PODS_MEMORY:
         reserved = settings.reserved.get(MEMORY, 0) if settings.limits_pods else 0
         return Amount(stats.memory.capacity - reserved, sum(each.memory_bytes for each in stats.containers.values()))
@@ -82,7 +82,7 @@ def observe(signal: str, stats: NodeStats, settings: Settings) -> Amount:
 
 
 def withheld(capacity: Mapping[str, str], settings: Settings) -> dict[str, int]:
-    """Return the reserves plus the hard thresholds, in millicores and bytes."""
+    """Return the capacity that is not allocatable: reservations plus hard eviction thresholds, in millicores and bytes."""
     amounts = {name: settings.reserved.get(name, 0) for name in ("cpu", MEMORY, STORAGE)}
     for name, signal in ((MEMORY, NODE_MEMORY), (STORAGE, NODEFS)):
         amounts[name] += amount_of(_hard(settings).get(signal, "0"), whole(capacity[name]))
@@ -90,7 +90,7 @@ def withheld(capacity: Mapping[str, str], settings: Settings) -> dict[str, int]:
 
 
 def allocatable(capacity: Mapping[str, str], settings: Settings) -> dict[str, str]:
-    """Return what Pods may request of a node."""
+    """Return a node's allocatable resources: its capacity minus reservations and hard eviction thresholds."""
     result = dict(capacity)
     for name, amount in withheld(capacity, settings).items():
         if amount:
@@ -100,7 +100,7 @@ def allocatable(capacity: Mapping[str, str], settings: Settings) -> dict[str, st
 
 
 class MetThreshold(NamedTuple):
-    """A threshold that is met, and by what: `available` is less than `least`."""
+    """An eviction threshold that is met: the `available` amount is below the minimum `least`."""
 
     threshold: Threshold
     least: int
@@ -108,30 +108,30 @@ class MetThreshold(NamedTuple):
 
     @property
     def quantities(self) -> tuple[str, str]:
-        """Both as quantities."""
+        """The threshold and the available amount, formatted as Kubernetes quantities."""
         if self.threshold.resource in (MEMORY, STORAGE):
             return write_size(self.least), write_size(self.available)
         return write(Decimal(self.least)), write(Decimal(self.available))
 
 
 def thresholds_met(stats: NodeStats, settings: Settings) -> list[MetThreshold]:
-    """All that are met."""
+    """Return the eviction thresholds that the node's usage meets."""
     observed = ((each, observe(each.signal, stats, settings)) for each in thresholds_of(settings))
     found = (MetThreshold(each, amount_of(each.least, amount.capacity), amount.available) for each, amount in observed)
     return [met for met in found if met.available < met.least]
 
 
 def most_urgent(met: Iterable[MetThreshold]) -> MetThreshold:
-    """Which of them is seen to: memory goes before all others."""
+    """Return the met threshold to act on first. Memory precedes all other resources."""
     return min(met, key=lambda each: each.threshold.resource != MEMORY)
 
 
 TAKEN = {"memory": (NODE_MEMORY, 20 * MIB), "disk": (NODEFS, 20 * MIB), "pids": ("pid.available", 5)}
-"""What can be taken of a node on purpose → its signal, and how much then lacks to the highest threshold."""
+"""A resource that a fault can exhaust → its signal, and the margin by which the fault crosses the threshold."""
 
 
 def excess_of(stats: NodeStats, name: str, settings: Settings) -> int:
-    """How much more has to be used for the node to be just short of it; nothing when it is already."""
+    """Return how much more of the resource `name` an injected fault must use to put the node under pressure."""
     signal, lack = TAKEN[name]
     amount = observe(signal, stats, settings)
     limits = [each.least for each in thresholds_of(settings) if each.resource == SIGNALS[signal]]

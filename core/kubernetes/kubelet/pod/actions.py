@@ -1,6 +1,6 @@
-"""What a kubelet can do for a pod, as values: rules make them (`rules/`), `perform.py` does them, a panel shows them.
+"""The actions of a Pod sync, as values. `rules/` produces them, and `executor.py` performs them.
 
-Each says `what` it is, to be read behind "next: ", and `why`, to be read behind "because". Containers go by their names.
+The dashboard shows an action's `what` after "next:", and its `why` after "because".
 """
 
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from core.linux.kernel.inodes import Tree
 
 @dataclass(frozen=True, slots=True)
 class WriteVolume:
-    """The files of a volume that the kubelet makes itself, under the volume's `key`; `is_fixed`: they never change."""
+    """The action that writes a ConfigMap, Secret, downward API or projected volume. `is_fixed` means immutable."""
 
     volume: str
     key: str
@@ -22,13 +22,13 @@ class WriteVolume:
 
     @property
     def what(self) -> str:
-        """Of which volume."""
+        """A description of this action for the dashboard."""
         return noted("write the files of volume {volume}", volume=self.volume)
 
 
 @dataclass(frozen=True, slots=True)
 class CreateSandbox:
-    """Namespaces and an address for the pod, in the place of a sandbox that is dead."""
+    """The action that creates a Pod's sandbox, with its namespaces and IP address, and replaces a stopped one."""
 
     why: str
     what = noted("create the Pod sandbox")
@@ -36,7 +36,7 @@ class CreateSandbox:
 
 @dataclass(frozen=True, slots=True)
 class StopSandbox:
-    """Take the pod's network down: nothing will run in it any more."""
+    """The action that stops a Pod's sandbox and releases its IP address."""
 
     why: str
     what = noted("stop the Pod sandbox")
@@ -44,7 +44,7 @@ class StopSandbox:
 
 @dataclass(frozen=True, slots=True)
 class PullImage:
-    """Ask the registry for a container's image."""
+    """The action that starts to pull a container's image."""
 
     container: str
     image: str
@@ -52,13 +52,13 @@ class PullImage:
 
     @property
     def what(self) -> str:
-        """Of which image."""
+        """A description of this action for the dashboard."""
         return noted("pull {image}", image=self.image)
 
 
 @dataclass(frozen=True, slots=True)
 class CreateContainer:
-    """A new attempt of a container. `backoff`: seconds that the one after it will wait."""
+    """The action that creates a container. `backoff` is the delay in seconds before its next restart."""
 
     container: str
     config: Config
@@ -68,26 +68,26 @@ class CreateContainer:
 
     @property
     def what(self) -> str:
-        """Of which container."""
+        """A description of this action for the dashboard."""
         return noted("create container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class StartContainer:
-    """Run the process of a container that was created."""
+    """The action that starts a created container."""
 
     container: str
     why: str
 
     @property
     def what(self) -> str:
-        """Of which container."""
+        """A description of this action for the dashboard."""
         return noted("start container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class UpdateContainer:
-    """Change what may change while the process runs."""
+    """The action that updates the resources and simulation settings of a running container."""
 
     container: str
     config: Config
@@ -95,13 +95,13 @@ class UpdateContainer:
 
     @property
     def what(self) -> str:
-        """Of which container."""
+        """A description of this action for the dashboard."""
         return noted("change the limits of container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class RunHook:
-    """Run a container's postStart or preStop hook."""
+    """The action that runs a container's postStart or preStop hook."""
 
     container: str
     hook: str
@@ -109,13 +109,13 @@ class RunHook:
 
     @property
     def what(self) -> str:
-        """Which hook."""
+        """A description of this action for the dashboard."""
         return noted("run the {hook} hook of container {container}", hook=self.hook, container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class StartProbes:
-    """Start the probes of these `kinds`."""
+    """The action that starts a container's probes. `kinds` selects among startup, liveness and readiness."""
 
     container: str
     kinds: tuple[str, ...]
@@ -123,16 +123,17 @@ class StartProbes:
 
     @property
     def what(self) -> str:
-        """Of which container."""
+        """A description of this action for the dashboard."""
         return noted("start the probes of container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class StopContainer:
-    """End a container's process.
+    """The action that stops a container.
 
-    grace       seconds that were asked for, which end at `deadline`;  replaced  another definition takes its place
-    kill_after  seconds from the stop signal to SIGKILL; None: the signal waits for the preStop hook or other containers
+    grace        the grace period in seconds, which ends at `deadline`
+    kill_after   seconds from the stop signal to SIGKILL; None delays the signal for a hook or other containers
+    replaced     whether the container restarts with a new definition
     """
 
     container: str
@@ -144,15 +145,15 @@ class StopContainer:
 
     @property
     def what(self) -> str:
-        """Of which container."""
+        """A description of this action for the dashboard."""
         return noted("stop container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
 class EmitEvent:
-    """Say something as an Event: about a container, or about the pod if none is named.
+    """The action that records an Event about a Pod, or about one of its containers.
 
-    topic, at   for what is to be told once: of which kind it is, and when it happened
+    If the deduplication key `topic` is set, the kubelet stores it with the time `at`, so that rules can avoid repeats.
     """
 
     type: str
@@ -165,10 +166,10 @@ class EmitEvent:
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """Nothing can be done before `until`; None: before the pod is changed.
+    """A planned wait until the time `until`, or until the Pod changes if that is None.
 
-    container, reason, message   what the pod's status says of the container that waits, if it is one
-    needs_timer   False if the runtime wakes the Pod's worker when something happens
+    `reason` and `message` become the waiting state of `container`. `needs_timer` is False if the runtime wakes the
+    Pod's worker by itself.
     """
 
     until: float | None
@@ -191,6 +192,6 @@ RuntimeAction = (
     | StartProbes
     | StopContainer
 )
-"""What changes something on the node."""
+"""An action that changes the state of the node."""
 
 Action = RuntimeAction | EmitEvent | Wait

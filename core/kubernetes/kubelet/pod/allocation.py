@@ -1,6 +1,6 @@
-"""The resources that the kubelet has allocated to a Pod, which differ from its spec while a resize is pending. Pure.
+"""The resources that the kubelet has allocated to a Pod, which differ from its spec while a resize is pending.
 
-Reference: kubelet `allocation/allocation_manager.go`.
+Upstream: kubelet `allocation/allocation_manager.go`.
 """
 
 from core.kubernetes.runtime.disk import Disk
@@ -49,7 +49,7 @@ def as_allocated(pod: Obj, disk: Disk) -> Obj:
 
 
 def _reported(pod: Obj) -> Resources:
-    """The status is the only record for a Pod without a sandbox, or with one from an earlier release."""
+    """Return the resources in a Pod's status, which stand in for the allocation if no sandbox has recorded it."""
     status = pod.get("status") or {}
     containers = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
     reported = {each["name"]: each.get("resources") or {} for each in containers}
@@ -59,7 +59,7 @@ def _reported(pod: Obj) -> Resources:
 
 
 def _pod_level(spec: Obj, totals: Obj) -> Obj:
-    """The totals in the status include the overhead, and resources that only containers specify."""
+    """Derive the Pod-level resources from the status totals, without overhead and container-only resources."""
     overhead = amounts(spec.get("overhead"))
     found = {}
     for side in ("limits", "requests"):

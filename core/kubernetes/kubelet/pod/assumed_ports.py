@@ -1,4 +1,4 @@
-"""The ports on which a container's server listens if its image does not say. Pure."""
+"""Infers the ports on which a simulated container listens if the simulator does not know them from its image."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -55,7 +55,7 @@ def _declared(container: Obj) -> Iterator[int]:
 
 
 def _has_unread_settings(pod: Obj, container: Obj) -> bool:
-    """Packaged software often serves its health checks on a port that its manifest does not declare."""
+    """Return whether command-line flags or Helm labels suggest that a container listens on undeclared ports."""
     words = (*(container.get("command") or ()), *(container.get("args") or ()))
     return any(word.startswith("-") and len(word) > 2 for word in words) or not CHART_LABELS.isdisjoint(labels_of(pod))
 

@@ -1,4 +1,4 @@
-"""The notices for a new container that starts, or passes a probe, only because of an assumption or a leniency. Pure."""
+"""Builds the NotSimulated warnings for a container that works only because the simulator guesses or skips a check."""
 
 from collections.abc import Iterator
 
@@ -29,7 +29,7 @@ UNDECLARED_PORT = (
 
 
 def assumptions(sync: SyncContext, info: ContainerInfo, config: Config) -> Iterator[str]:
-    """Yield the message of each Event."""
+    """Yield an Event message for each guess or skipped check of the simulator that a new container depends on."""
     image = container_image(config)
     probed = [] if "ports" in image.application else undeclared_probe_ports(info.spec, config.env)
     yield from (UNDECLARED_PORT.format(port=port, image=config.image) for port in probed if port in config.ports)

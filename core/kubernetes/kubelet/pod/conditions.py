@@ -1,4 +1,7 @@
-"""A pod's conditions: one row each, from how its containers stand. Reference: kubelet `status/generate.go`."""
+"""Generates a Pod's conditions from the states of its containers.
+
+Upstream: `pkg/kubelet/status/generate.go`.
+"""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -23,7 +26,7 @@ Explanation = tuple[str, str] | None
 
 @dataclass(frozen=True, slots=True)
 class ConditionInputs:
-    """What the conditions are told from. `gates`: a message for each readiness gate that is closed."""
+    """The inputs for a Pod's conditions. `gates` has a message for each readiness gate that is not satisfied."""
 
     phase: str
     containers: Sequence[ContainerFacts]
@@ -73,7 +76,7 @@ CONDITIONS: dict[str, Callable[[ConditionInputs], tuple[bool, Explanation]]] = {
 def conditions_of(
     pod: Obj, phase: str, containers: Sequence[ContainerFacts], stamp: str, *, has_sandbox: bool = True
 ) -> list[Obj]:
-    """All conditions, those of others first. `stamp`: when those that turn now did so."""
+    """Return a Pod's conditions, with those of other components first. `stamp` is the time of new transitions."""
     known = {condition["type"]: condition for condition in (pod.get("status") or {}).get("conditions") or ()}
     wanted = [gate["conditionType"] for gate in pod["spec"].get("readinessGates") or ()]
     gates = [_gate_message(gate, known.get(gate)) for gate in wanted if known.get(gate, {}).get("status") != "True"]
@@ -97,6 +100,6 @@ def _gate_message(gate: str, condition: Obj | None) -> str:
 
 
 def _has_unknown_image(info: ContainerInfo) -> bool:
-    """A debug container does not make its Pod a stand-in."""
+    """Return whether a container runs an image that the simulator does not know. Ephemeral containers never count."""
     record = None if info.kind is Kind.EPHEMERAL else info.record
     return record is not None and not container_image(record.config).known

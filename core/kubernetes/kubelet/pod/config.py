@@ -1,6 +1,6 @@
-"""A container as the runtime is asked for it: from the pod's spec, its image and what they refer to, to a `Config`. Pure.
+"""Builds the `Config` that the runtime needs to create a container, from the Pod's spec and the image.
 
-Reference: kubelet `kuberuntime_container.go` (generateContainerConfig), `kubelet_pods.go` (makeMounts).
+Upstream: kubelet `kuberuntime_container.go` (generateContainerConfig), `kubelet_pods.go` (makeMounts).
 """
 
 from dataclasses import replace
@@ -31,7 +31,7 @@ NO_TARGET = "unable to find target container {name}"
 
 
 def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
-    """The container as it is asked for now. Raises Refused; the image must be one that exists."""
+    """Return the runtime configuration for a new container whose image was pulled. Raises Refused."""
     pod, spec = sync.pod, info.spec
     try:
         description = find_description(spec["image"], sync.find, sync.find_shared)
@@ -93,7 +93,7 @@ def _working_directory(sync: SyncContext, path: str) -> str:
 
 
 def _resolv_conf(sync: SyncContext) -> str:
-    """The file belongs to the sandbox, so a container that restarts gets the same one."""
+    """Return the Pod's `/etc/resolv.conf`. It belongs to the sandbox, so a restarted container gets the same one."""
     for info in sync.containers:
         if info.record is not None and sync.is_current(info.record) and info.record.config.resolv_conf:
             return info.record.config.resolv_conf
@@ -101,7 +101,7 @@ def _resolv_conf(sync: SyncContext) -> str:
 
 
 def updated_config(config: Config, sync: SyncContext, info: ContainerInfo) -> Config:
-    """`config` with what may change while the process runs as the pod has it now."""
+    """Return `config` with the Pod's current resources and simulation settings, or the same object if they match."""
     wanted = _mutable_fields(sync, info, container_image(config))
     if resize_error(sync):
         wanted = {"settings": wanted["settings"]}
@@ -110,7 +110,7 @@ def updated_config(config: Config, sync: SyncContext, info: ContainerInfo) -> Co
 
 
 def _completes(sync: SyncContext, info: ContainerInfo) -> bool:
-    """Whether an end is expected of the container."""
+    """Return whether the container is expected to run to completion, as an init container is."""
     if info.kind is Kind.EPHEMERAL:
         return not info.spec.get("stdin", False)
     return info.kind is Kind.INIT or (info.kind is Kind.MAIN and restart_policy(sync, info) != "Always")
@@ -121,7 +121,7 @@ def _belongs_to_job(pod: Obj) -> bool:
 
 
 def _mutable_fields(sync: SyncContext, info: ContainerInfo, image: Image) -> dict[str, Any]:
-    """What may change while the process runs, under the names of `Config`."""
+    """Return the desired values of the `Config` fields that can change while the container runs."""
     limits = limits_for(sync.pod["spec"], info.spec)
     return {
         "cpu_request": limits.cpu_request,

@@ -1,4 +1,4 @@
-"""How each container of a pod stands at a moment. Phase, conditions and the containers' statuses are made of it."""
+"""Collects the state of each container, from which the Pod's phase, conditions and container statuses are derived."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from core.kubernetes.runtime.records import State
 
 @dataclass(frozen=True, slots=True)
 class ContainerFacts:
-    """`state`: of its newest attempt. `waiting`: reason and message, if nothing runs because something is in the way."""
+    """A container's runtime state and probe results. `waiting` has the reason and message if it cannot start."""
 
     info: ContainerInfo
     state: State | None
@@ -22,12 +22,12 @@ class ContainerFacts:
 
     @property
     def has_succeeded(self) -> bool:
-        """Whether its newest attempt has ended well."""
+        """Whether the container's latest instance has exited with code 0."""
         return self.state is State.EXITED and self.info.record is not None and self.info.record.code == 0
 
 
 def container_facts(sync: SyncContext, waits: Iterable[Action]) -> list[ContainerFacts]:
-    """Of all containers, in the order of the spec; `waits` is what is left of the plan."""
+    """Return the state of each of the Pod's containers, with the waiting reasons from the planned `waits`."""
     waiting = {wait.container: (wait.reason, wait.message) for wait in waits if isinstance(wait, Wait) and wait.reason}
     found = []
     for info in sync.containers:
@@ -38,10 +38,10 @@ def container_facts(sync: SyncContext, waits: Iterable[Action]) -> list[Containe
 
 
 def mains_of(containers: Iterable[ContainerFacts]) -> list[ContainerFacts]:
-    """The containers that the pod is there for."""
+    """Return only the main containers, which are those in `spec.containers`."""
     return [facts for facts in containers if facts.info.kind is Kind.MAIN]
 
 
 def inits_of(containers: Iterable[ContainerFacts]) -> list[ContainerFacts]:
-    """Init containers and sidecars."""
+    """Return only the init containers, including sidecars."""
     return [facts for facts in containers if facts.info.kind in (Kind.INIT, Kind.SIDECAR)]

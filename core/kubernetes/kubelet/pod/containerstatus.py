@@ -1,6 +1,6 @@
 """The status of one container, as the real kubelet writes it.
 
-Reference: kubelet `kubelet_pods.go` (convertToAPIContainerStatuses).
+Upstream: kubelet `kubelet_pods.go` (convertToAPIContainerStatuses).
 """
 
 from core.kubernetes.kubelet.pod.container_facts import ContainerFacts
@@ -15,7 +15,7 @@ WAS_RUNNING = "The container could not be located when the pod was deleted.  The
 
 
 def container_status(facts: ContainerFacts, *, has_inits: bool = False) -> Obj:
-    """`has_inits`: the pod has init containers, so every container that has not started waits as PodInitializing."""
+    """Return a container's ContainerStatus. With `has_inits`, the default waiting reason is PodInitializing."""
     info, record = facts.info, facts.info.record
     spec, is_ephemeral = info.spec, info.kind is Kind.EPHEMERAL
     status: Obj = {"name": info.name}
@@ -51,7 +51,7 @@ def unknown_status(status: Obj, image: str) -> Obj:
 
 
 def _states(facts: ContainerFacts, default_reason: str) -> tuple[Obj, Obj]:
-    """The present state, and the last one before it that was an end."""
+    """Return the `state` and the `lastState` for a container's status."""
     record, previous = facts.info.record, facts.info.previous
     last = _terminated(previous) if previous else {}
     if record is None:

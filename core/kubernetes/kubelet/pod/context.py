@@ -1,4 +1,4 @@
-"""One look at a pod: its spec, what the node has of it, and the moment. A value; everything else follows from it."""
+"""The input of one pass of a Pod sync: the Pod, its sandbox and containers in the runtime, and the time."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
@@ -16,21 +16,21 @@ from core.lib.kube.pods import grace_period, is_sidecar, runtime_uid
 from core.lib.kube.wellknown import NODE_RESOLV_CONF
 
 Find = Callable[[str, str], Obj | None]
-"""(resource, name) → the object in the pod's namespace, or in none if that is where its kind lives."""
+"""(resource, name) → the object in the Pod's namespace, or in none if that is where its kind lives."""
 
 
 class Kind(StrEnum):
-    """What a container is in its pod; the value is the list of the spec that it is in."""
+    """The role of a container in its Pod: init, sidecar, main or ephemeral."""
 
     INIT = "initContainers"
     SIDECAR = "initContainers, restartPolicy Always"
     MAIN = "containers"
-    EPHEMERAL = "ephemeralContainers"  # added to a running pod to look around in it; it counts for nothing
+    EPHEMERAL = "ephemeralContainers"  # for debugging; affects neither the Pod's phase nor its readiness
 
 
 @dataclass(frozen=True, slots=True)
 class ContainerInfo:
-    """One container of the spec, with its newest attempt on the node and the one before."""
+    """A container's spec, with the runtime's records of its latest instance (`record`) and the previous one."""
 
     spec: Obj
     kind: Kind
@@ -39,35 +39,36 @@ class ContainerInfo:
 
     @property
     def name(self) -> str:
-        """Its own in the pod."""
+        """The container's name in the Pod's spec."""
         name: str = self.spec["name"]
         return name
 
     @property
     def path(self) -> str:
-        """As Events name it: `spec.containers{web}`."""
+        """The container's field path for Events, such as `spec.containers{web}`."""
         return f"spec.{self.kind.partition(',')[0]}{{{self.name}}}"
 
     def state(self, now: float) -> State | None:
-        """Of its newest attempt; None before there is one."""
+        """Return the runtime state of the container's latest instance, or None if it was never created."""
         return None if self.record is None else self.record.state(now)
 
     def runs(self, now: float) -> bool:
-        """Whether it has a process, or one that is about to be."""
+        """Return whether the container has been created and has not exited."""
         return self.state(now) in (State.CREATED, State.RUNNING)
 
 
 @dataclass(slots=True)  # read-only, but not frozen: each sync builds several, which would take five times as long
 class SyncContext:
-    """What the rules go by.
+    """A read-only snapshot of a Pod and its state on the node, from which the kubelet plans its next actions.
 
-    slots        in the order of the spec: init containers and sidecars, containers, ephemeral containers
-    images       the node's, by full name;  said  by topic, what was told of the pod already
-    content      of a volume, by its key: what is in it now; None: nobody knows
-    tokens       of service accounts that are to lie in volumes, by `volume/path`
-    has_room     whether the cluster can store that many more bytes of files
-    find, services   what the pod may refer to, of the API server's objects; asked only if it does
-    find_shared  reads the namespace that holds the cluster's image descriptions
+    containers    init containers and sidecars, then main containers, then ephemeral containers
+    images        the node's images, by full name
+    said          the Events that were already recorded for the Pod, by deduplication key
+    find          looks up an API object that the Pod refers to
+    content       returns a volume's files by its key, or None if they are unknown
+    tokens        the ServiceAccount tokens for projected volumes, by `volume/path`
+    has_room      returns whether the cluster can store that many more bytes of files
+    find_shared   reads the namespace that holds the cluster's image descriptions
     """
 
     pod: Obj
@@ -90,17 +91,17 @@ class SyncContext:
 
     @property
     def uid(self) -> str:
-        """The pod's: a namesake is another pod."""
+        """The UID under which the runtime knows the Pod. For a mirror Pod, it is that of the static Pod."""
         return runtime_uid(self.pod)
 
     @property
     def key(self) -> str:
-        """The pod's `namespace/name`."""
+        """The Pod's `namespace/name`."""
         return str(key_of(self.pod))
 
     @property
     def grace(self) -> float:
-        """Seconds the spec gives its containers to end."""
+        """The Pod's `terminationGracePeriodSeconds`."""
         return float(grace_period(self.pod["spec"]))
 
     @property
@@ -109,19 +110,19 @@ class SyncContext:
         return None if self.sandbox is None else self.sandbox.applied
 
     def of(self, *kinds: Kind) -> list[ContainerInfo]:
-        """The slots of these kinds, in the order of the spec."""
+        """Return the Pod's containers of the given kinds, in the order of the spec."""
         return [info for info in self.containers if info.kind in kinds]
 
     def container(self, name: str) -> ContainerInfo:
-        """The container of this name."""
+        """Return the Pod's container with this name."""
         return next(info for info in self.containers if info.name == name)
 
     def has_event(self, topic: str, at: float) -> bool:
-        """Whether a happening of this kind at `at`, or a later one, was told."""
+        """Return whether an Event with the deduplication key `topic` was recorded for the time `at` or later."""
         return topic in self.said and self.said[topic].at >= at
 
     def is_current(self, container: Container) -> bool:
-        """Whether it lives in the pod's present sandbox."""
+        """Return whether a container instance belongs to the Pod's current sandbox."""
         return self.sandbox is not None and container.sandbox_id == self.sandbox.id
 
 
@@ -137,7 +138,7 @@ def sync_context(
     has_room: Callable[[int], bool] = lambda size: True,
     find_shared: Find = nothing_found,
 ) -> SyncContext:
-    """`said`: what was told before there was a sandbox to note it on."""
+    """Build a Pod's `SyncContext` from the node's disk. `said` has the Events recorded before it had a sandbox."""
     uid, key, spec = runtime_uid(pod), str(key_of(pod)), pod["spec"]
     sandbox: Sandbox | None = None
     for each in disk.sandboxes.of_pod(key):
@@ -175,7 +176,7 @@ def sync_context(
 
 
 def restart_policy(sync: SyncContext, info: ContainerInfo) -> str:
-    """The restart policy that holds for a container: Always, OnFailure, Never."""
+    """Return a container's effective restart policy: Always, OnFailure or Never."""
     if "restartPolicy" in info.spec:
         return str(info.spec["restartPolicy"])
     of_pod: str = sync.pod["spec"].get("restartPolicy", "Always")

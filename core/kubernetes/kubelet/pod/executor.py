@@ -1,7 +1,7 @@
-"""Doing what was planned: the one place that calls the container runtime and says Events for a pod.
+"""Executes the planned actions of a Pod sync, by calling the container runtime and recording Events.
 
-Each action is done on the records as they are now, since a plan may have several. What must outlive the kubelet (pulls,
-what was told) is noted on the pod's sandbox.
+Each action reads the runtime's current records, because an earlier action may have changed them. Image pulls and
+recorded Events are stored on the Pod's sandbox, so they survive a restart of the kubelet.
 """
 
 from collections.abc import Mapping
@@ -39,7 +39,7 @@ from core.kubernetes.runtime.tasks import START_ERROR
 
 
 class Executor:
-    """The hands of one kubelet."""
+    """Executes the actions of Pod syncs on one node's container runtime."""
 
     def __init__(self, runtime: Runtime, addresses: IPAllocator, events: Recorder) -> None:
         self.runtime = runtime
@@ -47,10 +47,10 @@ class Executor:
         self.addresses = addresses
         self.events = events
         self._early_events: dict[str, tuple[str, Mapping[str, Said]]] = {}
-        """By pod, its uid and what was told while it had no sandbox to note it on. Lost with the process, and told again."""
+        """The UID and the recorded Events of each Pod without a sandbox. After a restart, these Events repeat."""
 
     def execute(self, sync: SyncContext, action: Action) -> None:
-        """Do one action of a plan that was made from `sync`."""
+        """Execute one action that was planned from the snapshot `sync`."""
         now = sync.now
         match action:
             case EmitEvent():
@@ -84,7 +84,7 @@ class Executor:
                 assert_never(action)
 
     def mark_reported(self, sync: SyncContext) -> None:
-        """The pod's status is written from this look: the ends in it are known from now on."""
+        """Mark a Pod's exited containers as reported in its status, and remove them if the Pod was evicted."""
         for info in sync.containers:
             if info.record is not None and not info.record.reported and info.state(sync.now) is State.EXITED:
                 self.disk.containers.put(replace(info.record, reported=True))
@@ -94,16 +94,16 @@ class Executor:
                     self.disk.containers.put(replace(container, is_removed=True))
 
     def early_events(self, key: str, uid: str) -> Mapping[str, Said]:
-        """What was told of this very pod before it had a sandbox."""
+        """Return the Events that were recorded for a Pod before it had a sandbox, by deduplication key."""
         known, said = self._early_events.get(key, ("", {}))
         return said if known == uid else {}
 
     def forget(self, key: str) -> None:
-        """The pod has a sandbox now, or is gone."""
+        """Drop a Pod's in-memory Event history, because it now has a sandbox or was deleted."""
         self._early_events.pop(key, None)
 
     def stop_sandbox(self, sandbox: Sandbox, now: float) -> None:
-        """Take a pod's network down, and give its address back."""
+        """Stop a Pod's sandbox, and release its IP address."""
         self.addresses.release(sandbox.ip)
         self.runtime.stop_pod_sandbox(sandbox, now)
 
@@ -121,7 +121,7 @@ class Executor:
             self.disk.sandboxes.put(replace(self._sandbox(sync), said=said))
 
     def _create_sandbox(self, sync: SyncContext) -> None:
-        """Of the containers in a sandbox that is dead only the latest attempts are kept: they are the pod's past."""
+        """Create a Pod's sandbox. Remove any stopped one, and keep only the latest instance of each of its containers."""
         dead = sync.sandbox
         self.forget(sync.key)
         ip = self.addresses.take(sync.pod)
@@ -133,7 +133,7 @@ class Executor:
             self.runtime.remove_pod_sandbox(dead)
 
     def _pull(self, sync: SyncContext, action: PullImage) -> None:
-        """Begin a pull; how it goes is noted on the sandbox."""
+        """Start an image pull, and record its completion time or its error on the Pod's sandbox."""
         sandbox, now = self._sandbox(sync), sync.now
         resolved_at = now + self.runtime.latencies.resolve
         try:
@@ -147,12 +147,12 @@ class Executor:
             before = sandbox.pulls.get(action.container)
             failures = before.failures + 1 if before is not None and before.image == action.image else 1
             if error.reason == INVALID_IMAGE_NAME:
-                resolved_at = now  # nobody was asked
+                resolved_at = now  # the registry was not contacted
             pull = Pull(action.image, now, resolved_at, failures, error.reason, error.message)
         self.disk.sandboxes.put(replace(sandbox, pulls={**sandbox.pulls, action.container: pull}))
 
     def _create_container(self, sync: SyncContext, action: CreateContainer) -> None:
-        """Of the dead attempts only the latest is kept; the pull is the past, and so is what was told of the older ones."""
+        """Create a container, keep only its latest dead instance, and clear its pull and Event history."""
         sandbox, info = self._sandbox(sync), sync.container(action.container)
         self.runtime.create_container(
             sandbox, action.container, action.config, sync.now, attempt=action.attempt, backoff=action.backoff
@@ -186,11 +186,11 @@ class Executor:
             self.runtime.stop_container(container, sync.now, action.kill_after, signal)
 
     def _sandbox(self, sync: SyncContext) -> Sandbox:
-        """The pod's sandbox as it is now."""
+        """Return the current record of the Pod's sandbox, which may be newer than the one in `sync`."""
         assert sync.sandbox is not None
         return self.disk.sandboxes.records[sync.sandbox.id]
 
     def _container(self, sync: SyncContext, name: str) -> Container:
-        """The newest attempt of a container as it is now."""
+        """Return the current record of the latest instance of the container `name`."""
         attempts = [each for each in self.disk.containers.of_pod(sync.key) if each.name == name]
         return next(each for each in reversed(attempts) if each.pod_uid == sync.uid)

@@ -16,7 +16,7 @@ UNKNOWN = "cluster-viz: the files of the image {image} are unknown; build or des
 
 
 def pull_volumes(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[Action]:
-    """Yield nothing once the images that a container mounts are on the node."""
+    """Yield the actions that pull a container's image volumes, or nothing once they are all on the node."""
     mounted = {each["name"] for each in info.spec.get("volumeMounts") or ()}
     for volume in sync.pod["spec"].get("volumes") or ():
         if IMAGE not in volume or volume["name"] not in mounted:
@@ -48,5 +48,5 @@ def image_mount(sync: SyncContext, volume: Obj, path: str) -> VolumeMount:
 
 
 def _about(action: Action, container: str) -> Action:
-    """Events and the status name the container that waits for the volume."""
+    """Attribute an image volume's Event or wait to the container that mounts the volume."""
     return replace(action, container=container) if isinstance(action, EmitEvent | Wait) and action.container else action

@@ -1,6 +1,6 @@
-"""Turns a container's `volumeMounts` and `volumeDevices` into the mounts of its config. Pure.
+"""Turns a container's `volumeMounts` and `volumeDevices` into the mounts of its config.
 
-Reference: kubelet `kubelet_pods.go` (makeMounts), `volume/{emptydir,hostpath,local,nfs}`.
+Upstream: kubelet `kubelet_pods.go` (makeMounts), `volume/{emptydir,hostpath,local,nfs}`.
 """
 
 from collections.abc import Mapping
@@ -84,7 +84,7 @@ def mounts_of(sync: SyncContext, container: Obj, variables: Mapping[str, str]) -
 
 
 def why_unmountable(sync: SyncContext, volume: Obj) -> str:
-    """Return why the node cannot provide a volume that the kubelet does not write itself, or nothing."""
+    """Return why the node cannot mount a volume, such as a failed hostPath check, or else an empty string."""
     source, medium = _source(sync, volume), (volume.get(EMPTY_DIR) or {}).get("medium")
     if medium and medium != MEMORY and not medium.startswith("HugePages"):
         return f'unknown storage medium "{medium}"'
@@ -162,7 +162,7 @@ def _writable(sync: SyncContext, source: Obj, name: str, path: str) -> VolumeMou
 
 
 def _memory_for(sync: SyncContext, empty_dir: Obj) -> int:
-    """Return the smallest of the volume's limit, the Pod's and the node's (calculateEmptyDirMemorySize)."""
+    """Return the size of a memory-backed emptyDir: the smallest of its own, the Pod's and the node's limit."""
     limits = [
         whole(allocatable(capacity(sync.node), sync.settings)["memory"]),
         whole(empty_dir.get("sizeLimit") or "0"),

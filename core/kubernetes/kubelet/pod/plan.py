@@ -1,8 +1,9 @@
-"""What is next for a pod: the rules, asked in the order of its life, until one has something to do.
+"""Computes the kubelet's next actions for a Pod, by applying the rules in the order of the Pod's lifecycle.
 
-A plan is what can be done now, or, when that is nothing, what is waited for. Doing a step changes what the next one needs
-(one container's image may be the next one's as well), so a plan goes no further than one container: then it is time for
-another look. So reading it is harmless, at any moment and by anybody: the page shows it (`next_action`).
+A plan has actions for at most one container's start, because each step can change what the next one needs, such as a
+shared image. Planning has no side effects, so the dashboard uses it to show the next action.
+
+Upstream: `computePodActions` in `pkg/kubelet/kuberuntime`.
 """
 
 from collections.abc import Callable, Iterator
@@ -25,7 +26,7 @@ from core.lib.language import noted
 
 
 def plan(sync: SyncContext) -> list[Action]:
-    """The next actions; only Waits if there is nothing to be done now."""
+    """Return the kubelet's next actions for a Pod. They are all `Wait` if nothing can be done now."""
     if events := [*notices(sync), *interrupted_hooks(sync)]:
         return events
     end = termination_of(sync)
@@ -53,12 +54,12 @@ def plan(sync: SyncContext) -> list[Action]:
 
 
 def has_work(actions: list[Action]) -> bool:
-    """Whether anything of it can be done now."""
+    """Return whether any action can be executed now, which means that it is not a `Wait`."""
     return any(not isinstance(action, Wait) for action in actions)
 
 
 def next_action(sync: SyncContext) -> RuntimeAction | Wait | None:
-    """What is done first, or, if there is nothing to do, what is waited for first; None when all is as the spec wants it."""
+    """Return a Pod's next runtime action, or else its earliest wait, or None if it is in its desired state."""
     return min(
         (action for action in plan(sync) if not isinstance(action, EmitEvent)),
         key=lambda action: (action.until or inf) if isinstance(action, Wait) else 0.0,
@@ -67,14 +68,14 @@ def next_action(sync: SyncContext) -> RuntimeAction | Wait | None:
 
 
 def _rule_of(sync: SyncContext, info: ContainerInfo) -> Callable[[SyncContext, ContainerInfo], Iterator[Action]]:
-    """By how far the container's newest attempt has come."""
+    """Return the function that plans a container's actions, depending on whether it is new, exited or running."""
     if info.record is None:
         return create
     return restart if info.state(sync.now) is State.EXITED else sync_running
 
 
 def _terminate(sync: SyncContext, end: Termination) -> Iterator[Action]:
-    """Stop what runs, then take the sandbox down."""
+    """Yield the actions that terminate a Pod: stop its containers, and then its sandbox."""
     if end.failure is not None and not sync.has_event(end.failure[0], 0.0):
         yield EmitEvent("Normal", *end.failure, topic=end.failure[0])
     stopping = list(stop_all(sync, end.grace, end.why))

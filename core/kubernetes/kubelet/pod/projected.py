@@ -1,9 +1,9 @@
-"""Volumes whose files the kubelet writes itself: keys of ConfigMaps and Secrets, fields of the pod, tokens. Pure.
+"""Builds the files of ConfigMap, Secret, downward API and projected volumes.
 
-All files of a volume are written into a new folder, and then one link is turned to it (`..data`): a process finds the old
-files or the new ones, never some of both. The service account's volume, which every Pod has, is not written: its files are
-generated when they are read. Reference: kubelet `volume/{configmap,secret,projected,downwardapi}`,
-`volume/util/atomic_writer.go`.
+The kubelet writes all files into a new directory, and then points the link `..data` at it, so an update is atomic.
+
+Upstream: `pkg/volume/{configmap,secret,projected,downwardapi}` and `pkg/volume/util/atomic_writer.go`. Ours does not
+write the service account's volume, which every Pod has, but generates its files when they are read.
 """
 
 import base64
@@ -33,21 +33,21 @@ DATA = "..data"
 """The link to the directory that has the current files."""
 ACCOUNT_PREFIX = "kube-api-access-"
 ON_DISK = ("configMap",)
-"""The others are kept in memory."""
+"""The volume types that are stored on disk. The others use tmpfs."""
 RESOURCES = {"configMap": ("configmaps", "name"), "secret": ("secrets", "secretName")}
 """Kind of volume → resource, and the field that names the object; a projected source has it in `name`."""
 TOKEN = "serviceAccountToken"
 DEFAULT_MODE, OWNER_ONLY = 0o644, 0o600
-RENEWED = 0.8  # of its life a token is old enough for a new one
+RENEWED = 0.8  # the fraction of a token's lifetime after which it is renewed
 
 Files = dict[str, Inode]
-"""By their relative paths in the volume, without times."""
+"""A volume's files by relative path, without modification times."""
 Payload = dict[str, tuple[str, int | None]]
-"""The content of each file, and the mode that is asked for it alone."""
+"""The content of each file, and its own mode if it has one."""
 
 
 class Source(NamedTuple):
-    """One source of a volume: its kind, what the pod says of it, and the object it is of, if there is one."""
+    """One source of a volume's files: its type, its entry in the Pod's spec, and any ConfigMap or Secret that it names."""
 
     kind: str
     asked: Mapping[str, Any]
@@ -56,7 +56,7 @@ class Source(NamedTuple):
 
 
 def sources_of(volume: Obj) -> Iterator[Source]:
-    """Of a volume that the kubelet writes; none of any other."""
+    """Yield the sources of a ConfigMap, Secret, downward API or projected volume, and nothing for other types."""
     for kind in PROJECTIONS[:-1]:
         if kind in volume:
             yield _source(kind, volume[kind], RESOURCES.get(kind, ("", ""))[1])
@@ -65,12 +65,12 @@ def sources_of(volume: Obj) -> Iterator[Source]:
 
 
 def kind_of(volume: Obj) -> str:
-    """Return the kind of a volume that the kubelet writes, or nothing."""
+    """Return a volume's type if the kubelet writes its files, such as `configMap`, or else an empty string."""
     return next((kind for kind in PROJECTIONS if kind in volume), "")
 
 
 def is_service_account(volume: Obj) -> bool:
-    """Return whether this is the volume that admission adds, or a copy of it."""
+    """Return whether this is the `kube-api-access-` volume that the ServiceAccount admission plugin adds."""
     if not volume["name"].startswith(ACCOUNT_PREFIX) or "projected" not in volume:
         return False
     return [kind for each in volume["projected"].get("sources") or () for kind in each] == [
@@ -97,19 +97,19 @@ def mounted_in(pod: Obj) -> list[Obj]:
 
 
 def projected_volumes(pod: Obj) -> list[Obj]:
-    """Return the volumes that the kubelet writes for a Pod."""
+    """Return a Pod's mounted ConfigMap, Secret, downward API and projected volumes, except the service account's."""
     return [volume for volume in mounted_in(pod) if kind_of(volume)]
 
 
 def key_in(uid: str, volume: Obj) -> str:
-    """Under which the volume's files are kept."""
+    """Return the key under which the node stores the files of a volume of the Pod `uid`."""
     return volume_key(uid, volume["name"], in_memory=set(ON_DISK).isdisjoint(volume))
 
 
 def files_of(
     pod: Obj, volume: Obj, find: Find, tokens: Mapping[str, str], settings: Settings = DEFAULT_SETTINGS
 ) -> Files | None:
-    """What belongs into the volume now; None while something is missing. `tokens`: by `volume/path`."""
+    """Return the files that a volume should contain, or None if a source is missing. `tokens` is keyed by `volume/path`."""
     files = Files()
     usual, group = volume[kind_of(volume)].get("defaultMode", DEFAULT_MODE), _group(pod)
     for source in sources_of(volume):
@@ -149,7 +149,7 @@ def data_folder(uid: str, now: float) -> str:
 
 
 def files_in(tree: Tree) -> Files | None:
-    """Return the files from which `atomic_layout` made a tree, or None if nothing was written yet."""
+    """Return the files behind a volume's `..data` link, or None if the volume has not been written yet."""
     if (link := tree.get(f"/{DATA}")) is None:
         return None
     folder = f"/{link.data}/"
@@ -161,7 +161,7 @@ def files_in(tree: Tree) -> Files | None:
 
 
 def can_change(find: Find, volume: Obj) -> bool:
-    """Whether any of its sources can ever be another: `immutable` ones cannot."""
+    """Return whether a volume's files can change, which is the case unless all its sources are `immutable`."""
     for source in sources_of(volume):
         found = find(source.resource, source.name) if source.resource else None
         if found is None or not found.get("immutable"):
@@ -170,13 +170,13 @@ def can_change(find: Find, volume: Obj) -> bool:
 
 
 def changed_at(sync: SyncContext, volume: Obj) -> float:
-    """When the newest change of its sources was, to the second."""
+    """Return when the Pod or one of the volume's ConfigMaps and Secrets last changed, to the second."""
     objects = [sync.find(source.resource, source.name) for source in sources_of(volume) if source.resource]
     return max(_written_at(each) for each in (sync.pod, *objects) if each is not None)
 
 
 def refers_to(pod: Obj) -> Iterator[tuple[str, str]]:
-    """(resource, `namespace/name`) of the ConfigMaps and Secrets that the Pod's volumes are made of."""
+    """Yield (resource, `namespace/name`) for each ConfigMap and Secret that the Pod's volumes use."""
     namespace = key_of(pod).namespace
     for volume in projected_volumes(pod):
         for source in sources_of(volume):
@@ -185,14 +185,14 @@ def refers_to(pod: Obj) -> Iterator[tuple[str, str]]:
 
 
 def renewed_at(token: str) -> float:
-    """When a new token is asked for in the place of this one (virtual time)."""
+    """Return the virtual time at which the kubelet renews a ServiceAccount token, at 80% of its lifetime."""
     body = token.split(".")[1]
     claims = json.loads(base64.urlsafe_b64decode(body + "=" * (-len(body) % 4)))
     return float(claims["iat"] + RENEWED * (claims["exp"] - claims["iat"]))
 
 
 def data_of(resource: str, found: Obj) -> dict[str, str]:
-    """The keys of a ConfigMap or a Secret as byte strings."""
+    """Return the decoded data of a ConfigMap or a Secret, by key."""
     encoded = found.get("data" if resource == "secrets" else "binaryData") or {}
     plain = {} if resource == "secrets" else found.get("data") or {}
     return {name: from_text(text) for name, text in plain.items()} | {
@@ -206,7 +206,7 @@ def _source(kind: str, asked: Mapping[str, Any], naming: str) -> Source:
 
 
 def _make_payload(source: Source, find: Find) -> Payload | None:
-    """All keys under their names, or those that are asked for, where they are asked for."""
+    """Return the files for the keys or `items` of a ConfigMap or Secret source, or None if a required one is missing."""
     found, optional = find(source.resource, source.name), bool(source.asked.get("optional"))
     if found is None:
         return {} if optional else None
@@ -219,7 +219,7 @@ def _make_payload(source: Source, find: Find) -> Payload | None:
 
 
 def _downward_files(pod: Obj, source: Source, settings: Settings) -> Payload | None:
-    """The files of a downward API source; None if one names a container that the pod does not have."""
+    """The files of a downward API source; None if one names a container that the Pod does not have."""
     try:
         return {
             item["path"]: (from_text(_field(pod, item, settings)), item.get("mode"))
@@ -230,7 +230,7 @@ def _downward_files(pod: Obj, source: Source, settings: Settings) -> Payload | N
 
 
 def _field(pod: Obj, item: Obj, settings: Settings) -> str:
-    """One file's text. Labels and annotations come a line each."""
+    """Return the content of one downward API file. Labels and annotations take one line each."""
     if "resourceFieldRef" in item:
         return resource_value(pod, {}, item["resourceFieldRef"], settings)
     path = item["fieldRef"]["fieldPath"]
@@ -260,7 +260,7 @@ def _only_user(pod: Obj) -> int | None:
 
 
 def _written_at(obj: Obj) -> float:
-    """When somebody changed more than its status."""
+    """Return when an object was last written, apart from subresources, according to its `managedFields`."""
     meta = obj["metadata"]
     entries = (each for each in meta.get("managedFields") or () if not each.get("subresource"))
     times = [each["time"] for each in entries if "time" in each]

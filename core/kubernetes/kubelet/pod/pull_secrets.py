@@ -1,6 +1,6 @@
-"""The registry logins in a Pod's `imagePullSecrets`. Pure.
+"""The registry logins in a Pod's `imagePullSecrets`.
 
-Reference: kubelet `kubelet_pods.go` (getPullSecretsForPod), and `credentialprovider/keyring.go`.
+Upstream: kubelet `kubelet_pods.go` (getPullSecretsForPod), and `credentialprovider/keyring.go`.
 """
 
 import base64

@@ -1,6 +1,6 @@
-"""Decides how the resources that were allocated in a resize reach the running containers. Pure.
+"""Decides how the resources that were allocated in a resize reach the running containers.
 
-Reference: kubelet `kuberuntime_manager.go` (computePodResizeAction, doPodResizeAction).
+Upstream: kubelet `kuberuntime_manager.go` (computePodResizeAction, doPodResizeAction).
 """
 
 from dataclasses import replace
@@ -64,7 +64,7 @@ def still_applied(sync: SyncContext) -> Resources | None:
 
 
 def _assumed_bytes(container: Container) -> float:
-    """An assumed figure shrinks with the limit, so it does not block a resize."""
+    """Return the part of a container's memory usage that is only an estimate, and so must not block a resize."""
     if container.task is None or not has_assumed_memory(container_image(container.config).application):
         return 0
     return sum(each.memory_mib for each in container.task.processes if RUNNING in each.state) * MIB

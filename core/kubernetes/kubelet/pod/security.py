@@ -1,6 +1,6 @@
-"""Turns a container's security context, and the profiles on its node, into the `Security` of its config. Pure.
+"""Turns a container's security context, and the profiles on its node, into the `Security` of its config.
 
-Reference: kubelet `kuberuntime/security_context.go`, containerd's CRI.
+Upstream: kubelet `kuberuntime/security_context.go`, containerd's CRI.
 """
 
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ STATUS_LISTS = ("initContainerStatuses", "containerStatuses", "ephemeralContaine
 
 
 def security_for(sync: SyncContext, container: Obj) -> Security | None:
-    """Return None for a container that has only defaults. Raises Refused."""
+    """Return a container's runtime security settings, or None if all are defaults. Raises Refused for a bad profile."""
     context = security_of(sync.pod, container)
     syscalls, files = _seccomp_profile(sync, container, context), _apparmor_profile(sync, container, context)
     security = Security(
@@ -78,7 +78,7 @@ def _seccomp_profile(sync: SyncContext, container: Obj, context: Obj) -> str:
 
 
 def _apparmor_profile(sync: SyncContext, container: Obj, context: Obj) -> apparmor.Profile:
-    """The deprecated annotation applies unless the container itself has the field."""
+    """Return a container's AppArmor profile. The deprecated annotation applies unless the container sets the field."""
     asked = context.get("appArmorProfile") or {}
     kind, name = asked.get("type", "").lower(), asked.get("localhostProfile", "")
     annotation = annotations_of(sync.pod).get(APPARMOR_ANNOTATION + container["name"])
@@ -98,7 +98,10 @@ def _apparmor_profile(sync: SyncContext, container: Obj, context: Obj) -> apparm
 
 
 def _node_files(sync: SyncContext, container: Obj) -> FileTree | None:
-    """A look for *Why?* has no files. It repeats the error that the kubelet has reported, if any."""
+    """Return the node's files, from which security profiles are loaded, or None if `sync` has no access to them.
+
+    The dashboard's *Why?* has no access. In that case, raise Refused if the status reports a CreateContainerError.
+    """
     if (content := sync.content(NODE + sync.node)) is not None:
         return FileTree(content.files)
     for status in (each for field in STATUS_LISTS for each in (sync.pod.get("status") or {}).get(field) or ()):

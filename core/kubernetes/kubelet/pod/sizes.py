@@ -1,4 +1,4 @@
-"""The resources of a whole Pod, in the forms that the kubelet needs. Pods of one template share the result."""
+"""Computes the total requests and limits of a Pod. Pods of one template share the cached result."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -15,7 +15,7 @@ TEXT_MAX = 2048  # bytes of JSON; the result for a larger spec is not cached
 
 
 class PodResources(NamedTuple):
-    """Shared, so read-only.
+    """The total requests and limits of a Pod. Instances are shared, so do not change them.
 
     requests    in the units that nodes count in: millicores, bytes and pieces
     resources   the Pod's `status.resources` (KEP-5419); empty if it asks for nothing
@@ -28,7 +28,7 @@ class PodResources(NamedTuple):
 
 
 def size_of(spec: Obj) -> PodResources:
-    """Return what a Pod with this spec requests and is limited to, all containers together."""
+    """Return the total requests and limits of a Pod spec."""
     containers, init_containers = (
         [(each.get("resources"), each.get("restartPolicy")) for each in spec.get(name) or ()]
         for name in ("containers", "initContainers")

@@ -1,7 +1,6 @@
-"""A pod's status, written as the real kubelet writes it: a pure function of a look at it and of what it waits for.
+"""Generates a Pod's status from its state on the node. Fields and conditions of other components are preserved.
 
-Reference: kubelet `kubelet_pods.go` (getPhase, convertStatusToAPIStatus). What others own in the status (conditions of the
-scheduler and of readiness gates, a nominated node) is kept.
+Upstream: `getPhase` and `convertStatusToAPIStatus` in `pkg/kubelet/kubelet_pods.go`.
 """
 
 from collections.abc import Iterable, Sequence
@@ -28,7 +27,7 @@ KEPT = ("nominatedNodeName", "resourceClaimStatuses")  # fields of others
 
 
 def pod_status(sync: SyncContext, waits: Iterable[Action] = (), end: Termination | None = None) -> Obj:
-    """The whole status. `waits`: what is left of the plan when nothing can be done any more; `end`: why the pod is over."""
+    """Return a Pod's complete status. `waits` gives the waiting reasons, and `end` is set once the Pod has terminated."""
     pod, old, stamp = sync.pod, sync.pod.get("status") or {}, timestamp(sync.now)
     failure = end.failure if end is not None else None
     every = container_facts(sync, waits)
@@ -38,9 +37,7 @@ def pod_status(sync: SyncContext, waits: Iterable[Action] = (), end: Termination
     phase = FAILED if failure else phase_of([*inits, *mains], done=end is not None)
     sandbox, host_ip = sync.sandbox, internal_ip(sync.node)
     has_sandbox = sandbox is not None and sandbox.is_ready(sync.now)
-    is_cut_short = (
-        end is not None and not failure and _is_pending(inits, mains)
-    )  # it fails after its conditions are set
+    is_cut_short = end is not None and not failure and _is_pending(inits, mains)  # keeps the conditions of Pending
     conditions = conditions_of(pod, PENDING if is_cut_short else phase, every, stamp, has_sandbox=has_sandbox)
     if sandbox is not None and sandbox.evicted is not None and sandbox.evicted.is_disruption:
         conditions = with_condition(conditions, disruption(stamp, BY_KUBELET, sandbox.evicted.message))
@@ -91,7 +88,10 @@ def _is_pending(inits: Sequence[ContainerFacts], mains: Sequence[ContainerFacts]
 
 
 def _final_status(sync: SyncContext, status: Obj) -> Obj:
-    """An evicted container that outlasts its grace period is removed before the kubelet has read its exit code."""
+    """Return a container's status in a terminated Pod, which is ContainerStatusUnknown if there is no exit code.
+
+    That applies if it was never created, or was removed after it outlasted the grace period of an eviction.
+    """
     info = sync.container(status["name"])
     record = info.record
     is_unknown = record is None or (record.kills_at is not None and record.code == SIGKILLED and loses_containers(sync))
@@ -99,7 +99,7 @@ def _final_status(sync: SyncContext, status: Obj) -> Obj:
 
 
 def rejected_status(pod: Obj, reason: str, message: str, now: float) -> Obj:
-    """The status of a pod that never ran here, and will not."""
+    """Return the Failed status of a Pod that the kubelet has rejected at admission."""
     old = pod.get("status") or {}
     return {
         "observedGeneration": pod["metadata"].get("generation", 1),
@@ -112,7 +112,7 @@ def rejected_status(pod: Obj, reason: str, message: str, now: float) -> Obj:
 
 
 def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
-    """getPhase of the real one: what the containers' states together amount to. `done`: none will run again."""
+    """Return a Pod's phase from the states of its containers. `done` means that none of them will run again."""
     waiting = running = stopped = succeeded = 0
     for each in every:
         if each.info.kind is Kind.INIT:

@@ -1,6 +1,7 @@
-"""Why a container is not created as its spec asks: users and paths that the node cannot or may not give. Pure.
+"""Checks a container's user, command and subpaths before the kubelet creates it.
 
-Reference: kubelet `kuberuntime/security_context.go` (verifyRunAsNonRoot), `kubelet_pods.go` (makeMounts), containerd's CRI.
+Upstream: kubelet `kuberuntime/security_context.go` (verifyRunAsNonRoot), `kubelet_pods.go` (makeMounts), containerd's
+CRI.
 """
 
 from collections.abc import Mapping
@@ -24,7 +25,7 @@ UPWARDS = "unable to provision SubPath `{path}`: must not contain '..'"
 
 
 class Refused(Exception):
-    """The container waits with `reason` until something changes; the message says what."""
+    """A container cannot be created. It waits with `reason`, such as CreateContainerConfigError, and this message."""
 
     def __init__(self, message: str, reason: str = CONFIG_ERROR) -> None:
         super().__init__(message)
@@ -32,12 +33,12 @@ class Refused(Exception):
 
 
 def security_of(pod: Obj, container: Obj) -> dict[str, Any]:
-    """The container's security context: its own over the pod's."""
+    """Return a container's effective security context, in which its own fields override the Pod's."""
     return {**(pod["spec"].get("securityContext") or {}), **(container.get("securityContext") or {})}
 
 
 def check_security(pod: Obj, container: Obj, image: Image) -> None:
-    """Raises Refused."""
+    """Raise Refused if a container has `runAsNonRoot`, and would run as root or as a non-numeric user."""
     _check_user(pod, container, image, security_of(pod, container))
 
 
@@ -50,7 +51,7 @@ def check_built_image(pod: Obj, container: Obj, image: Image) -> None:
 
 
 def check_paths(container: Obj, variables: Mapping[str, str]) -> None:
-    """Raises Refused for a `subPathExpr` of a mount that leads nowhere, or out of its volume."""
+    """Raise Refused if a mount's `subPathExpr` uses an unset variable, is absolute, or contains `..`."""
     for mount in container.get("volumeMounts") or ():
         expression = mount.get("subPathExpr", "")
         missing = [name for name in REFERENCE.findall(expression) if name and not variables.get(name)]
@@ -74,7 +75,7 @@ def _check_user(pod: Obj, container: Obj, image: Image, context: Mapping[str, An
         return
     user = image.user.partition(":")[0]
     if not image.known:
-        return  # nobody knows its user
+        return  # the user of an unknown image cannot be checked
     if user and not user.isdecimal():
         raise Refused(NOT_NUMERIC.format(user=user, **words))
     if int(user or 0) == 0:

@@ -21,7 +21,7 @@ NO_BOOTSTRAP = "cluster-viz: TLS bootstrapping is not simulated; use kubeadm joi
 
 
 class ApiServer(NamedTuple):
-    """What a kubeconfig has to match.
+    """The API server's addresses and credentials, against which a kubelet's kubeconfig is checked.
 
     addresses     each `host:port` at which the API is served
     authorities   returns the PEM files of the cluster's CA, as the control plane has them
@@ -34,7 +34,7 @@ class ApiServer(NamedTuple):
 
 
 class BadKubeconfig(OptionError):
-    """The kubelet exits. `cause` is what it logs first."""
+    """The kubelet cannot start because its kubeconfig is unusable. `cause` is an underlying error to log first."""
 
     def __init__(self, message: str, cause: str = "") -> None:
         super().__init__(message)
@@ -95,7 +95,10 @@ def _dial_error(url: str, addresses: Sequence[str]) -> str:
 
 
 def _tls_error(config: Kubeconfig, server: ApiServer) -> str:
-    """If the control plane has lost its CA file, there is nothing to compare with."""
+    """Return the TLS error if the kubeconfig does not trust the cluster's CA, or else an empty string.
+
+    If the control plane has lost its CA file, any CA passes.
+    """
     if not config.authority:
         return UNKNOWN_AUTHORITY
     real = [key for pem in server.authorities() for key in _keys(pem)]

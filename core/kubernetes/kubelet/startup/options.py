@@ -1,6 +1,6 @@
 """Reads the kubelet's flags and its KubeletConfiguration. A flag overrides the same setting in the file.
 
-`options.toml` declares both. Reference: kubelet `cmd/kubelet/app/options`, `kubeletconfig/configfiles`.
+`options.toml` declares both. Upstream: kubelet `cmd/kubelet/app/options`, `kubeletconfig/configfiles`.
 """
 
 from collections.abc import Sequence
@@ -23,12 +23,12 @@ DECLARATIONS = Path(__file__).with_suffix(".toml")
 
 
 class OptionError(ValueError):
-    """The kubelet cannot start with these options. The message is its own."""
+    """The kubelet cannot start with these options. The message matches that of the real kubelet."""
 
 
 @dataclass(slots=True)
 class Options:
-    """`values` are by their name in the file, or by their flag. `unused` names what was given and has no effect.
+    """The kubelet's merged flags and configuration file. `unused` lists the given settings that are not simulated.
 
     `strict_error` names the file's unknown fields, which the kubelet logs and ignores.
     """
@@ -49,7 +49,7 @@ class Options:
 
 @cache
 def all_settings() -> Declarations:
-    """Return the fields of the file, and the flags that have no field."""
+    """Return the declarations of all KubeletConfiguration fields, and of the flags without such a field."""
     tables = read_declarations(DECLARATIONS)
     return {**tables["file"], **tables["flags"]}
 

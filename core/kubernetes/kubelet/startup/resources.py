@@ -1,4 +1,4 @@
-"""Reads the kubelet's reserves and eviction thresholds. Reference: kubelet `eviction/helpers.go`."""
+"""Reads the kubelet's reserves and eviction thresholds. Upstream: kubelet `eviction/helpers.go`."""
 
 import re
 from collections.abc import Mapping

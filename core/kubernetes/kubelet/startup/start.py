@@ -1,4 +1,4 @@
-"""Starts the kubelet, or fails with the message of the real one. Reference: `cmd/kubelet/app/server.go`."""
+"""Starts the kubelet, or fails with the message of the real one. Upstream: `cmd/kubelet/app/server.go`."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -42,7 +42,7 @@ def start_kubelet(
     now: float,
     has_runtime: bool,
 ) -> Started:
-    """Return the node's settings with the kubelet's, and its first log lines. Raises StartFailed."""
+    """Load and validate the kubelet's configuration. Return the new settings and startup log, or raise StartFailed."""
     try:
         options = read_options(arguments, files)
         validate(options, files)

@@ -1,4 +1,4 @@
-"""Checks the ranges of the kubelet's settings, and the rules between them. Reference: `apis/config/validation`."""
+"""Checks the ranges of the kubelet's settings, and the rules between them. Upstream: `apis/config/validation`."""
 
 from collections.abc import Iterator
 from math import inf

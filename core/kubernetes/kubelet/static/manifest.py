@@ -1,6 +1,6 @@
-"""Turns a manifest file into the static Pod that a node runs. Pure.
+"""Turns a manifest file into the static Pod that a node runs.
 
-Reference: kubelet `config/common.go` (tryDecodeSinglePod, applyDefaults).
+Upstream: kubelet `config/common.go` (tryDecodeSinglePod, applyDefaults).
 """
 
 from collections.abc import Iterator

@@ -1,6 +1,6 @@
 """Mirror Pods: the read-only copies of static Pods in the API. Deleting one does not stop its containers.
 
-Reference: kubelet `pod/mirror_client.go`.
+Upstream: kubelet `pod/mirror_client.go`.
 """
 
 from collections.abc import Callable
@@ -46,7 +46,7 @@ class MirrorPods:
         return None
 
     def log_refusal(self, key: str, why: str) -> None:
-        """Log why a mirror Pod cannot be created, until there is no reason any more."""
+        """Repeatedly log why a mirror Pod cannot be created. An empty `why` stops the message."""
         lines = [klog("E", "kubelet.go:3221", "Failed creating a mirror pod", err=why, pod=key)] if why else []
         self.journal.repeat(self.now(), f"mirror {key}", lines, REFUSED_RETRY)
 

@@ -1,6 +1,6 @@
 """The static Pods of one node: what its manifests describe, and which version of each Pod is running.
 
-Reference: kubelet `config/file.go`. Simplified: a change takes effect at once. A real kubelet also lists the directory
+Upstream: kubelet `config/file.go`. Simplified: a change takes effect at once. A real kubelet also lists the directory
 every 20 seconds, and only then stops a Pod whose manifest has become invalid.
 """
 
@@ -23,7 +23,7 @@ TOO_MANY = f"cluster-viz: a node reads {MANIFESTS_MAX} manifests in the simulato
 
 
 class StaticPods:
-    """`running` has the Pods that the workers have taken up, each with its status, by `namespace/name`."""
+    """Tracks a node's static Pods by key: `wanted` has those in the manifests, and `running` those being run."""
 
     def __init__(self, files: NodeFiles, path: str, journal: UnitJournal, allows: Allows = allows_nothing) -> None:
         self.files, self.path, self.journal = files, path, journal
@@ -36,7 +36,7 @@ class StaticPods:
         return key in self.wanted or key in self.running
 
     def settles_in(self, now: float) -> float:
-        """Return how long to wait before a scan. A redirection empties a file first, which must not stop its Pod."""
+        """Return the seconds to delay a scan for a just-emptied manifest, which a shell redirection may still be writing."""
         waits = (
             file.mtime + SETTLE - now
             for _, file in manifests_in(self.files, self.path)
@@ -62,7 +62,7 @@ class StaticPods:
         return [key for key in before | self.wanted if before.get(key) != self.wanted.get(key)]
 
     def current(self, key: str, now: float, status: Obj | None = None) -> Obj | None:
-        """Return the Pod to work on. One whose manifest has changed or is gone terminates first.
+        """Return the version of a static Pod to sync. If its manifest has changed or is gone, that version terminates first.
 
         `status` is the last known status of the wanted Pod, for a kubelet that has just started.
         """

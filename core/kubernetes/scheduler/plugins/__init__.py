@@ -3,6 +3,8 @@
 The registry here lists the plugins of the default profile in the order in which they run, with the weights of the
 scoring plugins. To add a plugin, add a file and a row.
 
+Upstream: `pkg/scheduler/framework/plugins`. Ours take no arguments from a KubeSchedulerConfiguration.
+
 Start with: `nodename.py`.
 """
 
@@ -42,7 +44,7 @@ REGISTRY: dict[Callable[[Handle], Plugin], int] = {
     NodeVolumeLimits: 0,
     VolumeBinding: 0,
     VolumeZone: 0,
-    PodTopologySpread: 2,  # what the user asked for outweighs what is merely good
+    PodTopologySpread: 2,  # the user's preferences outweigh resource scores
     InterPodAffinity: 2,
     DynamicResources: 0,
     DefaultPreemption: 0,

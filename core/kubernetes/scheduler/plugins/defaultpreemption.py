@@ -1,10 +1,12 @@
-"""DefaultPreemption: when no node is left, find one where evicting pods of lower priority would make room.
+"""DefaultPreemption: finds a node on which a Pod would fit after Pods of lower priority are evicted.
 
-For each node that said "not now" (not "never"): take away all pods of lower priority; if the pod then fits, put them back
-one by one, the most important first, and keep back those without which it would not fit: these are the victims. Of the
-candidate nodes the one wins that breaks the fewest disruption budgets; then whose most important victim is the least
-important; then the lowest sum of priorities; then the fewest victims; then whose earliest-started most important victim
-started last.
+On each node with a resolvable rejection, the plugin removes all Pods of lower priority in a dry run. If the Pod then
+fits, it adds them back, highest priority first. Those that cannot be added back are the victims. It picks the node with
+the fewest PodDisruptionBudget violations, then the lowest top victim priority, the lowest sum of priorities, the fewest
+victims, and the latest start of the top victims.
+
+Upstream: `pkg/scheduler/framework/plugins/defaultpreemption`. Ours tries the nodes in order instead of from a random
+offset, and leaves the evictions to `scheduler.py`.
 """
 
 from collections import Counter
@@ -32,7 +34,7 @@ PRIORITY_OFFSET = 2**31  # makes priorities positive, so that a longer list of v
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A node on which the pod would fit without `victims`; `violations` of them are protected by a budget."""
+    """A node on which the Pod would fit without `victims`; `violations` of them are protected by a budget."""
 
     node: str
     victims: tuple[PodInfo, ...]  # the most important first
@@ -40,7 +42,7 @@ class Candidate:
 
     @property
     def rank(self) -> tuple[int, int, int, int]:
-        """The smaller, the less harm is done."""
+        """The sort key of this preemption candidate. The smallest key causes the least disruption."""
         return (
             self.violations,
             self.victims[0].priority,
@@ -50,7 +52,7 @@ class Candidate:
 
     @property
     def started(self) -> str:
-        """When the first of its most important victims started; timestamps order as text."""
+        """The earliest start timestamp among the victims with the highest priority."""
         most = self.victims[0].priority
         return min(_start_time(victim) for victim in self.victims if victim.priority == most)
 
@@ -61,7 +63,7 @@ def _start_time(pod: PodInfo) -> str:
 
 
 class DefaultPreemption(PostFilter):
-    """Answers a Nomination; the scheduler does the evicting."""
+    """The PostFilter plugin that selects a node and the Pods to preempt on it. The scheduler evicts them."""
 
     name = "DefaultPreemption"
     interests = (Interest(ASSIGNED_POD, Action.DELETE), Interest(NODE, Action.ADD))
@@ -70,7 +72,10 @@ class DefaultPreemption(PostFilter):
         self.handle = handle
 
     def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
-        """Ends when a tenth of the nodes, at least a hundred, would do: good enough is found sooner."""
+        """Return the best node for preemption with its victims, or a Status that explains why there is none.
+
+        The search stops when it has 100 candidates or 10% of the potential nodes, whichever is more.
+        """
         why_not = self._not_eligible(pod)
         if why_not:
             return Status(Code.UNSCHEDULABLE, (f"preemption: {why_not}",), self.name)
@@ -125,7 +130,7 @@ class DefaultPreemption(PostFilter):
         return Candidate(node.name, tuple(victims), violations) if victims else None
 
     def _fits(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> bool:
-        """As in a scheduling cycle, the Pod must fit both with and without the nominated Pods."""
+        """Return whether the Pod passes all filters on the node, both with and without the Pods nominated for it."""
         if nominated := self.handle.cache.nominated_ahead_of(pod, node):
             with self.handle.cache.including(nominated, node.name):
                 if self.handle.refilter(state, pod, node) is not None:
@@ -134,7 +139,7 @@ class DefaultPreemption(PostFilter):
 
 
 def _split_by_budgets(pods: Sequence[PodInfo], budgets: Sequence[Obj]) -> tuple[list[PodInfo], list[PodInfo]]:
-    """The pods whose eviction would break a PodDisruptionBudget, and the others."""
+    """Split Pods into those whose eviction would violate a PodDisruptionBudget, and the others."""
     left = [
         (
             budget,

@@ -1,7 +1,7 @@
-"""DynamicResources: devices that pods claim (DRA).
+"""DynamicResources: the part of Dynamic Resource Allocation (DRA) that shows in a FailedScheduling message.
 
-There are no device drivers in this cluster, so nothing offers a device and no claim is ever allocated: the plugin's only
-part is its word at the end of the message when a pod does not fit, which is the real one's for a pod without claims.
+Upstream: `pkg/scheduler/framework/plugins/dynamicresources`. Ours never allocates a ResourceClaim, because the
+simulated cluster has no device drivers. It only returns the upstream PostFilter message for a Pod without claims.
 """
 
 from collections.abc import Mapping
@@ -14,14 +14,14 @@ NO_CLAIMS = "no new claims to deallocate"
 
 
 class DynamicResources(PostFilter):
-    """Speaks last, and has always the same to say."""
+    """The PostFilter plugin that adds `no new claims to deallocate` to a FailedScheduling message."""
 
     name = "DynamicResources"
     NOTHING_TO_DO = Status(Code.UNSCHEDULABLE, (NO_CLAIMS,), name)
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def post_filter(self, state: CycleState, pod: PodInfo, verdicts: Mapping[str, Status]) -> PostFilterResult | Status:
-        """No claim could be taken from another pod."""
+        """Report that there is no ResourceClaim to deallocate."""
         return self.NOTHING_TO_DO

@@ -1,7 +1,10 @@
-"""ImageLocality: prefers nodes that have the pod's images, by size.
+"""ImageLocality: prefers nodes that already have the Pod's images.
 
-An image counts by its size times the share of nodes that have it: an image on one node only would otherwise draw all pods
-of it to that node. From 23 MB (0) to 1000 MB a container (100).
+An image counts by its size times the fraction of nodes that have it, so that a rare image does not attract all its Pods
+to one node. The score rises from 0 at 23 MiB to 100 at 1000 MiB for each container.
+
+Upstream: `pkg/scheduler/framework/plugins/imagelocality`. Ours adds a PreScore step, which skips scoring if no node has
+any of the images.
 """
 
 from collections.abc import Sequence
@@ -17,12 +20,12 @@ MAX_CONTAINER_THRESHOLD = 1000 * MB
 
 
 def normalized(image: str) -> str:
-    """As a node lists it: with a tag. `nginx` is `nginx:latest`."""
+    """Return an image name with the tag `latest` added if it has no tag."""
     return image if ":" in image.rpartition("/")[2] else f"{image}:latest"
 
 
 class ImageLocality(PreScore, Score):
-    """Soft: a pull is only slow, never impossible."""
+    """The Score plugin that prefers nodes that already have the Pod's images."""
 
     name = "ImageLocality"
 
@@ -30,7 +33,7 @@ class ImageLocality(PreScore, Score):
         self.handle = handle
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Of the pod's images, those that any node has, and how many have them."""
+        """Count the nodes that have each of the Pod's images, and skip scoring if there are none."""
         known = self.handle.cache.image_nodes
         images = [(image, known[image]) for image in map(normalized, pod.images) if image in known]
         if not images:
@@ -39,7 +42,7 @@ class ImageLocality(PreScore, Score):
         return None
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """From the bytes that need not be pulled, each counted by how common the image is."""
+        """Score each node by the size of the Pod's images on it, weighted by the fraction of nodes that have each."""
         images, containers, total_nodes = state.data[self.name]
         most: int = MAX_CONTAINER_THRESHOLD * containers
         shares = tuple((image, having / total_nodes) for image, having in images)

@@ -1,10 +1,11 @@
-"""InterPodAffinity: near to some pods, apart from others, counted by topology (a label of nodes: host, zone, …).
+"""InterPodAffinity: places a Pod in the same topology domain as other Pods, or in a different one.
 
-Four rules. Required affinity: the topology must hold a matching pod. Required anti-affinity: it must not. Anti-affinity
-holds in both directions: nor may the pod come where a running pod wants to be apart from it. And preferences, of the pod
-and of the running ones, add up to a score. The first pod of a group that wants to be near its own kind is let through.
+Required affinity needs a matching Pod in the domain, except for the first Pod of a group that matches its own terms.
+Required anti-affinity forbids one, and the anti-affinity of existing Pods applies to the incoming Pod too. The
+preferred terms of both add up to the score.
 
-Counts come from the tallies, and running pods are looked at by template, not one by one.
+Upstream: `pkg/scheduler/framework/plugins/interpodaffinity`. Ours reads cached counts of matching Pods, and evaluates
+the terms of existing Pods once for each template.
 """
 
 from collections.abc import Sequence
@@ -38,7 +39,7 @@ Topology = tuple[str, str]  # a label's key and value: one zone, one host
 
 @dataclass(slots=True)
 class PreFilterState:
-    """Matching pods by topology, for the pod's own terms and for running pods' anti-affinity to it."""
+    """The number of Pods that match each required term, by topology domain, and the domains that other Pods forbid."""
 
     affinity: list[tuple[AffinityTerm, dict[str, int]]] = field(default_factory=list)
     anti_affinity: list[tuple[AffinityTerm, dict[str, int]]] = field(default_factory=list)
@@ -47,7 +48,7 @@ class PreFilterState:
 
 
 class InterPodAffinity(PreFilter, Filter, PreScore, Score):
-    """Where other pods run decides; `topologyKey` says how near near is."""
+    """The plugin that filters and scores nodes by Pod affinity and anti-affinity."""
 
     name = "InterPodAffinity"
     interests = (
@@ -63,7 +64,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         self.handle = handle
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Count the matching pods by topology, for each term of the pod, and find who wants it away."""
+        """Count the Pods that match each required term by domain, and find the domains that existing Pods forbid."""
         counts = PreFilterState(forbidden=self._forbidden(pod))
         if pod.affinity is not None:
             counts.affinity = [(term, self._by_value(term)) for term in pod.affinity.required]
@@ -77,7 +78,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """One message for each of the three rules: which of them a node breaks tells what to change."""
+        """Reject a node that violates the Pod's required affinity or anti-affinity, or an existing Pod's anti-affinity."""
         counts: PreFilterState = state.data[self.name]
         labels = node.labels
         for term, values in counts.affinity:
@@ -92,7 +93,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         return None
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Add up the weights of all preferences, of the pod and of those that run, by topology."""
+        """Sum the affinity weights of the incoming Pod and of existing Pods for each topology domain."""
         weights: dict[Topology, int] = {}
         for term in pod.affinity.preferred if pod.affinity else ():
             for value, count in self._by_value(term).items():
@@ -112,21 +113,21 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         return None
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """The weights of the topologies that the node is in; negative ones for anti-affinity."""
+        """Score each node by the summed weights of its topology domains. Anti-affinity weights are negative."""
         weights: dict[Topology, int] = state.data["InterPodAffinity/score"]
         return [
             sum(weight for (key, value), weight in weights.items() if node.labels.get(key) == value) for node in nodes
         ]
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
-        """From the worst node (0) to the best (100), since sums may be negative."""
+        """Scale the scores, which may be negative, so that the lowest is 0 and the highest is 100."""
         least, most = min(scores), max(scores)
         if least == most:
             return [0] * len(scores)
         return [SCORE_MAX * (score - least) // (most - least) for score in scores]
 
     def _forbidden(self, pod: PodInfo) -> set[Topology]:
-        """Topologies in which a running pod wants to be apart from this one."""
+        """Return the topology domains from which the required anti-affinity of existing Pods excludes `pod`."""
         return {
             (term.topology_key, value)
             for affinity, on_nodes in self.handle.cache.tallies.affinities.items()
@@ -139,7 +140,7 @@ class InterPodAffinity(PreFilter, Filter, PreScore, Score):
         return term.matches(pod.namespace, self.handle.namespaces().get(pod.namespace, {}), pod.labels)
 
     def _by_value(self, term: AffinityTerm) -> dict[str, int]:
-        """Pods the term is about, by the value of its topology key."""
+        """Count the Pods that match an affinity term, for each value of its topology key."""
         counts = self.handle.cache.tallies.of(self._namespaces(term), term.selector, terminating=True)
         return self._values(term.topology_key, counts)
 

@@ -1,4 +1,7 @@
-"""NodeAffinity: `nodeSelector` and required node affinity are a filter, preferred node affinity a score by weight."""
+"""NodeAffinity: filters nodes by `nodeSelector` and required node affinity, and scores them by preferred affinity.
+
+Upstream: `pkg/scheduler/framework/plugins/nodeaffinity`. Ours has no `addedAffinity` argument.
+"""
 
 from collections.abc import Sequence
 
@@ -23,7 +26,7 @@ ERR_REASON_POD = "node(s) didn't match Pod's node affinity/selector"
 
 
 def is_matched(pod: PodInfo, labels: dict[str, str], name: str) -> bool:
-    """Whether a node with these labels meets the pod's nodeSelector and one of its required terms."""
+    """Whether a node with these labels meets the Pod's nodeSelector and one of its required terms."""
     for key, value in pod.node_selector:
         if labels.get(key) != value:
             return False
@@ -35,17 +38,20 @@ def _matches_now(pod: PodInfo, event: ClusterEvent) -> bool:
 
 
 class NodeAffinity(PreFilter, Filter, PreScore, Score):
-    """A label taken from a node later evicts nobody: that is what "IgnoredDuringExecution" means."""
+    """The plugin that applies `nodeSelector` and node affinity. A later change of labels evicts no Pod."""
 
     name = "NodeAffinity"
     interests = (Interest(NODE, Action.ADD | Action.LABELS, _matches_now), Interest(THIS_POD, Action.SPEC))
     REJECTED = Status(Code.UNRESOLVABLE, (ERR_REASON_POD,), name)
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Terms that name nodes (`metadata.name`) narrow the search to these, as DaemonSets' pods do."""
+        """Limit the search to the nodes that the terms name in `metadata.name`, as those of a DaemonSet's Pod do.
+
+        A Pod without a node selector or required terms skips the filter.
+        """
         if not pod.node_selector and pod.node_required is None:
             return SKIP
         named = [term.names for term in pod.node_required or ()]
@@ -55,19 +61,19 @@ class NodeAffinity(PreFilter, Filter, PreScore, Score):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """`nodeSelector` and one of the required terms must match."""
+        """Reject a node unless it matches the Pod's `nodeSelector` and one of its required affinity terms."""
         return None if is_matched(pod, node.labels, node.name) else self.REJECTED
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Needed only for pods that prefer anything."""
+        """Skip scoring if the Pod has no preferred node affinity."""
         return None if pod.node_preferred else SKIP
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """The sum of the weights of the preferred terms that match."""
+        """Score each node by the summed weights of the preferred terms that it matches."""
         return [
             sum(term.weight for term in pod.node_preferred if term.matches(node.labels, node.name)) for node in nodes
         ]
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
-        """In proportion to the best node."""
+        """Scale the scores so that the best node has 100."""
         return default_normalize_score(scores)

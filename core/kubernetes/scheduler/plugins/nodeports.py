@@ -1,4 +1,8 @@
-"""NodePorts: two pods of a node cannot have the same host port on the same address and protocol."""
+"""NodePorts: two Pods of a node cannot have the same host port on the same address and protocol.
+
+Upstream: `pkg/scheduler/framework/plugins/nodeports`. Our queueing hint compares only port numbers, without protocols
+and addresses.
+"""
 
 from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, Action, ClusterEvent, Interest
 from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
@@ -18,21 +22,21 @@ def _had_host_port(pod: PodInfo, event: ClusterEvent) -> bool:
 
 
 class NodePorts(PreFilter, Filter):
-    """Rejects for now: the port is free again when its pod goes."""
+    """The Filter plugin that prevents host port conflicts. Preemption can resolve its rejections."""
 
     name = "NodePorts"
     interests = (Interest(NODE, Action.ADD), Interest(ASSIGNED_POD, Action.DELETE, _had_host_port))
     REJECTED = Status(Code.UNSCHEDULABLE, (ERR_REASON,), name)
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Left out for pods without host ports."""
+        """Skip the filter if the Pod has no host ports."""
         return None if pod.host_ports else SKIP
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """An address of 0.0.0.0 collides with every other."""
+        """Reject a node on which one of the Pod's host ports is in use."""
         if any(node.has_conflict(*port) for port in pod.host_ports):
             return self.REJECTED
         return None

@@ -1,9 +1,11 @@
-"""NodeResourcesFit and NodeResourcesBalancedAllocation: does the pod fit, and where does it fit best?
+"""NodeResourcesFit and NodeResourcesBalancedAllocation: filter and score nodes by resource requests.
 
-The filter compares what is requested with what is allocatable; use plays no part, only promises do. Two scores:
-- *LeastAllocated*: the emptier the node after the pod, the better; so pods spread. Pods that ask for nothing are taken to
-  use 100m and 200Mi here, or they would all go to one node.
-- *BalancedAllocation*: the closer CPU and memory are to being used to the same degree, the better; so neither is left over.
+The filter compares requests, not actual usage, with the allocatable resources. *LeastAllocated* prefers the emptiest
+node. It counts a container without requests as 100m and 200Mi, so that such Pods spread too. *BalancedAllocation*
+prefers nodes on which similar fractions of CPU and memory are requested.
+
+Upstream: `pkg/scheduler/framework/plugins/noderesources`. Ours has no MostAllocated or RequestedToCapacityRatio
+strategy.
 """
 
 from collections.abc import Callable, Sequence
@@ -21,7 +23,7 @@ INSUFFICIENT = "Insufficient {resource}"
 
 
 def insufficient_resources(pod: PodInfo, node: NodeInfo) -> tuple[list[str], bool]:
-    """The reasons why the pod does not fit, and whether it would not even fit on the empty node."""
+    """Return the reasons why the Pod's requests do not fit, and whether they would exceed even the empty node."""
     reasons, unresolvable = [], False
     if len(node.pods) + 1 > node.pods_max:
         reasons.append(TOO_MANY_PODS)
@@ -40,7 +42,7 @@ def _could_fit(pod: PodInfo, event: ClusterEvent) -> bool:
 
 
 class NodeResourcesFit(Filter, Score):
-    """Filters by what is free, and scores by LeastAllocated."""
+    """The plugin that rejects nodes without enough unrequested resources, and prefers the least allocated ones."""
 
     name = "NodeResourcesFit"
     interests = (
@@ -53,18 +55,18 @@ class NodeResourcesFit(Filter, Score):
         self.handle = handle
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """Names everything there is too little of, as `Insufficient cpu`."""
+        """Reject a node that cannot meet the Pod's requests, with a reason such as `Insufficient cpu` for each."""
         reasons, unresolvable = insufficient_resources(pod, node)
         if not reasons:
             return None
         return Status(Code.UNRESOLVABLE if unresolvable else Code.UNSCHEDULABLE, tuple(reasons), self.name)
 
     def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
-        """Pods with the same requests share their results."""
+        """Return the filter with its results cached by node, and shared among Pods with the same requests."""
         return self.handle.cache.memo.memoize((self.name, *pod.demand.amounts.items()), super().filter_for(state, pod))
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """LeastAllocated over CPU and memory, both of weight 1."""
+        """Score each node with the LeastAllocated strategy, with equal weights for CPU and memory."""
         return _scores(self.handle, least_allocated, nodes, pod.demand.scored_cpu, pod.demand.scored_memory)
 
 
@@ -76,7 +78,7 @@ def _scores(
 
 
 def least_allocated(node: NodeInfo, cpu: int, memory: int) -> int:
-    """How much of the node is free beside its pods and one more, in percent: the mean of CPU and memory."""
+    """Return the mean percentage of the node's CPU and memory that stays unrequested after adding these requests."""
     total = kinds = 0
     for capacity, taken in (
         (node.allocatable.get(CPU, 0), node.scored_cpu + cpu),
@@ -89,7 +91,7 @@ def least_allocated(node: NodeInfo, cpu: int, memory: int) -> int:
 
 
 class NodeResourcesBalancedAllocation(PreScore, Score):
-    """Scores only: an unbalanced node is still a node."""
+    """The Score plugin that prefers nodes on which similar fractions of CPU and memory are requested."""
 
     name = "NodeResourcesBalancedAllocation"
 
@@ -97,18 +99,18 @@ class NodeResourcesBalancedAllocation(PreScore, Score):
         self.handle = handle
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Needed only for pods that ask for CPU or memory."""
+        """Skip scoring if the Pod requests no resources."""
         # A pod that asks for nothing leaves every node as balanced as it was.
         return None if pod.demand.amounts else SKIP
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """100 when both would be used to the same degree, less by half the distance."""
+        """Score each node by how balanced its CPU and memory requests would be with the Pod."""
         requests = pod.demand.amounts
         return _scores(self.handle, balanced, nodes, requests.get(CPU, 0), requests.get(MEMORY, 0))
 
 
 def balanced(node: NodeInfo, cpu: int, memory: int) -> int:
-    """How close CPU and memory would be to being used to the same degree, in percent."""
+    """Return 100 minus half the gap between the node's requested CPU and memory percentages, with these requests added."""
     cpu_max, memory_max = node.allocatable.get(CPU, 0), node.allocatable.get(MEMORY, 0)
     if not cpu_max or not memory_max:
         return SCORE_MAX  # one kind of resource cannot be out of balance

@@ -1,4 +1,8 @@
-"""NodeUnschedulable: keeps pods off cordoned nodes (`spec.unschedulable`), unless they tolerate the taint of that name."""
+"""NodeUnschedulable: keeps Pods off cordoned nodes, unless they tolerate `node.kubernetes.io/unschedulable`.
+
+Upstream: `pkg/scheduler/framework/plugins/nodeunschedulable`. Ours has no queueing hint functions, so any change to a
+node's taints requeues the rejected Pods.
+"""
 
 from core.kubernetes.scheduler.events import NODE, THIS_POD, Action, Interest
 from core.kubernetes.scheduler.framework import Code, CycleState, Filter, Status
@@ -12,7 +16,7 @@ TAINT = {"key": UNSCHEDULABLE, "effect": NO_SCHEDULE}
 
 
 class NodeUnschedulable(Filter):
-    """What `kubectl cordon` relies on. Pods that run there stay."""
+    """The Filter plugin that keeps new Pods off cordoned nodes."""
 
     name = "NodeUnschedulable"
     interests = (
@@ -22,10 +26,10 @@ class NodeUnschedulable(Filter):
     REJECTED = Status(Code.UNRESOLVABLE, (ERR_REASON_UNSCHEDULABLE,), name)
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """Asks the pod's tolerations too: DaemonSets run on cordoned nodes."""
+        """Reject a cordoned node unless the Pod tolerates the unschedulable taint, as a DaemonSet's Pods do."""
         if node.unschedulable and first_untolerated((TAINT,), pod.tolerations):
             return self.REJECTED
         return None

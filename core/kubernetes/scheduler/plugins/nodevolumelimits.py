@@ -1,7 +1,8 @@
-"""NodeVolumeLimits: a machine takes so many disks of a driver and no more, as its CSINode says.
+"""NodeVolumeLimits: enforces the maximum number of volumes for each CSI driver, which a node's CSINode declares.
 
-A volume that several pods of a node share counts once; one that is attached counts until it is detached, though its pod
-may be gone. Reference: `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
+A volume that several Pods share counts once. An attached volume counts until it is detached, even without a Pod.
+
+Upstream: `pkg/scheduler/framework/plugins/nodevolumelimits`. Ours does not count migrated in-tree volumes.
 """
 
 from collections.abc import Iterable
@@ -21,7 +22,7 @@ Disks = dict[str, str]
 
 
 class NodeVolumeLimits(PreFilter, Filter):
-    """Rejects for now: the room of a pod that goes can be had."""
+    """The Filter plugin that enforces a node's CSI volume limits. Preemption can resolve its rejections."""
 
     name = "NodeVolumeLimits"
     interests = (Interest(ASSIGNED_POD, Action.DELETE), Interest(VOLUME, Action.ADD), Interest(NODE, Action.ADD))
@@ -31,7 +32,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         self.handle = handle
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """What the pod brings, and what is attached where."""
+        """Collect the Pod's CSI volumes and each node's attached volumes. Skip the filter if the Pod has none."""
         wanted = self._csi_volumes(pod.claims)
         if not wanted:
             return SKIP
@@ -43,7 +44,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """Counted driver by driver; a node that names no limit has none."""
+        """Reject a node on which the Pod's volumes would exceed a CSI driver's limit."""
         wanted, attached = state.data[self.name]
         limits = self._limits(self.handle.lookup(CSI_NODES, "", node.name))
         if not limits:
@@ -60,7 +61,7 @@ class NodeVolumeLimits(PreFilter, Filter):
         return {name: count for name, count in counts.items() if count is not None}
 
     def _csi_volumes(self, claims: Iterable[str]) -> Disks:
-        """Of claims (`namespace/name`) that have, or are to get, a volume of a driver."""
+        """Return the CSI driver of each claim's volume, by volume name, or by `namespace/name` for an unbound claim."""
         disks: Disks = {}
         for key in claims:
             claim = self.handle.lookup(CLAIMS, *key.split("/"))

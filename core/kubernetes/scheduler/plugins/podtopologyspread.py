@@ -1,9 +1,11 @@
-"""PodTopologySpread: the pods a selector matches are spread evenly over hosts, zones or whatever label is named.
+"""PodTopologySpread: spreads matching Pods evenly over topology domains, such as nodes or zones.
 
-The skew of a topology is its number of matching pods minus the smallest such number. Constraints that say DoNotSchedule
-are a filter: the skew with this pod may not exceed maxSkew. Those that say ScheduleAnyway are a score: the fewer matching
-pods, the better. A pod without constraints gets the default ones, a gentle spread of its siblings (the pods of its
-Services and its controller) over hosts and zones.
+The skew of a domain is its number of matching Pods minus the smallest such number. DoNotSchedule constraints filter by
+`maxSkew`, and ScheduleAnyway constraints prefer domains with fewer matching Pods. A Pod without constraints gets soft
+defaults, which spread the Pods of its Services and its controller over nodes and zones.
+
+Upstream: `pkg/scheduler/framework/plugins/podtopologyspread`. Ours reads cached counts of matching Pods, and its
+default constraints cannot be configured.
 """
 
 import math
@@ -47,13 +49,13 @@ class Constraint:
     honors_taints: bool = False
 
     def counts_all(self, pod: PodInfo) -> bool:
-        """Whether pods count wherever they are: the usual case, and then nobody need ask of each node."""
+        """Return whether the node inclusion policies include every node, so that no node has to be checked."""
         return not self.honors_taints and not (
             self.honors_affinity and (pod.node_selector or pod.node_required is not None)
         )
 
     def counts_node(self, pod: PodInfo, node: NodeInfo) -> bool:
-        """Whether pods on `node` count: by default those of nodes that the pod itself could be on."""
+        """Return whether `nodeAffinityPolicy` and `nodeTaintsPolicy` include `node` in the calculation of the skew."""
         if self.honors_affinity and not is_matched(pod, node.labels, node.name):
             return False
         return not (self.honors_taints and first_untolerated(node.hard_taints, pod.tolerations))
@@ -61,7 +63,7 @@ class Constraint:
 
 @dataclass(slots=True)
 class PreFilterState:
-    """A hard constraint in one cycle: matching pods by value of its label, and what the pod itself adds."""
+    """A DoNotSchedule constraint with its Pod count by domain, and their minimum. `adds` is 1 if the Pod matches it."""
 
     constraint: Constraint
     values: dict[str, int]
@@ -71,14 +73,14 @@ class PreFilterState:
 
 @dataclass(slots=True)
 class PreScoreState:
-    """Soft constraints in one cycle. `counts` is by label value, or by node for the hostname."""
+    """The ScheduleAnyway constraints of one cycle, each with its weight and its number of matching Pods by domain."""
 
     constraints: list[tuple[Constraint, float, dict[str, int]]] = field(default_factory=list)
     ignored: set[str] = field(default_factory=set)  # nodes without one of the labels
 
 
 class PodTopologySpread(PreFilter, Filter, PreScore, Score):
-    """Looks at where pods are when one is placed, and never moves any."""
+    """The plugin that filters and scores nodes by topology spread constraints. It never moves running Pods."""
 
     name = "PodTopologySpread"
     interests = (
@@ -93,7 +95,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         self.handle = handle
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Count the matching pods by topology, for each constraint that says DoNotSchedule."""
+        """Count the matching Pods by topology, for each constraint that says DoNotSchedule."""
         constraints = _constraints(pod, "DoNotSchedule")
         if not constraints:
             return SKIP
@@ -102,7 +104,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """With this pod, its topology may have at most `maxSkew` more than the emptiest one."""
+        """Reject a node that lacks a topology label, or whose domain would exceed `maxSkew` with this Pod."""
         spreads: list[PreFilterState] = state.data[self.name]
         for spread in spreads:
             value = node.labels.get(spread.constraint.key)
@@ -113,7 +115,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         return None
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Count the matching pods by topology, for each constraint that says ScheduleAnyway, or by default."""
+        """Count the matching Pods by domain, for each ScheduleAnyway constraint or default constraint."""
         own = bool(pod.spec.get("topologySpreadConstraints"))
         constraints = _constraints(pod, "ScheduleAnyway") if own else self._defaults(pod)
         if not constraints:
@@ -141,7 +143,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         return None
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """Matching pods, weighted: the more, the worse."""
+        """Score each node by the weighted number of matching Pods in its domains. A lower raw score is better."""
         soft: PreScoreState = state.data["PodTopologySpread/score"]
         totals = [0.0] * len(nodes)
         for constraint, weight, counts in soft.constraints:
@@ -153,7 +155,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         return list(map(round, totals))
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
-        """Turned round: 100 for the fewest pods, 0 for nodes that lack a label."""
+        """Invert the scores, so that the fewest matching Pods give 100. A node without a topology label gets 0."""
         ignored = state.data["PodTopologySpread/score"].ignored
         kept = (
             [score for node, score in zip(nodes, scores, strict=True) if node.name not in ignored]
@@ -167,7 +169,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         return [0 if node.name in ignored else worth[score] for node, score in zip(nodes, scores, strict=True)]
 
     def _domain_of(self, key: str) -> Callable[[NodeInfo], str | None]:
-        """Return the function from a node to its key in `SoftConstraints.counts`, or to None if it lacks the label."""
+        """Return a cached function that gives a node's topology domain for `key`, or None if it lacks that label."""
 
         def domain_of(node: NodeInfo) -> str | None:
             return node.name if key == HOSTNAME and key in node.labels else node.labels.get(key)

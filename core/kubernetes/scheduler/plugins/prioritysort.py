@@ -1,4 +1,8 @@
-"""PrioritySort: the pod with the higher priority first; of equal ones, the one that waits longer."""
+"""PrioritySort: orders the scheduling queue by priority, and then by waiting time.
+
+Upstream: `pkg/scheduler/framework/plugins/queuesort`. Ours returns a sort key instead of comparing two Pods, and counts
+the waiting time from when the Pod was first enqueued.
+"""
 
 from core.kubernetes.scheduler.framework import QueueSort
 from core.kubernetes.scheduler.handle import Handle
@@ -6,13 +10,13 @@ from core.kubernetes.scheduler.podinfo import PodInfo
 
 
 class PrioritySort(QueueSort):
-    """A pod of low priority can wait for ever behind others: that is what priorities are for."""
+    """The QueueSort plugin that schedules Pods of higher priority first."""
 
     name = "PrioritySort"
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def sort_key(self, pod: PodInfo, since: float) -> tuple[float, ...]:
-        """Priority first, negative so that the highest sorts first."""
+        """Return a key that sorts by descending priority, and then by the time of entering the queue."""
         return (-pod.priority, since)

@@ -1,4 +1,8 @@
-"""SchedulingGates: a pod with `spec.schedulingGates` is not tried until the last gate was taken away."""
+"""SchedulingGates: keeps a Pod out of the active queue until all its `spec.schedulingGates` are removed.
+
+Upstream: `pkg/scheduler/framework/plugins/schedulinggates`. Ours checks a gated Pod again on each of its updates,
+without a queueing hint function.
+"""
 
 from core.kubernetes.scheduler.events import THIS_POD, Action, Interest
 from core.kubernetes.scheduler.framework import Code, PreEnqueue, Status
@@ -9,16 +13,16 @@ WAITING = "waiting for scheduling gates: [{gates}]"
 
 
 class SchedulingGates(PreEnqueue):
-    """For controllers that let pods wait for something of their own, as a quota of a queue."""
+    """The PreEnqueue plugin that holds back Pods with scheduling gates."""
 
     name = "SchedulingGates"
     interests = (Interest(THIS_POD, Action.GATES),)
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def pre_enqueue(self, pod: PodInfo) -> Status | None:
-        """Names the gates that are left."""
+        """Reject a Pod that still has scheduling gates, with a reason that lists them."""
         gates = pod.spec.get("schedulingGates")
         if not gates:
             return None

@@ -1,8 +1,10 @@
-"""TaintToleration: a node's taints keep pods away that do not tolerate them.
+"""TaintToleration: keeps Pods away from nodes whose taints they do not tolerate.
 
-NoSchedule and NoExecute taints are a filter, PreferNoSchedule ones a score: the fewer a pod does not tolerate, the better.
-Pressure, readiness and reachability of a node are taints too (`node.kubernetes.io/memory-pressure`), written by the node
-controllers, so this plugin needs to know nothing of conditions.
+NoSchedule and NoExecute taints filter nodes, and PreferNoSchedule taints lower their score. The node lifecycle
+controller turns node conditions into taints, so this plugin does not read conditions.
+
+Upstream: `pkg/scheduler/framework/plugins/tainttoleration`. Ours skips scoring if no feasible node has a
+PreferNoSchedule taint.
 """
 
 from collections.abc import Sequence
@@ -32,16 +34,16 @@ def _is_tolerable_now(pod: PodInfo, event: ClusterEvent) -> bool:
 
 
 class TaintToleration(Filter, PreScore, Score):
-    """Only where new pods go; whom NoExecute evicts is the taint eviction controller's affair."""
+    """The plugin that filters and scores nodes by taints. The taint eviction controller handles running Pods."""
 
     name = "TaintToleration"
     interests = (Interest(NODE, Action.ADD | Action.TAINTS, _is_tolerable_now), Interest(THIS_POD, Action.TOLERATIONS))
 
     def __init__(self, handle: Handle) -> None:
-        """Needs nothing of the handle."""
+        """Create the plugin, which does not use the framework handle."""
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """Names the first taint that is not tolerated."""
+        """Reject a node with an untolerated NoSchedule or NoExecute taint, and name the first one."""
         if not node.hard_taints:
             return None
         taint = first_untolerated(node.hard_taints, pod.tolerations)
@@ -51,11 +53,11 @@ class TaintToleration(Filter, PreScore, Score):
         return Status(Code.UNRESOLVABLE, (reason,), self.name)
 
     def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
-        """Needed only when one of the nodes has a soft taint."""
+        """Skip scoring if no node has a PreferNoSchedule taint."""
         return None if any(node.soft_taints for node in nodes) else SKIP
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
-        """How many soft taints the pod does not tolerate."""
+        """Count each node's PreferNoSchedule taints that the Pod does not tolerate."""
         soft = [
             toleration for toleration in pod.tolerations if toleration.get("effect", "") in ("", PREFER_NO_SCHEDULE)
         ]
@@ -65,5 +67,5 @@ class TaintToleration(Filter, PreScore, Score):
         ]
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
-        """Turned round: 100 for none."""
+        """Invert the counts, so that a node without untolerated taints scores 100."""
         return default_normalize_score(scores, reverse=True)

@@ -1,16 +1,12 @@
-"""VolumeBinding: a pod's persistent volumes must be reachable from its node, and may have to wait for the choice of it.
+"""VolumeBinding: selects nodes that can reach a Pod's persistent volumes, and starts the binding of delayed claims.
 
-A claim that is bound has a volume, and the volume may name the nodes it can be reached from. A claim that is not bound is
-either one whose volume comes by itself (`Immediate`): the pod waits until it has; or one that waits for its first
-consumer (`WaitForFirstConsumer`): then the scheduler decides. On each node a free volume must do, or the class's
-provisioner must be able to make one there. What is chosen is kept for the pod (Reserve) and written down (PreBind): into
-the volume that it is the claim's, or into the claim where its volume is to be made
-(`volume.kubernetes.io/selected-node`). The pod is bound once its claims are. Reference:
-`pkg/scheduler/framework/plugins/volumebinding`.
+A bound claim restricts the Pod by its volume's node affinity. An unbound `Immediate` claim keeps the Pod pending. A
+`WaitForFirstConsumer` claim needs an available volume on the node, or a StorageClass that can provision one there.
+Reserve holds the chosen volumes. PreBind writes their `claimRef`, or annotates the claim with
+`volume.kubernetes.io/selected-node`.
 
-Simplified: the real plugin holds the pod assumed on its node while the volume is made. Here it goes back into the queue,
-and what was written holds the decision; so nothing is lost if the scheduler dies meanwhile. Capacities of storage are not
-tracked.
+Upstream: `pkg/scheduler/framework/plugins/volumebinding`. Upstream keeps the Pod assumed on its node during
+provisioning. Ours requeues it until its claims are bound, and does not track storage capacity.
 """
 
 from dataclasses import dataclass, field
@@ -48,7 +44,7 @@ BINDING = "waiting for PersistentVolumeClaims to be bound"
 
 @dataclass(slots=True)
 class PodVolumes:
-    """What a pod needs: the volumes it has, the claims without one, and by node the free volumes these would get there."""
+    """A Pod's bound volumes, its WaitForFirstConsumer claims, and the volumes that match those claims on each node."""
 
     volumes: list[Obj] = field(default_factory=list)
     waiting: list[Obj] = field(default_factory=list)
@@ -57,7 +53,7 @@ class PodVolumes:
 
 
 class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
-    """Making volumes is a provisioner's affair. Memory that may be lost: which free volumes are about to be somebody's."""
+    """The plugin that matches a Pod's claims to nodes and volumes. It keeps its reservations only in memory."""
 
     name = "VolumeBinding"
     interests = (Interest(VOLUME, Action.ADD), Interest(NODE, Action.ADD | Action.LABELS))
@@ -67,7 +63,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         self.taken: dict[str, str] = {}  # volume → key of the pod
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Find the pod's volumes, and the claims that wait for the choice of its node."""
+        """Collect the Pod's bound volumes and WaitForFirstConsumer claims. Reject the Pod if a claim is unusable."""
         if not pod.claims:
             return SKIP
         needs = PodVolumes()
@@ -93,7 +89,7 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """Each volume must be reachable from the node, and each claim without one find one there, or get a new one."""
+        """Reject a node that cannot reach a bound volume, or on which an unbound claim cannot get a volume."""
         needs: PodVolumes = state.data[self.name]
         if needs.is_missing:
             return self._rejected(NO_VOLUME)
@@ -114,17 +110,17 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
         return None
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """Nobody else is to count on the volumes that were found."""
+        """Reserve the PersistentVolumes that were matched on `node`, so that no other Pod selects them."""
         if (needs := state.data.get(self.name)) is not None:
             self.taken |= {volume["metadata"]["name"]: pod.key for volume in needs.found.get(node, {}).values()}
         return None
 
     def unreserve(self, state: CycleState, pod: PodInfo, node: str) -> None:
-        """What PreBind wrote stays: from then on the volumes are not free."""
+        """Release the Pod's reserved PersistentVolumes. This does not undo the API writes of `pre_bind`."""
         self.taken = {volume: key for volume, key in self.taken.items() if key != pod.key}
 
     async def pre_bind(self, client: Client, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """Write down what was chosen for the claims without a volume; then the pod has to wait, too."""
+        """Pre-bind a volume to each unbound claim, or request provisioning on `node`. The Pod then waits for its claims."""
         needs: PodVolumes = state.data.get(self.name) or PodVolumes()
         for claim in needs.waiting:
             meta = claim["metadata"]

@@ -1,7 +1,7 @@
-"""VolumeRestrictions: a claim that only one pod may have (ReadWriteOncePod) is no other's, on whatever node.
+"""VolumeRestrictions: allows only one Pod in the cluster to use a ReadWriteOncePod claim.
 
-Reference: `pkg/scheduler/framework/plugins/volumerestrictions`; its rules for disks named in the pod itself concern built-in
-drivers of clouds that are not here.
+Upstream: `pkg/scheduler/framework/plugins/volumerestrictions`. Ours omits the conflict rules for inline disks of
+in-tree drivers, which are not simulated.
 """
 
 from core.kubernetes.scheduler.events import ASSIGNED_POD, VOLUME, Action, Interest
@@ -17,7 +17,7 @@ IN_USE = (
 
 
 class VolumeRestrictions(PreFilter, Filter):
-    """Rejects for now: evicting the other pod would help."""
+    """The Filter plugin that enforces ReadWriteOncePod. Preemption can resolve its rejections."""
 
     name = "VolumeRestrictions"
     interests = (Interest(ASSIGNED_POD, Action.DELETE), Interest(VOLUME, Action.ADD))
@@ -27,7 +27,7 @@ class VolumeRestrictions(PreFilter, Filter):
         self.handle = handle
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """Whether anybody has a claim that the pod wants for itself alone."""
+        """Record whether another Pod uses one of this Pod's ReadWriteOncePod claims. Skip the filter if it has none."""
         exclusive = {key for key in pod.claims if self._is_exclusive(pod.namespace, key.partition("/")[2])}
         if not exclusive:
             return SKIP
@@ -36,7 +36,7 @@ class VolumeRestrictions(PreFilter, Filter):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """The same on every node."""
+        """Reject every node if another Pod uses one of this Pod's ReadWriteOncePod claims."""
         return self.REJECTED if state.data[self.name] else None
 
     def _is_exclusive(self, namespace: str, name: str) -> bool:

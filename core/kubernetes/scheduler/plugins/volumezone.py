@@ -1,7 +1,8 @@
-"""VolumeZone: a volume whose labels name a zone or a region is reached from there only.
+"""VolumeZone: restricts a Pod to the zones and regions in the labels of its PersistentVolumes.
 
-That is how volumes said it before they had a node affinity; several values stand in one label, joined by `__`. Reference:
-`pkg/scheduler/framework/plugins/volumezone`.
+These labels predate node affinity for volumes. One label can hold several values, joined by `__`.
+
+Upstream: `pkg/scheduler/framework/plugins/volumezone`. Ours leaves missing and unbound claims to VolumeBinding.
 """
 
 from core.kubernetes.scheduler.events import NODE, VOLUME, Action, Interest
@@ -18,7 +19,7 @@ TOPOLOGY_LABELS = (*ZONES, *REGIONS)
 
 
 class VolumeZone(PreFilter, Filter):
-    """Looks at volumes that are there; where a new one comes is VolumeBinding's choice."""
+    """The Filter plugin that compares the zone and region labels of a node with those of the Pod's bound volumes."""
 
     name = "VolumeZone"
     interests = (Interest(VOLUME, Action.ADD), Interest(NODE, Action.ADD | Action.LABELS))
@@ -28,7 +29,7 @@ class VolumeZone(PreFilter, Filter):
         self.handle = handle
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
-        """The labels of the pod's volumes that name a place, and the values each allows."""
+        """Collect the zone and region labels of the Pod's volumes, and skip the filter if there are none."""
         wanted = []
         for key in pod.claims:
             claim = self.handle.lookup(CLAIMS, *key.split("/"))
@@ -41,7 +42,7 @@ class VolumeZone(PreFilter, Filter):
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
-        """A node that names no place at all is taken to be everywhere: there are no zones then."""
+        """Reject a node outside the volumes' zones or regions. A node without any such label passes."""
         if not any(name in node.labels for name in TOPOLOGY_LABELS):
             return None
         return None if all(node.labels.get(name) in values for name, values in state.data[self.name]) else self.REJECTED

@@ -1,7 +1,7 @@
-"""The kubelet's rules for a Pod, as pure functions from a `Look` to actions.
+"""The rules that plan a Pod sync, as pure functions from a `SyncContext` to actions.
 
-In the order of a Pod's lifecycle, they are `volumes`, `sandbox`, `order` (which container is next), `images`, `start`,
-`running`, `probes`, `restart`, `end` (whether to terminate) and `stop` (how). `core.kubernetes.kubelet.pod.plan` calls them.
+In the order of a Pod's lifecycle, they are `attachment`, `volumes`, `sandbox`, `order` (which container is next),
+`images`, `start`, `hooks`, `running`, `probes`, `restart`, `termination` (whether to stop) and `stop` (how).
 
 Start with: `sandbox.py`.
 """

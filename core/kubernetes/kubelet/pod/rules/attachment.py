@@ -1,10 +1,10 @@
-"""A pod's persistent volumes: nothing is made for the pod before each is bound, attached to the node, and known to be in
-use.
+"""Makes a new Pod wait until its persistent volumes are bound, attached to the node and reported as in use.
 
-The kubelet attaches nothing itself. It says in its Node's status which volumes it needs (`volumesInUse`), waits until the
-attach/detach controller says there that they are attached (`volumesAttached`), and mounts them. So a volume is never
-taken from a node that writes to it. An Event reports an unusable claim at once, and a volume that is not attached every
-2 min 3 s. Reference: kubelet `volumemanager`.
+The kubelet lists the volumes that it needs in its Node's `volumesInUse`, which prevents their detachment, and waits for
+the attach/detach controller to list them in `volumesAttached`. An Event reports an unusable claim immediately, and an
+unattached volume every 2 min 3 s.
+
+Upstream: `WaitForAttachAndMount` in `pkg/kubelet/volumemanager`.
 """
 
 from collections.abc import Iterator
@@ -41,7 +41,7 @@ NOT_ATTACHED = noted("volume {volume} is not attached to the node yet")
 
 
 def wait_for_attach(sync: SyncContext) -> Iterator[Action]:
-    """Nothing when all persistent volumes are at hand, or were when the sandbox was made."""
+    """Yield a wait or a FailedMount Event while a Pod without a sandbox has an unusable or unattached volume."""
     claims = claims_of(sync.pod) if sync.sandbox is None else {}
     unusable = {volume: why for volume, claim in claims.items() if (why := _claim_error(sync, claim))}
     awaited = [volume for volume, claim in claims.items() if volume not in unusable and _is_awaited(sync, claim)]
@@ -62,7 +62,7 @@ def wait_for_attach(sync: SyncContext) -> Iterator[Action]:
 
 
 def volumes_needed(pod: Obj, find: Find) -> Iterator[Obj]:
-    """The bound volumes of a pod that have to be attached to its node."""
+    """The bound volumes of a Pod that have to be attached to its node."""
     for name in claims_of(pod).values():
         claim = find(CLAIMS, name)
         volume = find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None and is_bound(claim) else None
@@ -71,7 +71,7 @@ def volumes_needed(pod: Obj, find: Find) -> Iterator[Obj]:
 
 
 def _claim_error(sync: SyncContext, name: str) -> str:
-    """Why a claim cannot be used at all; '' when it can."""
+    """Return an error message if the claim `name` is missing, being deleted or unbound, or else an empty string."""
     claim = sync.find(CLAIMS, name)
     if claim is None:
         why = NO_CLAIM.format(name=name)
@@ -85,7 +85,7 @@ def _claim_error(sync: SyncContext, name: str) -> str:
 
 
 def _is_awaited(sync: SyncContext, name: str) -> bool:
-    """Whether the claim's volume is still to be attached, or the node has not said yet that it uses it."""
+    """Return whether a claim's volume is still missing from the Node's `volumesAttached` or `volumesInUse`."""
     claim, node = sync.find(CLAIMS, name), sync.find("nodes", sync.node)
     volume = sync.find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None else None
     if volume is None or node is None:

@@ -1,6 +1,6 @@
 """A container's postStart hook. Until it succeeds, the container is not reported as running, and the next one waits.
 
-Reference: kubelet `kuberuntime_container.go` (startContainer).
+Upstream: kubelet `kuberuntime_container.go` (startContainer).
 """
 
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ def awaits_post_start(info: ContainerInfo) -> bool:
 
 
 def post_start(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
-    """Run the hook and wait for it. If it fails, stop the container."""
+    """Yield the actions that run a container's postStart hook, wait for it, and stop the container if it fails."""
     record = info.record
     assert record is not None
     if not has_begun(record, POST_START):

@@ -1,7 +1,8 @@
-"""imagePullPolicy: whether a container's image is fetched, joined or found, and what is said when it cannot be had.
+"""Plans image pulls according to `imagePullPolicy`, with their Events and their backoff.
 
-What is under way is noted on the sandbox (`Pull`), so a kubelet that comes back goes on in the middle of a pull and in the
-middle of a back-off. Reference: kubelet `images/image_manager.go`. Simplified: any Pod may use an image that is on its node.
+The Pod's sandbox records each pull, so a restarted kubelet resumes the pull or its backoff.
+
+Upstream: `pkg/kubelet/images/image_manager.go`. In ours, any Pod may use an image that is on its node.
 """
 
 from collections.abc import Iterator
@@ -22,13 +23,11 @@ NO_SECRETS = "Unable to retrieve some image pull secrets ({names}); attempting t
 ERROR = "Error: {reason}"
 BACK_OFF = 'Back-off pulling image "{image}"'
 NEVER = 'Container image "{image}" is not present with pull policy of Never'
-SHOW_ERROR_FOR = (
-    1.0  # seconds a container waits with its error (ErrImagePull) before it is its back-off (ImagePullBackOff)
-)
+SHOW_ERROR_FOR = 1.0  # seconds for which the status shows ErrImagePull before ImagePullBackOff
 
 
 def ensure_image(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[Action]:
-    """Nothing when the image can be used. `why`: the reason for which the container is made."""
+    """Yield the actions that pull a container's image, or nothing once it is usable. `why` explains them to the user."""
     pull = latest_pull(sync, info)
     if pull is None:
         yield from _pull_if_needed(sync, info, why)
@@ -39,13 +38,13 @@ def ensure_image(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[A
 
 
 def report_missing_secrets(sync: SyncContext) -> Iterator[EmitEvent]:
-    """The kubelet looks for the pull Secrets even if it has the image."""
+    """Yield a warning Event if any of the Pod's `imagePullSecrets` is missing, even if no pull is needed."""
     if missing := missing_secrets(sync.pod, sync.find):
         yield EmitEvent("Warning", "FailedToRetrieveImagePullSecret", NO_SECRETS.format(names=", ".join(missing)))
 
 
 def latest_pull(sync: SyncContext, info: ContainerInfo) -> Pull | None:
-    """Of the image that the container is to have now: another one's back-off is not this one's."""
+    """Return the latest pull of the image that is now in the container's spec, or None."""
     pull = sync.sandbox.pulls.get(info.name) if sync.sandbox is not None else None
     return pull if pull is not None and pull.image == info.spec["image"] else None
 
@@ -61,10 +60,10 @@ def pulled_text(sync: SyncContext, info: ContainerInfo) -> str:
 
 
 def _pull_if_needed(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[Action]:
-    """Nobody is at it: take the image that is there, or ask the registry."""
+    """Yield the actions that start an image pull, unless `imagePullPolicy` forbids it or accepts a cached image."""
     image, policy = info.spec["image"], info.spec.get("imagePullPolicy", "IfNotPresent")
     if not _is_valid_name(image):
-        yield PullImage(info.name, image, why)  # the runtime says what is wrong with it, before anybody is asked
+        yield PullImage(info.name, image, why)  # the runtime reports the invalid name
         return
     stored = _stored(sync, info)
     is_present = stored is not None and not _is_obsolete_stand_in(sync, stored)
@@ -89,7 +88,7 @@ def _report_never_pull(sync: SyncContext, info: ContainerInfo) -> Iterator[Actio
 
 
 def _handle_failed_pull(sync: SyncContext, info: ContainerInfo, pull: Pull) -> Iterator[Action]:
-    """The error is told and shown for a second, then the back-off, then the registry is asked again."""
+    """Yield the actions after a failed pull: report the error, wait in ImagePullBackOff, and then retry."""
     name, topic, error = info.name, f"{info.name} pull failed", ERROR.format(reason=pull.reason)
     if not sync.has_event(topic, pull.done_at):
         is_name = pull.reason != INVALID_IMAGE_NAME
@@ -122,7 +121,7 @@ def _stored(sync: SyncContext, info: ContainerInfo) -> StoredImage | None:
 
 
 def _is_obsolete_stand_in(sync: SyncContext, stored: StoredImage) -> bool:
-    """A real node could not have pulled an image before the learner built it, so its stand-in does not count."""
+    """Return whether a cached image is only the simulator's placeholder for one that the user has since built."""
     if stored.manifest or find_description(stored.name, sync.find, sync.find_shared):
         return False
     return sync.registry.is_own(stored.name)

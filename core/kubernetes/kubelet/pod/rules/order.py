@@ -1,7 +1,7 @@
-"""Whose turn it is: init containers one by one, a sidecar counting as done once it has started, then all containers at once.
+"""The startup order of a Pod's containers: init containers one at a time, and then all main containers.
 
-Ephemeral containers were asked for to look around, so they wait for nobody. Once a container has begun in the present
-sandbox the pod is initialized, and what init containers do is the past.
+The next container follows a sidecar as soon as that has started. Ephemeral containers do not wait. Once a main
+container exists in the current sandbox, the Pod counts as initialized.
 """
 
 from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
@@ -10,7 +10,7 @@ from core.kubernetes.runtime.records import State
 
 
 def containers_to_sync(sync: SyncContext) -> list[ContainerInfo]:
-    """The containers that are to be kept up now."""
+    """Return the containers that the kubelet may start or keep running at this stage of the Pod's initialization."""
     eligible, mains = sync.of(Kind.EPHEMERAL), sync.of(Kind.MAIN)
     begun = any(info.record is not None and sync.is_current(info.record) for info in mains)
     for info in sync.of(Kind.INIT, Kind.SIDECAR):
@@ -23,7 +23,7 @@ def containers_to_sync(sync: SyncContext) -> list[ContainerInfo]:
 
 
 def _is_initialized(sync: SyncContext, info: ContainerInfo) -> bool:
-    """A sidecar once it has started, an init container once it has succeeded in this sandbox."""
+    """Return whether a sidecar has started, or an init container has succeeded in the current sandbox."""
     if info.kind is Kind.SIDECAR:
         return health(sync, info).started
     record = info.record

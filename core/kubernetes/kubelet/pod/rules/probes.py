@@ -1,4 +1,4 @@
-"""What follows from a container's probes: whether it has started, whether it is ready, and when it is killed.
+"""Derives from a container's probes whether it has started, is ready, or has to be killed.
 
 The startup probe holds back the other two. A container whose liveness or startup probe has failed is stopped.
 """
@@ -40,7 +40,7 @@ ERRORED = "Unhealthy", "{kind} probe errored and resulted in unknown state: {why
 
 @dataclass(frozen=True, slots=True)
 class Health:
-    """A container as its Pod's status has it. `verdicts`: the kind and the results of each probe that has begun."""
+    """Whether a container has started and is ready. `verdicts` has the kind and the results of each started probe."""
 
     started: bool = False
     ready: bool = False
@@ -51,7 +51,7 @@ SUCCEEDED, HEALTHY = Health(ready=True), Health(started=True, ready=True)
 
 
 def health(sync: SyncContext, info: ContainerInfo) -> Health:
-    """An init container is ready once it has succeeded, and any other while its probes say so."""
+    """Return whether a container has started and is ready, by its probes. An init container is ready after success."""
     record, state = info.record, info.state(sync.now)
     if record is None or state is State.CREATED:
         return Health()
@@ -82,7 +82,7 @@ def checks_of(sync: SyncContext, info: ContainerInfo, most: int) -> dict[str, li
 
 
 def probe(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
-    """Start the probes that are due, report their failures, and stop the container when they have given it up."""
+    """Yield the actions that start a container's probes, report failures, and stop it if liveness or startup fails."""
     record, kinds = info.record, _kinds(info)
     assert record is not None
     if not kinds:
@@ -112,7 +112,7 @@ def _kinds(info: ContainerInfo) -> list[str]:
 
 
 def _probe_events(sync: SyncContext, info: ContainerInfo, kind: str, verdict: ProbeState) -> Iterator[EmitEvent]:
-    """An Event for each new check that was not a success. At high speed, several can pass between two syncs."""
+    """Yield an Event for each unreported probe failure or warning. Several can occur between two syncs."""
     topic = f"{info.name} {kind}"
     for check in verdict.history[-FAILURE_THRESHOLD:]:
         if check.result != SUCCESS and not sync.has_event(topic, check.at):

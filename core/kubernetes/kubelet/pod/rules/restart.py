@@ -1,6 +1,6 @@
-"""What becomes of a container that has ended: restartPolicy, and the back-off that doubles while it keeps ending.
+"""Plans the restart of an exited container, according to its restart policy and its crash loop backoff.
 
-Reference: kubelet `kuberuntime_manager.go` (computePodActions, doBackOff).
+Upstream: kubelet `kuberuntime_manager.go` (computePodActions, doBackOff).
 """
 
 from collections.abc import Iterator
@@ -15,14 +15,14 @@ from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 
-RUN_ERROR = "RunContainerError"  # what a container waits with that could not be started, before it is CrashLoopBackOff
+RUN_ERROR = "RunContainerError"  # the waiting reason after a failed start, before CrashLoopBackOff
 HOOK_ERROR = "PostStartHookError"
 BACK_OFF = "Back-off restarting failed container {name} in pod {pod}"
 WAITING_BACK_OFF = "back-off {delay} restarting failed container={name} pod={pod}"
 
 
 def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
-    """Start the container again, now or later; nothing when its end is the last word."""
+    """Yield the actions that restart an exited container or wait in CrashLoopBackOff, or nothing if it stays exited."""
     record, now = info.record, sync.now
     assert record is not None
     assert record.exits_at is not None
@@ -32,7 +32,7 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     if not should_restart(sync, info):
         return
     if is_changed(info):
-        yield from create(sync, info, noted("the spec changed"))  # nothing is held against the new definition
+        yield from create(sync, info, noted("the spec changed"))  # a new definition has no backoff
         return
     if not record.reported:
         yield Wait(now, noted("the exit of container {container} is reported before the restart", container=info.name))
@@ -68,7 +68,7 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
 
 
 def should_restart(sync: SyncContext, info: ContainerInfo) -> bool:
-    """Whether the container is started when it does not run."""
+    """Return whether a container that is not running should be started, given its restart policy and exit code."""
     if info.record is None or info.record.replaced:
         return True
     for rule in info.spec.get("restartPolicyRules") or ():
@@ -80,6 +80,6 @@ def should_restart(sync: SyncContext, info: ContainerInfo) -> bool:
 
 
 def _format_pod(pod: Obj) -> str:
-    """A pod as the kubelet's log names it: `web_default(uid)`."""
+    """Format a Pod as the kubelet's log does: `name_namespace(uid)`."""
     meta = pod["metadata"]
     return f"{meta['name']}_{meta['namespace']}({meta['uid']})"

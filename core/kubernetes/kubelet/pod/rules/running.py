@@ -1,4 +1,4 @@
-"""A container whose process was started: its postStart hook, changes to its spec, its probes, and its notices."""
+"""Plans the actions for a running container: its postStart hook, spec changes, probes and NotSimulated Events."""
 
 from collections.abc import Iterator
 
@@ -19,7 +19,7 @@ INIT_CHANGED = "Init container {name} definition changed"
 
 
 def sync_running(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
-    """What is due for a started container. The runtime wakes the Pod's worker when it exits or has a report."""
+    """Yield the actions for a started container: stop or resize it after a spec change, or run its hook and probes."""
     record, now = info.record, sync.now
     assert record is not None
     assert record.started_at is not None
@@ -39,7 +39,7 @@ def sync_running(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
 
 
 def notices(sync: SyncContext) -> Iterator[Action]:
-    """An Event for each limit of the simulator that a container's processes have met, even if it has exited since."""
+    """Yield a NotSimulated Event for each new simulator limitation that a container has hit, even if it has exited."""
     for info in sync.containers:
         if info.record is not None and info.record.task is not None and info.record.task.notices:
             topic = f"{info.name} notices"

@@ -1,6 +1,6 @@
-"""A pod's sandbox: the namespaces and the address that its containers share. Without a live one none can be made.
+"""Plans the creation of a Pod's sandbox, which holds the namespaces and the IP address that its containers share.
 
-Reference: kubelet `kuberuntime_manager.go` (computePodActions: createPodSandbox).
+Upstream: kubelet `kuberuntime_manager.go` (computePodActions: createPodSandbox).
 """
 
 from collections.abc import Iterator
@@ -28,7 +28,7 @@ CHANGED = "Pod sandbox changed, it will be killed and re-created."
 
 
 def ensure_sandbox(sync: SyncContext) -> Iterator[Action]:
-    """Nothing when containers can be made."""
+    """Yield the actions that create a Pod's sandbox, wait for it or report its failure, or nothing once it is ready."""
     sandbox = sync.sandbox
     if error := sandbox_error(sync):
         yield _report(sync, f"Failed to create pod sandbox: {error}")

@@ -1,6 +1,6 @@
-"""From nothing to a running process: the image, the container, the start, and what has to be told of each.
+"""Plans the start of a container: pull its image, create it, start it, and record the Events.
 
-Reference: kubelet `kuberuntime_container.go` startContainer.
+Upstream: kubelet `kuberuntime_container.go` startContainer.
 """
 
 from collections.abc import Iterator
@@ -19,11 +19,11 @@ from core.lib.language import noted
 CREATED = "Container created"
 ERROR = "Error: {why}"
 WANTED = noted("the spec requires it")
-CONFIG_RETRY = 12.0  # seconds until what a container needs is looked for again: backOffPeriod with its jitter
+CONFIG_RETRY = 12.0  # seconds until a failed creation is retried: backOffPeriod with its jitter
 
 
 def create(sync: SyncContext, info: ContainerInfo, why: str = WANTED) -> Iterator[Action]:
-    """A new attempt of the container, as soon as there is all that it needs."""
+    """Yield the actions that pull a container's images or, once they are present, create and start the container."""
     fetching = list(pull_volumes(sync, info, why)) or list(ensure_image(sync, info, why))
     if fetching:
         yield from fetching
@@ -45,22 +45,21 @@ def create(sync: SyncContext, info: ContainerInfo, why: str = WANTED) -> Iterato
 
 
 def is_changed(info: ContainerInfo) -> bool:
-    """Whether the container's definition is another than the one its newest attempt was made from.
+    """Return whether a container must be recreated, because its image has changed or it was stopped for replacement.
 
-    As in the real kubelet's hash of a container, name and image are its definition: resources change in place, and
-    nothing else of a pod's containers can be changed.
+    As in the upstream container hash, resources do not count, because they change in place.
     """
     record = info.record
     return record is not None and (record.replaced or record.config.image != info.spec["image"])
 
 
 def start_time(container: Container) -> float:
-    """When the attempt began, as the back-off counts."""
+    """Return when a container started, or when it was created if it never started."""
     return container.created_at if container.started_at is None else container.started_at
 
 
 def _report_create_error(sync: SyncContext, info: ContainerInfo, refused: Refused) -> Iterator[Action]:
-    """Say what is in the way, and look again later: nothing tells the kubelet that a ConfigMap has come."""
+    """Yield the Events for a container that cannot be created, or a wait until the next retry."""
     topic = f"{info.name} cannot be created"
     last = sync.said.get(topic)
     if last is None or sync.now >= last.at + CONFIG_RETRY:

@@ -2,7 +2,7 @@
 
 All hooks run at once. A sidecar gets its signal only after the containers, and the sidecars that were started after it, have
 exited. A container has what is left of the grace period, and at least two seconds. A later request with less grace brings
-the end forward. Reference: kubelet `kuberuntime_container.go` (killContainer), `kuberuntime_termination_order.go`.
+the end forward. Upstream: kubelet `kuberuntime_container.go` (killContainer), `kuberuntime_termination_order.go`.
 """
 
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ MINIMUM_GRACE = 2.0  # seconds
 
 
 def stop_all(sync: SyncContext, grace: float, why: str) -> Iterator[Action]:
-    """Stop whatever runs, then wait for it. Nothing when nothing runs."""
+    """Yield the actions that stop all running containers of a Pod, with the sidecars last and in reverse order."""
     running = [info for info in sync.containers if info.runs(sync.now)]
     first = [info for info in running if info.kind is not Kind.SIDECAR]
     sidecars = [info for info in reversed(running) if info.kind is Kind.SIDECAR]
@@ -39,9 +39,11 @@ def stop_one(
     replaced: bool = False,
     is_turn: bool = True,
 ) -> Iterator[Action]:
-    """Stop one running container for the reason `why`, with an Event that `says` so; or go on with that.
+    """Yield the actions that begin or continue to stop one container within `grace` seconds.
 
-    replaced   another definition takes its place;  is_turn  no other container has to exit first
+    says       the message of the Killing Event
+    replaced   whether the container restarts with a new definition
+    is_turn    False while other containers have to exit first
     """
     record = info.record
     assert record is not None

@@ -1,6 +1,6 @@
-"""Why a whole pod ends: its deletion was asked for, it is older than it may be, or nothing in it is to run any more.
+"""Decides whether a Pod terminates: it was deleted or evicted, has exceeded its deadline, or has finished.
 
-Reference: kubelet `pod_workers.go` (SyncTerminatingPod), `active_deadline.go`.
+Upstream: kubelet `pod_workers.go` (SyncTerminatingPod), `active_deadline.go`.
 """
 
 from dataclasses import dataclass
@@ -21,8 +21,7 @@ EVICTION_GRACE = 1.0  # seconds; immediateEvictionGracePeriodSeconds
 
 @dataclass(frozen=True, slots=True)
 class Termination:
-    """`grace`: seconds its containers have. `failure`: reason and message, if the pod has failed as such, whatever its
-    containers say."""
+    """Why a Pod terminates, and its grace period. `failure` is a Pod-level reason, such as Evicted, with its message."""
 
     grace: float
     why: str
@@ -30,7 +29,7 @@ class Termination:
 
 
 def termination_of(sync: SyncContext) -> Termination | None:
-    """None while the pod is to live."""
+    """Return why and how a Pod has to terminate, or None if it should keep running."""
     if is_deleting(sync.pod):
         grace = sync.pod["metadata"].get("deletionGracePeriodSeconds", sync.grace)
         return Termination(float(grace), noted("the Pod is being deleted"))
@@ -50,7 +49,7 @@ def loses_containers(sync: SyncContext) -> bool:
 
 
 def expires_at(sync: SyncContext) -> float | None:
-    """When the pod's activeDeadlineSeconds end, counted from its start, which is now while it has not been told."""
+    """Return when a Pod exceeds its `activeDeadlineSeconds`, or None if it has no deadline."""
     limit, started = sync.pod["spec"].get("activeDeadlineSeconds"), (sync.pod.get("status") or {}).get("startTime")
     if limit is None:
         return None
@@ -58,7 +57,7 @@ def expires_at(sync: SyncContext) -> float | None:
 
 
 def _has_completed(sync: SyncContext) -> bool:
-    """Whether no container of the spec will run again: all have ended, or initialization has failed."""
+    """Return whether all main containers have exited for good, or an init container has failed for good."""
     for info in sync.containers:
         record = info.record
         has_ended = record is not None and record.state(sync.now) is State.EXITED and not should_restart(sync, info)

@@ -1,8 +1,9 @@
-"""A pod's volumes come first: while one cannot be mounted, as when its ConfigMap is missing, nothing is made for the pod.
+"""Plans the mounts of a Pod's volumes, and the updates of ConfigMap, Secret and other projected files.
 
-Tried again after 0.5 s, 1 s, 2 s … up to 2 min 2 s. What changes later is written when the kubelet syncs the pod the next
-time, which is every 60 to 90 s, or at once when a container of it has ended. Reference: kubelet
-`volume/{configmap,secret,projected}`, `nestedpendingoperations`, `pod_workers.go`. Volumes of claims are `attachment.py`'s.
+A Pod gets no sandbox while a mount fails. The kubelet retries after 0.5 s, doubling up to 2 min 2 s. It updates files
+at the Pod's periodic sync, every 60 to 90 s, or before a container restarts. `attachment.py` handles claims.
+
+Upstream: `pkg/volume/{configmap,secret,projected}`, `nestedpendingoperations` and `pkg/kubelet/pod_workers.go`.
 """
 
 import zlib
@@ -61,7 +62,7 @@ SYNC, JITTER = 60.0, 0.5  # seconds, and how much more of them at most; syncFreq
 
 
 def check_mounts(sync: SyncContext) -> Iterator[Action]:
-    """Nothing when all volumes are there, or were when the sandbox was made."""
+    """Yield FailedMount Events or a wait if a Pod that needs a sandbox has a volume that cannot be mounted."""
     if sync.sandbox is None or sync.sandbox.stopped_at is not None:
         errors = list(_missing_volumes(sync.pod, sync.find, sync.pod["spec"].get("volumes") or ()))
         if errors and (needed := list(_missing_volumes(sync.pod, sync.find, _used_by(sync.pod)))) != errors:
@@ -82,7 +83,7 @@ def _report(sync: SyncContext, why: str, *others: str) -> Iterator[Action]:
 
 
 def write_volumes(sync: SyncContext) -> Iterator[Action]:
-    """The volumes whose files the kubelet makes: at first, and when they are to be others now."""
+    """Yield the actions that write or refresh the Pod's ConfigMap, Secret, downward API and projected volumes."""
     for volume in projected_volumes(sync.pod):
         key = key_in(sync.uid, volume)
         content, files = sync.content(key), files_of(sync.pod, volume, sync.find, sync.tokens, sync.settings)
@@ -115,7 +116,7 @@ def write_volumes(sync: SyncContext) -> Iterator[Action]:
 
 
 def next_sync(sync: SyncContext, since: float) -> float:
-    """When the kubelet comes by this pod for the first time after the second `since`."""
+    """Return the time of the Pod's first periodic sync after the second `since`."""
     if sync.sandbox is None:
         return sync.now
     began, every = sync.sandbox.created_at, SYNC * (1 + JITTER * zlib.crc32(sync.uid.encode()) / 2**32)
@@ -123,13 +124,13 @@ def next_sync(sync: SyncContext, since: float) -> float:
 
 
 def _is_restarting(sync: SyncContext) -> bool:
-    """Whether a container is to be started again: before that the kubelet syncs the pod."""
+    """Return whether a container is about to restart, in which case the kubelet refreshes the volumes immediately."""
     infos = sync.of(Kind.MAIN, Kind.SIDECAR)
     return any(info.state(sync.now) is State.EXITED and should_restart(sync, info) for info in infos)
 
 
 def missing_volume(pod: Obj, find: Find) -> str:
-    """Why the first volume that cannot be mounted cannot; empty when all can."""
+    """Return the FailedMount message for the Pod's first volume with a missing source, or an empty string."""
     return next(_missing_volumes(pod, find, _used_by(pod)), "")
 
 
@@ -147,7 +148,7 @@ def _used_by(pod: Obj) -> list[Obj]:
 
 
 def _over_memory_limit(sync: SyncContext) -> Iterator[str]:
-    """A volume in memory is as large as the Pod's memory limit, and each file takes whole pages."""
+    """Yield a FailedMount message for each tmpfs volume whose files, in whole pages, exceed the Pod's memory limit."""
     limit = sizes.size_of(sync.pod["spec"]).memory_limit
     if not is_too_small_to_start(limit) or sync.allows(CONTAINER_SETUP):
         return
@@ -184,7 +185,7 @@ def _fits(sync: SyncContext, volume: Obj) -> bool:
 
 
 def retry_delay(failures: int) -> float:
-    """Seconds to the next attempt, after `failures` in a row."""
+    """Return the seconds until the next mount attempt, after `failures` consecutive failures."""
     return backoff(RETRY, RETRY_MAX, failures)
 
 
