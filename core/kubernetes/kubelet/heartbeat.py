@@ -118,9 +118,8 @@ class NodeHeartbeat(Reconciler):
             if not self.reported and not pod_cidr(node) and self.now < self.started + POD_CIDR_WAIT:
                 return again(self.started + POD_CIDR_WAIT - self.now)
             is_up = self.now >= ready_at  # read before the writes, during which time can pass
-            await self._sync_status(
-                node, ready=is_up and self.disk.serving and self.disk.has_cni and bool(pod_cidr(node))
-            )
+            ready = is_up and self.disk.serving and self.disk.has_cni and bool(pod_cidr(node))
+            await self._sync_status(node, ready=ready)
             await self._renew_lease(node)
             await self._ensure_csi_node(node)
         except ApiError as error:
@@ -175,9 +174,8 @@ class NodeHeartbeat(Reconciler):
     def _record_event(self, reason: str, **fields: str) -> None:
         """Record an Event about the Node. `fields` fill the message template of `reason`."""
         emit = self.events.warning if reason == "Rebooted" else self.events.normal
-        emit(
-            self.reference, reason, MESSAGES.get(reason, STATUS_IS_NOW).format(node=self.node, reason=reason, **fields)
-        )
+        message = MESSAGES.get(reason, STATUS_IS_NOW).format(node=self.node, reason=reason, **fields)
+        emit(self.reference, reason, message)
 
     async def _sync_status(self, node: Obj, *, ready: bool) -> None:
         """Update the Node's status if necessary, and retry immediately after a conflict.

@@ -397,12 +397,8 @@ class PodWorkers(Reconciler):
             unconditional = {name: value for name, value in meta.items() if name != "resourceVersion"}
             requests.append(update_request("pods", {**pod, "metadata": unconditional, "status": status}, "status"))
         if meta.get("deletionGracePeriodSeconds") != 0 or not meta.get("finalizers"):
-            precondition = {"uid": meta["uid"]}
-            requests.append(
-                delete_request(
-                    "pods", meta["namespace"], meta["name"], gracePeriodSeconds=0, preconditions=precondition
-                )
-            )
+            options = {"gracePeriodSeconds": 0, "preconditions": {"uid": meta["uid"]}}
+            requests.append(delete_request("pods", meta["namespace"], meta["name"], **options))
         if not requests:
             return None
         for response in await self.client.batch(requests):

@@ -81,19 +81,13 @@ def _summed(disk: Disk, uses: dict[str, Usage], sizes: Mapping[str, int], now: f
     files = SYSTEM_FILES + IMAGE_FILES * len(disk.images) + CONTAINER_FILES * len(used)
     room = totals["ephemeral-storage"]
     in_memory = sum(size for key, size in sizes.items() if key.startswith(IN_MEMORY))
+    on_disk = sum(each.disk_bytes for each in every) + sum(sizes.values()) - in_memory
     return NodeStats(
         cpu_millis=sum(each.cpu_millis for each in every),
         memory=Amount(
             totals["memory"], sum(each.memory_bytes for each in every) + in_memory + outside.get("memory", 0)
         ),
-        disk=Amount(
-            room,
-            sum(each.disk_bytes for each in every)
-            + sum(sizes.values())
-            - in_memory
-            + sum(layers.values())
-            + outside.get("disk", 0),
-        ),
+        disk=Amount(room, on_disk + sum(layers.values()) + outside.get("disk", 0)),
         inodes=Amount(room // BYTES_PER_INODE, files),
         processes=Amount(PID_MAX, sum(each.processes for each in every) + outside.get("pids", 0)),
         containers=_with_files_in_memory(disk, used, sizes) if in_memory else used,

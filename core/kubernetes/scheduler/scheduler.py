@@ -173,14 +173,7 @@ class Scheduler(Reconciler):
             if nomination is not None:
                 await self._evict(pod, nomination)
             if status:
-                await self.client.patch(
-                    "pods",
-                    pod.namespace,
-                    pod.pod["metadata"]["name"],
-                    {"status": status},
-                    subresource="status",
-                    patch_type=PatchType.STRATEGIC,
-                )
+                await self._patch_status(pod, status)
         except NotFound:
             pass  # the pod was deleted meanwhile
         return Result(note=decision.message)
@@ -206,19 +199,16 @@ class Scheduler(Reconciler):
             name = victim.pod["metadata"]["name"]
             target = disruption(timestamp(self.now), "PreemptionByScheduler", message)
             try:
-                await self.client.patch(
-                    "pods",
-                    victim.namespace,
-                    name,
-                    {"status": {"conditions": [target]}},
-                    subresource="status",
-                    patch_type=PatchType.STRATEGIC,
-                )
+                await self._patch_status(victim, {"conditions": [target]})
                 await self.client.delete("pods", victim.namespace, name, preconditions={"uid": victim.uid})
             except NotFound:
                 continue
             note = PREEMPTED.format(uid=pod.uid, node=nomination.node)
             self.series.record(victim.pod, "Preempted", "Preempting", note, related=pod.pod)
+
+    async def _patch_status(self, pod: PodInfo, status: Obj) -> None:
+        name, body = pod.pod["metadata"]["name"], {"status": status}
+        await self.client.patch("pods", pod.namespace, name, body, subresource="status", patch_type=PatchType.STRATEGIC)
 
     def _add_lister(self, resource: str, handler: Any, **indexes: Any) -> None:
         if resource in RESOURCES:

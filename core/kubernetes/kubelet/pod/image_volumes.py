@@ -34,10 +34,8 @@ def image_mount(sync: SyncContext, volume: Obj, path: str) -> VolumeMount:
     """Return the mount of a pulled image. Raises Refused."""
     reference = volume[IMAGE].get("reference", "")
     try:
-        stored, description = (
-            sync.images.get(full_name(reference)),
-            find_description(reference, sync.find, sync.find_shared),
-        )
+        stored = sync.images.get(full_name(reference))
+        description = find_description(reference, sync.find, sync.find_shared)
         source = {"reference": reference, "description": description, "manifest": stored.manifest if stored else ""}
         is_known = find_image(**source).known
     except PullError as error:

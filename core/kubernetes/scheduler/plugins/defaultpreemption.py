@@ -140,29 +140,18 @@ class DefaultPreemption(PostFilter):
 
 def _split_by_budgets(pods: Sequence[PodInfo], budgets: Sequence[Obj]) -> tuple[list[PodInfo], list[PodInfo]]:
     """Split Pods into those whose eviction would violate a PodDisruptionBudget, and the others."""
-    left = [
-        (
-            budget,
-            label_selector(budget["spec"].get("selector")),
-            (budget.get("status") or {}).get("disruptionsAllowed", 0),
-        )
-        for budget in budgets
-    ]
-    allowed = [count for _, _, count in left]
+    selectors = [label_selector(budget["spec"].get("selector")) for budget in budgets]
+    allowed = [(budget.get("status") or {}).get("disruptionsAllowed", 0) for budget in budgets]
     violating: list[PodInfo] = []
     rest: list[PodInfo] = []
     for pod in pods:
+        name = pod.pod["metadata"]["name"]
         broken = False
-        for index, (budget, selector, _) in enumerate(left):
+        for index, budget in enumerate(budgets):
             same_namespace = budget["metadata"]["namespace"] == pod.namespace
             disrupted = (budget.get("status") or {}).get("disruptedPods") or {}
-            if (
-                not same_namespace
-                or not selector.matches(labels_of(pod.pod))
-                or pod.pod["metadata"]["name"] in disrupted
-            ):
-                continue
-            allowed[index] -= 1
-            broken = broken or allowed[index] < 0
+            if same_namespace and selectors[index].matches(labels_of(pod.pod)) and name not in disrupted:
+                allowed[index] -= 1
+                broken = broken or allowed[index] < 0
         (violating if broken else rest).append(pod)
     return violating, rest

@@ -78,11 +78,9 @@ class AccountFiles:
             bound=bound,
         )
         files = files_of(pod, volume, find, {f"{name}/{asked['path']}": token})
-        return (
-            None
-            if files is None
-            else Generated(atomic_layout(files, pod, since, in_memory=True), since, since + period)
-        )
+        if files is None:
+            return None
+        return Generated(atomic_layout(files, pod, since, in_memory=True), since, since + period)
 
 
 def stored_object(cluster_id: int, resource: str, namespace: str, name: str) -> Obj | None:

@@ -18,6 +18,7 @@ from core.kubernetes.kubelet.pod.context import Find, Kind, SyncContext
 from core.kubernetes.kubelet.pod.mounts import NOT_SIMULATED, why_unmountable
 from core.kubernetes.kubelet.pod.projected import (
     ON_DISK,
+    RESOURCES,
     TOKEN,
     atomic_layout,
     can_change,
@@ -51,11 +52,6 @@ NO_SPACE = "write /var/lib/kubelet/pods/{folder}/{path}: no space left on device
 NO_KEY = {
     "configMap": "configmap references non-existent config key: {key}",
     "secret": "references non-existent secret key: {key}",
-}
-SOURCES = {
-    # kind of volume → resource, and the field that names the object: of a volume, of a projected source
-    "configMap": ("configmaps", "name", "name"),
-    "secret": ("secrets", "secretName", "name"),
 }
 RETRY, RETRY_MAX = 0.5, 122.0  # seconds
 SYNC, JITTER = 60.0, 0.5  # seconds, and how much more of them at most; syncFrequency, workerResyncIntervalJitterFactor
@@ -94,12 +90,9 @@ def write_volumes(sync: SyncContext) -> Iterator[Action]:
             continue
         due = sync.now if has is None or _is_restarting(sync) else next_sync(sync, changed_at(sync, volume))
         if sync.now < due:
-            yield Wait(
-                due,
-                noted(
-                    "the source of volume {volume} has changed: the next sync updates the files", volume=volume["name"]
-                ),
-            )
+            name = volume["name"]
+            why = noted("the source of volume {volume} has changed: the next sync updates the files", volume=name)
+            yield Wait(due, why)
         elif not sync.has_room(size_of(files) - size_of(has or {})):
             yield from _report(sync, FAILED_MOUNT.format(volume=volume["name"], why=f"cluster-viz: {CLUSTER_IS_FULL}"))
         else:
@@ -136,9 +129,9 @@ def missing_volume(pod: Obj, find: Find) -> str:
 
 def _missing_volumes(pod: Obj, find: Find, volumes: Iterable[Obj]) -> Iterator[str]:
     for volume in volumes:
-        why = [*_missing_in(volume, find, 1), *_missing_containers(pod, volume)]
+        why = [*_missing_in(volume, find, is_projected=False), *_missing_containers(pod, volume)]
         for source in (volume.get("projected") or {}).get("sources") or ():
-            why += [*_missing_in(source, find, 2), *_missing_containers(pod, source)]
+            why += [*_missing_in(source, find, is_projected=True), *_missing_containers(pod, source)]
         if why:
             yield FAILED_MOUNT.format(volume=volume["name"], why=why[0] if len(why) == 1 else f"[{', '.join(why)}]")
 
@@ -198,13 +191,13 @@ def _missing_containers(pod: Obj, source: Obj) -> Iterator[str]:
                 yield str(error)
 
 
-def _missing_in(volume: dict[str, Any], find: Find, naming: int) -> Iterator[str]:
-    for kind, fields in SOURCES.items():
+def _missing_in(volume: dict[str, Any], find: Find, *, is_projected: bool) -> Iterator[str]:
+    for kind, (resource, name_field) in RESOURCES.items():
         source = volume.get(kind)
         if source is None or source.get("optional"):
             continue
-        name = source.get(fields[naming], "")
-        found = find(fields[0], name)
+        name = source.get("name" if is_projected else name_field, "")
+        found = find(resource, name)
         if found is None:
             yield NOT_FOUND.format(kind=kind.lower(), name=name)
             continue
