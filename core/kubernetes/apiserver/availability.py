@@ -1,4 +1,4 @@
-"""What a client gets that cannot connect to the API."""
+"""Determines the error that a client gets when it cannot connect to the API server."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any

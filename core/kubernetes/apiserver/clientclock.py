@@ -69,7 +69,7 @@ class ClockReading(NamedTuple):
 
 
 class ClientClock:
-    """Converts the requests and responses of one API server."""
+    """Converts the timestamps in requests and responses between the cluster's virtual time and the clients' time."""
 
     def __init__(self, cache: WatchCache) -> None:
         self.cache = cache

@@ -25,7 +25,9 @@ SETTINGS = {
 
 @dataclass(frozen=True, slots=True)
 class Configuration:
-    """The fields have the shapes of SETTINGS. `node` runs the API server, and is empty in the managed layout."""
+    """The settings from kube-apiserver's flags and files (see SETTINGS). `node` runs it, and is empty in a managed
+    cluster.
+    """
 
     node: str = ""
     audit: Obj = field(default_factory=dict)

@@ -37,7 +37,7 @@ CONNECTING = frozenset({"attach", "exec", "log", "portforward", "proxy"})
 
 
 class RequestCounts:
-    """`own` are the counts of this process. `totals` returns those of all processes that serve the cluster."""
+    """Counts a cluster's API requests. `own` has the counts of this process, and `totals` returns those of all processes."""
 
     def __init__(self) -> None:
         self.own: Counter[Series] = Counter()

@@ -44,7 +44,7 @@ def select(servers: Sequence[Component], problems: Mapping[str, Problem]) -> Com
 
 
 class LoadBalancer:
-    """Reads the API servers again only when the cluster's topology has changed."""
+    """Selects the kube-apiserver instance for requests. It reloads the instances only when the topology changes."""
 
     def __init__(self) -> None:
         self._topology = -1

@@ -14,7 +14,7 @@ NODE_NAME = "spec.nodeName"
 
 
 class Attributes(NamedTuple):
-    """What is asked for: a resource (`group`, `resource` as the plural …) or a path.
+    """The attributes of a request that authorization checks: a verb, and a resource or a non-resource path.
 
     node   the node to which a field selector restricts a list or a watch
     """
@@ -30,14 +30,14 @@ class Attributes(NamedTuple):
 
 
 class Decision(NamedTuple):
-    """`reason` names the binding that allows the request, or explains a refusal. It can be empty."""
+    """An authorization decision. `reason` names the binding that allows the request, explains a denial, or is empty."""
 
     allowed: bool
     reason: str = ""
 
 
 def attributes_of(request: Request) -> Attributes:
-    """What a request asks for.
+    """Return the attributes by which a request is authorized.
 
     A create has no name yet, unless it is of a subresource. A list or a watch takes its name from a field selector on
     `metadata.name`, so that `resourceNames` can allow it.

@@ -1,8 +1,8 @@
-"""Authentication: who is asking? Plugins in order; the first that knows the credentials answers.
+"""Authenticates requests. The authenticators run in order, and the first that recognizes the credentials decides.
 
-Client certificates, static tokens, tokens of service accounts, then of bootstrapping; without any credentials, anonymous.
-Credentials that nobody knows are refused: a bad token never falls back to anonymous. Components in-process bring their user
-with them and do not pass here, but they are authorized like everybody else.
+The order is client certificates, static tokens, ServiceAccount tokens and bootstrap tokens. A request without
+credentials is anonymous, but one with an invalid token is rejected. In-process components skip authentication and state
+their user, and are then authorized like any other client.
 """
 
 import hashlib
@@ -55,7 +55,7 @@ def _tokens(cluster_id: int, digest: str) -> QuerySet[ApiToken]:
 
 
 def static_token(credentials: Credentials) -> User | None:
-    """A token of `core.models.ApiToken`: what a kubeconfig holds. Compared by digest, so in constant time."""
+    """Return the user of an unexpired kubeconfig token (`ApiToken`), or None. Tokens are compared by their digests."""
     digest = hashlib.sha256(credentials.token.encode()).hexdigest()
     row = next(iter(_tokens(credentials.cluster.pk, digest)), None)
     if row is None or row.expires <= credentials.wall:
@@ -68,8 +68,7 @@ def static_token(credentials: Credentials) -> User | None:
 
 
 def home_of(authorization: str, certificate: str = "") -> str:
-    """The name of the cluster whose static token an Authorization header carries, or that a client certificate (PEM) was
-    made for; empty if neither says."""
+    """Return the name of the cluster that issued the static token or the client certificate (PEM), or ''."""
     if certificate and (made_for := clientcertificates.cluster_of(certificate)):
         return Cluster.objects.filter(pk=made_for).values_list("name", flat=True).first() or ""
     scheme, _, token = authorization.strip().partition(" ")
@@ -80,7 +79,7 @@ def home_of(authorization: str, certificate: str = "") -> str:
 
 
 def service_account_token(credentials: Credentials) -> User | None:
-    """A JWT of this cluster, of a service account that still exists with the same uid, as must what it is bound to."""
+    """Return the user of a valid ServiceAccount token whose account and bound objects still exist, or None."""
     try:
         return _review_service_account(credentials).user
     except BadToken:
@@ -99,7 +98,7 @@ def review(credentials: Credentials) -> Review:
 
 
 def _review_service_account(credentials: Credentials) -> Review:
-    """Raises BadToken."""
+    """Verify a ServiceAccount token, and return its user and audiences. Raises BadToken."""
     claims = verify(credentials.cluster, credentials.token[:TOKEN_MAX], credentials.audiences, credentials.now)
     try:
         private = claims["kubernetes.io"]
@@ -114,7 +113,7 @@ def _review_service_account(credentials: Credentials) -> Review:
 
 
 def bootstrap_token(credentials: Credentials) -> User | None:
-    """That of a machine which is to become a node, and has no certificate yet."""
+    """Return the user of a valid bootstrap token, with which a node joins the cluster, or None."""
     parts = TOKEN.fullmatch(credentials.token)
     found = token_in(credentials.cache.get("secrets", NAMESPACE, PREFIX + parts[1])) if parts else None
     if parts is None or found is None or not found.authenticates or not found.is_good(credentials.now):
@@ -128,7 +127,7 @@ PLUGINS: tuple[Callable[[Credentials], User | None], ...] = (static_token, servi
 
 
 def by_certificate(cluster: Cluster, pem: str) -> User | None:
-    """The user of a client certificate; None without one, and for one of another cluster: then a token may say more."""
+    """Return the user of a client certificate, or None if there is none or it belongs to another cluster."""
     return clientcertificates.user_of(pem, cluster.pk) if pem else None
 
 
@@ -147,7 +146,7 @@ def authenticate(cluster: Cluster, headers: Mapping[str, str], *, cache: WatchCa
 
 
 def known(credentials: Credentials) -> User | None:
-    """Whom the first plugin that knows the token says it belongs to."""
+    """Return the user from the first authenticator that accepts the token, or None."""
     if not credentials.token or len(credentials.token) > TOKEN_MAX or not credentials.token.isascii():
         return None
     return next((user for plugin in PLUGINS if (user := plugin(credentials)) is not None), None)

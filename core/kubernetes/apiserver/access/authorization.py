@@ -47,7 +47,7 @@ class Rule(NamedTuple):
     source: Obj
 
     def allows_resource(self, verb: str, group: str, resource: str, subresource: str) -> bool:
-        """Whether the rule covers this, leaving names aside."""
+        """Return whether the rule allows the verb on the resource, ignoring `resourceNames`."""
         return (
             (verb in self.verbs or "*" in self.verbs)
             and (group in self.groups or "*" in self.groups)
@@ -59,7 +59,7 @@ class Rule(NamedTuple):
         )
 
     def allows_path(self, verb: str, path: str) -> bool:
-        """A path that ends in `*` stands for all that begin so."""
+        """Return whether the rule allows the verb on a non-resource URL. A trailing `*` in the rule matches any suffix."""
         return (verb in self.verbs or "*" in self.verbs) and any(
             url in ("*", path) or (url.endswith("*") and path.startswith(url[:-1])) for url in self.urls
         )
@@ -91,7 +91,7 @@ class Authorizer:
         self._compiled: dict[tuple[str, str, str], tuple[Obj, tuple[Rule, ...]]] = {}  # roles that bindings refer to
 
     def decide(self, user: User, attributes: Attributes) -> Decision:
-        """Never raises: `authorize` does, with the words a client is told."""
+        """Return whether the Node authorizer or RBAC allows a request, and why. Unlike `authorize`, this never raises."""
         if MASTERS in user.groups:
             return ALLOW
         node = node_name_of(user)
@@ -149,7 +149,9 @@ class Authorizer:
         return known[1]
 
     def _evaluate(self, user: User, attributes: Attributes) -> tuple[Decision | None, dict[str, str]]:
-        """The decision for every name alike; or, where names matter, None and the reason by name."""
+        """Evaluate RBAC for a resource. If `resourceNames` matter, return no decision, but a reason for each allowed
+        name.
+        """
         verb, group, resource, subresource, namespace = attributes[:5]
         by_name: dict[str, str] = {}
         for grant in self._grants_of(user):
@@ -174,7 +176,7 @@ class Authorizer:
             yield from self._grants.get(("Group", group), ())
 
     def _refresh(self) -> None:
-        """Read the bindings anew if a role or binding changed."""
+        """Reload the bindings and clear the cached decisions if a role or a binding has changed."""
         version = tuple(map(self.cache.versions.get, SOURCES))
         if version == self._version:
             return
@@ -218,7 +220,7 @@ def role_key(reference: Obj, namespace: str) -> tuple[str, str, str]:
 
 
 def compiled(rules: Iterable[Obj] | None) -> tuple[Rule, ...]:
-    """The rules of a role, with sets for lists: each request is held against hundreds."""
+    """Convert a role's PolicyRules to `Rule` objects, whose sets are faster to match than lists."""
     return tuple(
         Rule(
             _set_of(packed(rule.get("verbs") or ())),
@@ -239,7 +241,7 @@ def _set_of(text: bytes) -> frozenset[str]:
 
 
 def forbidden(user: User, attributes: Attributes, reason: str = "") -> NotAuthorized:
-    """The error in the real server's words. `reason` is the authorizer's explanation."""
+    """Return the Forbidden error with kube-apiserver's message. `reason` is the authorizer's explanation."""
     suffix = f": {reason}" if reason else ""
     if attributes.path:
         return NotAuthorized(CANNOT_PATH.format(user=user.name, verb=attributes.verb, path=attributes.path) + suffix)
@@ -256,7 +258,7 @@ def forbidden(user: User, attributes: Attributes, reason: str = "") -> NotAuthor
 
 
 def authorize(authorizer: Authorizer, user: User, attributes: Attributes) -> Decision:
-    """The stage's entry point. Raises NotAuthorized."""
+    """Return the decision that allows a request, or raise NotAuthorized."""
     decision = authorizer.decide(user, attributes)
     if not decision.allowed:
         raise forbidden(user, attributes, decision.reason)

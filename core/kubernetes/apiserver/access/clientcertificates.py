@@ -1,9 +1,8 @@
-"""Client certificates: who holds a key that the cluster's authority vouched for. The subject's common name is the user, its
-organizations are the groups.
+"""Authenticates X.509 client certificates. The subject's common name is the user, and its organizations are the groups.
 
-That the certificate is of our authority, and valid now, is seen to when the connection is made (TLS). One authority signs
-for all clusters of an instance, so each certificate names the one it was made for, in an extension of its own; without that
-a right in one would be a right in all. Reference: apiserver `pkg/authentication/request/x509`.
+The TLS handshake checks the issuer and the validity period. One CA signs for all clusters of an instance, so each
+certificate names its cluster in a custom extension. Otherwise it would be valid in all of them. Reference: apiserver
+`pkg/authentication/request/x509`.
 """
 
 from functools import lru_cache
@@ -66,7 +65,7 @@ def without_signature(data: bytes) -> bytes:
 
 @lru_cache(maxsize=1024)
 def user_of(pem: str, cluster_id: int) -> User | None:
-    """Whom a certificate that TLS approved of makes its holder in this cluster; None when it was made for another."""
+    """Return the user of a certificate that TLS has verified, or None if it was issued for another cluster."""
     if cluster_of(pem) != cluster_id:
         return None
     subject = x509.load_pem_x509_certificate(pem.encode()).subject

@@ -1,4 +1,4 @@
-"""Impersonation: acting as somebody else, for those who may (`kubectl --as`).
+"""Lets an authorized user act as another user (`kubectl --as`).
 
 Each part that is impersonated (user, groups, uid, extra) must be allowed by RBAC: verb `impersonate` on `users`,
 `serviceaccounts`, `groups`, `uids` and `userextras`. Reference: apiserver `pkg/endpoints/filters/impersonation.go`.
@@ -18,7 +18,10 @@ CONSTRAINED = "impersonate-on:user-info:{verb}"
 def impersonate(
     authorizer: Authorizer, user: User, asked: Attributes, name: str, groups: Sequence[str] = (), uid: str = ""
 ) -> User:
-    """The user to go on as. `asked` is what the request wants, for the words of a refusal. Raises Forbidden, ApiError."""
+    """Authorize an impersonation, and return the effective user. Raises Forbidden or ApiError.
+
+    `asked` has the attributes of the request itself, for the error message.
+    """
     if not name:
         if groups or uid:
             raise ApiError(WITHOUT_USER.format(parts=[*groups, uid]), code=400, reason="BadRequest")

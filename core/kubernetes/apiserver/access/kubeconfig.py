@@ -1,7 +1,6 @@
-"""A kubeconfig: the file that lets kubectl and other clients into one cluster as one user.
+"""Creates kubeconfig files, and issues and revokes their bearer tokens.
 
-It carries the authority to trust and a token. Of the token the database keeps only the SHA-256, so it is shown once,
-here.
+The database stores only a token's SHA-256, so the token is available only when it is issued.
 """
 
 import base64
@@ -27,7 +26,7 @@ KNOWN_USERS = {"admin": (ADMIN.name, (MASTERS,))}
 
 
 def new_token() -> str:
-    """A secret of letters, digits, `-` and `_` that begins with no `-`: `--token "$T"` would take it for an option."""
+    """Return a random URL-safe token. It never starts with `-`, which a command line would parse as an option."""
     while (token := secrets.token_urlsafe(TOKEN_BYTES)).startswith("-"):
         pass
     return token
@@ -57,13 +56,12 @@ def issue_token(
 
 
 def revoke_token(token: str) -> None:
-    """Nobody gets in by it any more."""
+    """Delete a static token, so that it no longer authenticates."""
     ApiToken.objects.filter(digest=hashlib.sha256(token.encode()).hexdigest()).delete()
 
 
 def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: str, ca_pem: bytes, now: float) -> str:
-    """The YAML text with a fresh token. `user` may be one of KNOWN_USERS; `server_url` is without the cluster's
-    path."""
+    """Return a kubeconfig with a new token. `user` may be one of KNOWN_USERS; `server_url` omits the cluster's path."""
     username, known_groups = KNOWN_USERS.get(user, (user, ()))
     is_instructor = not cluster.allows(SERVER_KUBECONFIGS)
     token = issue_token(cluster, username, tuple(groups) or known_groups, now, is_instructor=is_instructor)
@@ -73,7 +71,7 @@ def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: s
 def kubeconfig_with(
     cluster: Cluster, user: str, token: str, server_url: str, ca_pem: bytes, certified: str = ""
 ) -> str:
-    """The YAML text with the token given. `certified`: the name in the server's certificate, if the URL has another."""
+    """Return a kubeconfig for an existing token. `certified` sets `tls-server-name`."""
     name = f"{user}@{cluster.name}"
     content = {
         "apiVersion": "v1",

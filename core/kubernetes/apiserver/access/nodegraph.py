@@ -39,7 +39,10 @@ def is_related(cache: WatchCache, node: str, resource: str, namespace: str, name
 
 
 def _is_referenced(cache: WatchCache, node: str, resource: str, namespace: str, name: str) -> bool:
-    """Mirror pods do not count: a kubelet creates them itself, and could otherwise grant itself access."""
+    """Return whether a Pod on the node references the object.
+
+    Mirror pods do not count: a kubelet creates them itself, and could otherwise grant itself access.
+    """
     with cache.lock:
         pods = (stored.object for key, stored in cache.objects.get("pods", {}).items() if key.namespace == namespace)
         return any(

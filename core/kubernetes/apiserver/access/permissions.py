@@ -81,7 +81,7 @@ class Binding(NamedTuple):
 
     @property
     def kind(self) -> str:
-        """The kind of its object."""
+        """Either `RoleBinding` or `ClusterRoleBinding`."""
         return "RoleBinding" if self.key.namespace else "ClusterRoleBinding"
 
     def allows(self, permission: Permission) -> bool:

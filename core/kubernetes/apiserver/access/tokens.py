@@ -145,7 +145,7 @@ def is_foreign(cluster: Cluster, token: str) -> bool:
 
 
 def _id_suffix(cluster: Cluster) -> str:
-    """The token's ID names its cluster, because a real token has no claim for that."""
+    """Return the suffix of a token's ID that identifies the cluster, because a real token has no claim for that."""
     return f"{CLUSTER_MARK}{cluster.pk & 0xFFFFFF:06x}"
 
 
@@ -179,7 +179,7 @@ def _public(pem: str) -> rsa.RSAPublicKey:
 
 @lru_cache(maxsize=64)
 def _private(pem: str) -> rsa.RSAPrivateKey:
-    """Every key comes from `new_key`, so skip its validation, which takes as long as generating it."""
+    """Load a private key without validating it, which is slow and needless for a key from `new_key`."""
     key = serialization.load_pem_private_key(pem.encode(), None, unsafe_skip_rsa_key_validation=True)
     assert isinstance(key, rsa.RSAPrivateKey)
     return key

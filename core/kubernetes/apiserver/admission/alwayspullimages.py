@@ -10,7 +10,7 @@ from core.lib.language import noted
 
 
 class AlwaysPullImages(Plugin):
-    """Off by default. So a pod can use a private image only with credentials of its own."""
+    """Forces image pulls, so that a Pod can use a private image only with its own credentials."""
 
     name = "AlwaysPullImages"
     resources = PODS
@@ -18,7 +18,7 @@ class AlwaysPullImages(Plugin):
     on_by_default = False
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Whatever policy the containers had."""
+        """Set `imagePullPolicy: Always` on every container and init container."""
         assert attempt.obj is not None
         spec = attempt.obj["spec"]
         for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):

@@ -1,4 +1,4 @@
-"""What a plugin is given, and what it is."""
+"""The base class of admission plugins, and the request attributes that they receive."""
 
 from dataclasses import dataclass, field
 from typing import ClassVar
@@ -16,7 +16,8 @@ CONNECT_MUTATION = "cluster-viz: changing the options of a CONNECT request is no
 
 @dataclass(slots=True)
 class Attempt:
-    """One write on its way. `obj` is the object as it would be stored (None: deleted), `old` the one that is there.
+    """A write under admission, like `admission.Attributes`. `obj` is the new object (None for a delete), `old` the
+    stored one.
 
     reinvocations   by plugin name; a mutating policy or webhook that changes the object asks there for a second pass
     """
@@ -34,7 +35,7 @@ class Attempt:
     is_mutated: bool = False  # by a policy or a webhook
 
     def forbidden(self, why: str) -> Forbidden:
-        """The refusal, in the words every plugin uses."""
+        """Return the standard Forbidden error for this object, with the reason `why`."""
         row = self.row
         name = self.name or (self.obj or {}).get("metadata", {}).get("generateName")
         details = ({"name": name} if name else {}) | ({"group": row.group} if row.group else {})
@@ -44,7 +45,7 @@ class Attempt:
 
 
 class Plugin:
-    """Override `mutate` or `validate` or both; `handles` says for which writes they are called."""
+    """An admission plugin. Override `mutate`, `validate` or both; `handles` selects the writes that they see."""
 
     name: ClassVar[str]
     resources: ClassVar[frozenset[str] | None] = None
@@ -55,7 +56,7 @@ class Plugin:
     """The resource without whose objects it admits everything. It is not called while the cluster has none."""
     on_by_default: ClassVar[bool] = True
     is_built_in: ClassVar[bool] = False
-    """Whether a real API server does the same without a plugin, so that nobody can do without it."""
+    """Whether kube-apiserver does this outside its admission plugins, so that it cannot be disabled."""
     needs_file: ClassVar[bool] = False
     """Whether it needs `--admission-control-config-file`, and so the kubeadm layout."""
     writes_trace: ClassVar[bool] = False
@@ -63,7 +64,7 @@ class Plugin:
 
     @classmethod
     def handles(cls, resource: str, subresource: str, verb: str) -> bool:
-        """Asked once for each kind of request, not for each request."""
+        """Return whether the plugin applies to this resource, subresource and verb. The result is cached."""
         return (
             (cls.resources is None or resource in cls.resources)
             and subresource in cls.subresources
@@ -71,11 +72,11 @@ class Plugin:
         )
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Change `attempt.obj`; answers what was done, None for nothing. Raises ApiError to refuse."""
+        """Change `attempt.obj` in place, and return a note for the trace, or None. Raise ApiError to reject the request."""
         return None
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Refuse by raising an ApiError; may answer a remark."""
+        """Check the request, and return a note for the trace, or None. Raise ApiError to reject the request."""
         return None
 
 

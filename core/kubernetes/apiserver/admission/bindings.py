@@ -50,7 +50,7 @@ class Invocation(NamedTuple):
 
     @property
     def binding_name(self) -> str:
-        """Empty without a binding."""
+        """The name of the policy binding, or '' if there is none."""
         return self.binding["metadata"]["name"] if self.binding else ""
 
     @property
@@ -65,7 +65,7 @@ class Invocation(NamedTuple):
 
     @property
     def subject(self) -> str:
-        """`'replica-limit' with binding 'test'`, as messages name it."""
+        """The policy and binding as error messages name them, such as `'replica-limit' with binding 'test'`."""
         return f"'{self.name}' with binding '{self.binding_name}'" if self.binding else f"'{self.name}'"
 
 
@@ -84,7 +84,10 @@ def invocations_of(policies: Sequence[Obj], resource: str, attempt: Attempt, bat
 
 
 def _invoke(policy: Obj, bindings: list[Obj], attempt: Attempt, batch: Batch) -> Iterator[Invocation | None]:
-    """Yields None for a binding that may and does lack parameters, because the search for them counts too."""
+    """Yield the invocations of a policy for a request, one for each matching binding and parameter.
+
+    A binding whose optional parameters are missing yields None, because the search for them counts too.
+    """
     row = match_resources(policy["spec"]["matchConstraints"], attempt, batch) if bindings else None
     if row is None:
         return
@@ -109,7 +112,7 @@ def _invoke(policy: Obj, bindings: list[Obj], attempt: Attempt, batch: Batch) ->
 def _with_params(
     invocation: Invocation, row: Resource, reference: Obj, attempt: Attempt, batch: Batch
 ) -> list[Invocation]:
-    """A reference without a namespace looks in the namespace of the request."""
+    """Return an invocation for each object that a `paramRef` selects, by default in the request's namespace."""
     namespace = reference.get("namespace") or (attempt.namespace if row.namespaced else "")
     if bool(namespace) != row.namespaced:
         return [invocation._replace(error=BAD_BINDING + (NOT_NAMESPACED if namespace else NO_NAMESPACE))]

@@ -35,7 +35,7 @@ def check_signer(attempt: Attempt, batch: Batch, verb: str) -> str:
 
 
 class CertificateApproval(Plugin):
-    """Approving is vouching for a name."""
+    """Restricts who can approve or deny a CertificateSigningRequest."""
 
     name = "CertificateApproval"
     resources = REQUESTS
@@ -43,12 +43,12 @@ class CertificateApproval(Plugin):
     subresources = frozenset({"approval"})
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Denying needs the same right."""
+        """Require the `approve` permission on the request's signer, also for a denial."""
         return check_signer(attempt, batch, "approve")
 
 
 class CertificateSigning(Plugin):
-    """Nobody puts a certificate there who is not that signer."""
+    """Restricts who can set the certificate of a CertificateSigningRequest."""
 
     name = "CertificateSigning"
     resources = REQUESTS
@@ -56,20 +56,20 @@ class CertificateSigning(Plugin):
     subresources = frozenset({"status"})
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Other changes of the status are nobody's authority."""
+        """Require the `sign` permission on the request's signer if `status.certificate` changes."""
         if _certificate(attempt.obj) == _certificate(attempt.old):
             return None
         return check_signer(attempt, batch, "sign")
 
 
 class CertificateSubjectRestriction(Plugin):
-    """No certificate makes its holder almighty."""
+    """Rejects requests for client certificates in the group `system:masters`."""
 
     name = "CertificateSubjectRestriction"
     resources = REQUESTS
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """The group `system:masters` passes every check, and a certificate cannot be taken back."""
+        """Reject a client CSR for `system:masters`: that group bypasses authorization, and certificates are irrevocable."""
         spec = (attempt.obj or {})["spec"]
         if spec["signerName"] != API_CLIENT:
             return None

@@ -1,4 +1,4 @@
-"""Asking the plugins: first all that mutate, later, when the object is complete and valid, all that validate."""
+"""Runs the admission chain: first the mutating plugins and, after the object is validated, the validating ones."""
 
 from functools import lru_cache
 from typing import NamedTuple
@@ -18,14 +18,14 @@ MUTATING, VALIDATING = Stage.MUTATING, Stage.VALIDATING
 
 
 class Asked(NamedTuple):
-    """The plugins that want to see one kind of request."""
+    """The mutating and validating plugins that handle one kind of request."""
 
     mutating: tuple[Plugin, ...]
     validating: tuple[Plugin, ...]
 
 
 def mutate(attempt: Attempt, batch: Batch) -> None:
-    """Let the plugins complete the object, twice if a policy or webhook changed it. Raises what a plugin refuses with."""
+    """Run the mutating plugins, twice if a policy or webhook changed the object. Raises a plugin's ApiError."""
     plugins = _chain(batch.switched, attempt.row.name, attempt.subresource, attempt.verb).mutating
     _ask(plugins, MUTATING, attempt, batch)
     if attempt.reinvocations and any(state.has_changed for state in attempt.reinvocations.values()):
@@ -33,7 +33,7 @@ def mutate(attempt: Attempt, batch: Batch) -> None:
 
 
 def validate(attempt: Attempt, batch: Batch) -> None:
-    """Let the plugins object. Raises what a plugin refuses with."""
+    """Run the validating plugins. Raises the ApiError of the first that rejects the request."""
     plugins = _chain(batch.switched, attempt.row.name, attempt.subresource, attempt.verb).validating
     _ask(plugins, VALIDATING, attempt, batch)
 
@@ -70,7 +70,7 @@ def _ask(
 
 @lru_cache(maxsize=4096)
 def _chain(switched: tuple[tuple[str, bool], ...], resource: str, subresource: str, verb: str) -> Asked:
-    """The plugins that are on and handle such a write."""
+    """Return the enabled plugins that handle this resource, subresource and verb."""
     choice = dict(switched)
     plugins = [
         plugin()

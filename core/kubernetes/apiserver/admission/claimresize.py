@@ -15,14 +15,14 @@ NOT_RESIZABLE = (
 
 
 class PersistentVolumeClaimResize(Plugin):
-    """Looks at updates that ask for more."""
+    """Checks updates that increase the storage request of a PersistentVolumeClaim."""
 
     name = "PersistentVolumeClaimResize"
     resources = frozenset({CLAIMS})
     verbs = frozenset({"update"})
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """A claim that is not bound cannot change anyway."""
+        """Reject the expansion of a bound claim unless its StorageClass sets `allowVolumeExpansion`."""
         if attempt.obj is None or attempt.old is None:
             return None
         size, previous = (claim["spec"]["resources"]["requests"]["storage"] for claim in (attempt.obj, attempt.old))

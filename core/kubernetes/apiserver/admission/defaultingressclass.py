@@ -11,13 +11,13 @@ from core.lib.language import noted
 
 
 class DefaultIngressClass(Plugin):
-    """For Ingresses without `ingressClassName` and without the older annotation."""
+    """Sets the class of an Ingress that has neither `ingressClassName` nor the legacy annotation."""
 
     name = "DefaultIngressClass"
     resources = frozenset({INGRESSES})
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """The newest of several default classes wins."""
+        """Set `ingressClassName` to the default IngressClass, or to the newest of several defaults."""
         assert attempt.obj is not None
         marked = (each for each in batch.all(INGRESS_CLASSES) if annotations_of(each).get(IS_DEFAULT) == "true")
         defaults = sorted((each["metadata"] for each in marked), key=lambda meta: meta["name"])

@@ -10,13 +10,13 @@ from core.lib.language import noted
 
 
 class DefaultStorageClass(Plugin):
-    """For claims that name no class; one that names the empty class wants none."""
+    """Sets the class of a claim that omits `storageClassName`. An empty name means no class, and is kept."""
 
     name = "DefaultStorageClass"
     resources = frozenset({CLAIMS})
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Of several defaults the newest."""
+        """Set `storageClassName` to the default StorageClass, or to the newest of several defaults."""
         assert attempt.obj is not None
         spec = attempt.obj.setdefault("spec", {})
         if not names_no_class(attempt.obj):

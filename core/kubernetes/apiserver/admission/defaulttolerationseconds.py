@@ -16,14 +16,14 @@ TAINTS = (NOT_READY, UNREACHABLE)
 
 
 class DefaultTolerationSeconds(Plugin):
-    """Why pods of a dead node are moved after five minutes, and not at once."""
+    """Adds the tolerations that keep a Pod on a failed node for five minutes before it is evicted."""
 
     name = "DefaultTolerationSeconds"
     resources = PODS
     verbs = frozenset({"create", "update"})
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Not for taints that the pod speaks of itself."""
+        """Add tolerations for the not-ready and unreachable taints, unless the Pod already has them."""
         assert attempt.obj is not None
         spec = attempt.obj["spec"]
         tolerations: list[dict[str, Any]] = list(spec.get("tolerations") or ())

@@ -34,13 +34,13 @@ OPTIONS = {
 
 
 class DynamicPlugin(Plugin):
-    """A plugin that the objects of the resource `configured_by` configure."""
+    """An admission plugin that is configured by API objects: policies or webhook configurations."""
 
     writes_trace = True
 
     @classmethod
     def handles(cls, resource: str, subresource: str, verb: str) -> bool:
-        """Everything but policies and webhook configurations, so that you can always remove a faulty one."""
+        """Handle every resource except policies and webhook configurations, so that you can always remove a faulty one."""
         return not resource.endswith(f".{ADMISSION}")
 
     def configurations(self, attempt: Attempt, batch: Batch) -> list[Obj]:

@@ -1,6 +1,6 @@
 """RbacEscalation: prevents users from granting permissions that they do not have.
 
-Whoever writes a role needs every right in it, whoever writes a binding every right of the role it refers to, unless the
+To write a role, you need every permission in it; to write a binding, every permission of the role it refers to, unless the
 verbs `escalate` or `bind` say otherwise. In the real server this is part of the storage of roles and cannot be switched
 off either (pkg/registry/rbac/{role,rolebinding}/policybased/storage.go).
 """
@@ -36,7 +36,7 @@ SHOWN = (
 
 
 class RbacEscalation(Plugin):
-    """Nobody can give what they do not have, unless they have the right to `escalate` or `bind`."""
+    """Prevents users from granting permissions that they lack, unless they may `escalate` or `bind`."""
 
     name = "RbacEscalation"
     resources = frozenset({ROLES, CLUSTER_ROLES, BINDINGS, CLUSTER_BINDINGS})
@@ -44,7 +44,7 @@ class RbacEscalation(Plugin):
     is_built_in = True
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """What did not change was approved of before."""
+        """Reject a new or changed role or binding that grants permissions which the user does not have."""
         obj, old, user = attempt.obj, attempt.old, attempt.user
         assert obj is not None
         if MASTERS in user.groups:
@@ -82,7 +82,7 @@ def _is_covered(rule: Rule, held: Iterable[Rule]) -> bool:
 
 
 def _rights(rule: Rule) -> Iterator[tuple[str, str, str, str, str]]:
-    """A rule as single rights: (verb, group, resource, name, url)."""
+    """Expand a rule into single permissions: (verb, group, resource, name, url)."""
     for verb in sorted(rule.verbs):
         for url in rule.urls:
             yield verb, "", "", "", url

@@ -58,7 +58,7 @@ class Evaluator:
         }
 
     def evaluate(self, source: str, *, is_mutation: bool = False) -> Any:
-        """Raises cel.EvaluationError with the message that a client sees."""
+        """Return the value of a CEL expression. Raises cel.EvaluationError with the message for the client."""
         return self._run(source, partial(self._environment.compile, source, is_mutation=is_mutation), self._values)
 
     def failed_condition(self, conditions: Sequence[Obj]) -> str:
@@ -102,7 +102,7 @@ class Evaluator:
 
 @counting()
 def failed_condition(conditions: Sequence[Obj], inputs: Inputs) -> str:
-    """`Evaluator.failed_condition` for a webhook, which has neither parameters nor variables."""
+    """Evaluate a webhook's `matchConditions`, and return the name of one that is false, if any."""
     return Evaluator(inputs, Environment()).failed_condition(conditions)
 
 

@@ -20,7 +20,7 @@ RESPONSE = {"status": {"allowed": bool, "reason": str, "auditAnnotations": dict}
 
 
 class ImagePolicyWebhook(Plugin):
-    """If the backend fails, `defaultAllow` decides."""
+    """Asks a backend whether a Pod may use its images. If the backend fails, `defaultAllow` decides."""
 
     name = IMAGE_POLICY
     resources = PODS
@@ -31,7 +31,7 @@ class ImagePolicyWebhook(Plugin):
     writes_trace = True
 
     def validate(self, attempt: Attempt, batch: Batch) -> None:
-        """Raises Forbidden."""
+        """Send an ImageReview to the backend, and raise Forbidden if the Pod's images are not allowed."""
         policy, verdicts = batch.configuration.image_policy, Verdicts(batch, Stage.VALIDATING, self.name)
         url = policy.get("url", "")
         post = Post(f"{url}?timeout={TIMEOUT}s", "", TIMEOUT, _review(attempt), policy.get("ca_bundle") or None)

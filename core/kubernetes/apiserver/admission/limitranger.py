@@ -27,7 +27,7 @@ NO_RATIO = "{name} max limit to request ratio per {type} is {bound}, but no requ
 
 
 class LimitRanger(Plugin):
-    """What each pod and claim of a namespace may ask for, and what it gets when it asks for nothing."""
+    """Applies the default requests and limits of a namespace's LimitRanges, and enforces their bounds."""
 
     name = "LimitRanger"
     resources = frozenset({"pods", "persistentvolumeclaims"})
@@ -35,12 +35,12 @@ class LimitRanger(Plugin):
 
     @classmethod
     def handles(cls, resource: str, subresource: str, verb: str) -> bool:
-        """Also the updates that can resize a Pod or a claim."""
+        """Handle the creation of Pods and claims, and the updates that can resize them."""
         is_resize = verb == "update" and (resource, subresource) in (("pods", "resize"), ("persistentvolumeclaims", ""))
         return is_resize or super().handles(resource, subresource, verb)
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Set the defaults, and say so in an annotation."""
+        """Set the default requests and limits of a Pod's containers, and list them in an annotation."""
         said = []
         for limit_range in batch.all("limitranges", attempt.namespace):
             if attempt.row.name == "pods" and attempt.obj is not None:
@@ -53,7 +53,7 @@ class LimitRanger(Plugin):
         return noted("set: {verbatim}", verbatim=text.removeprefix(SET))
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Name everything that is outside of the limits."""
+        """Reject an object that violates a LimitRange, and list every violation."""
         wrong: list[str] = []
         asked = False
         for limit_range in batch.all("limitranges", attempt.namespace):
@@ -77,7 +77,7 @@ def _containers(spec: Obj) -> Iterator[tuple[str, Obj]]:
 
 
 def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
-    """Fill what the containers leave open; answers what was set, for the annotation."""
+    """Set the requests and limits that the containers omit. Return descriptions of them for the annotation."""
     limits: dict[str, str] = {}
     requests: dict[str, str] = {}
     for item in _items(limit_range, "Container"):

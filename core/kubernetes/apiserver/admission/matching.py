@@ -81,7 +81,10 @@ def _is_resource(entry: str, plural: str, subresource: str) -> bool:
 
 
 def _selects_namespace(selector: Obj | None, attempt: Attempt, batch: Batch) -> bool:
-    """A Namespace is selected by its own labels. Every other cluster-scoped object is always selected."""
+    """Return whether a `namespaceSelector` matches the request.
+
+    A Namespace is selected by its own labels. Every other cluster-scoped object is always selected.
+    """
     if not selector:
         return True
     if attempt.row.name == "namespaces":

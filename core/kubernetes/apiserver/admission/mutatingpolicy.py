@@ -50,7 +50,7 @@ class MutatingAdmissionPolicy(DynamicPlugin):
     configured_by = f"mutatingadmissionpolicies.{ADMISSION}"
 
     def mutate(self, attempt: Attempt, batch: Batch) -> None:
-        """Raises Forbidden if a policy that fails closed has an error."""
+        """Apply the matching policies to the object. Raises Forbidden if a policy that fails closed has an error."""
         invocations = invocations_of(self.configurations(attempt, batch), BINDINGS, attempt, batch)
         if not invocations or attempt.obj is None:
             return

@@ -62,7 +62,7 @@ def apply_mutation(row: Resource, obj: Obj, patch_type: str, patch: Any) -> Obj:
 
 
 def _json_patch(obj: Obj, patch: Any) -> Obj:
-    """A `test` that fails is no error: it leaves the object as it is."""
+    """Return the object with a JSON patch applied, or unchanged if a `test` operation fails."""
     last: Obj = {}
 
     def remember(document: Any, operation: Obj) -> Obj:

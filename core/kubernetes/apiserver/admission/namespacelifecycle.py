@@ -16,13 +16,13 @@ BEING_TERMINATED = "namespace {namespace} is being terminated"
 
 
 class NamespaceLifecycle(Plugin):
-    """Nothing begins in a namespace that is not there or is about to go."""
+    """Prevents the creation of objects in a namespace that is missing or terminating."""
 
     name = "NamespaceLifecycle"
     verbs = frozenset({"create", "delete"})
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """And those that the cluster cannot do without are not deleted."""
+        """Reject new objects in a missing or terminating namespace, and the deletion of a system namespace."""
         # Refuses although it mutates nothing: it is asked first, so that a wrong namespace is what a client hears of.
         if attempt.verb == "delete":
             if attempt.row.name == "namespaces" and attempt.name in IMMORTAL:

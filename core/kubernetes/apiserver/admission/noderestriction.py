@@ -25,7 +25,7 @@ KUBELET_LABEL = re.compile(
 
 
 class NodeRestriction(Plugin):
-    """A kubelet may write about its own node and the pods there: one that was taken over harms no other."""
+    """Limits a kubelet's writes to its own Node and Pods, so that a compromised node cannot harm others."""
 
     name = "NodeRestriction"
     resources = frozenset({"nodes", "pods", "leases.coordination.k8s.io", "csinodes.storage.k8s.io"})
@@ -33,7 +33,7 @@ class NodeRestriction(Plugin):
     subresources = frozenset({"", "status"})
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Lets everybody pass who is no kubelet."""
+        """Reject a kubelet's write to an object of another node. Requests of other users pass."""
         node = node_name_of(attempt.user)
         if node is None:
             return None
@@ -57,7 +57,7 @@ class NodeRestriction(Plugin):
 
 
 def _check_node(attempt: Attempt, node: str) -> None:
-    """A node must not attract Pods by changing its taints, or the labels that administrators select nodes by."""
+    """Reject a kubelet's changes to its Node's taints and reserved labels, with which it could attract Pods."""
     new, old = attempt.obj, attempt.old
     if new is None:
         return

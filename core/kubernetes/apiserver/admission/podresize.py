@@ -10,7 +10,7 @@ from core.lib.kube.quantities import counts
 
 
 class PodResizeValidator(Plugin):
-    """Without this plugin, the kubelet reports such a resize as Infeasible."""
+    """Rejects a Pod resize that exceeds the node's allocatable resources, which the kubelet would report as Infeasible."""
 
     name = "PodResizeValidator"
     resources = PODS

@@ -35,7 +35,7 @@ class PodSecurity(Plugin):
     writes_trace = True
 
     def validate(self, attempt: Attempt, batch: Batch) -> None:
-        """Does nothing in a namespace without the labels, unless the cluster has defaults."""
+        """Apply the Pod Security levels from the namespace's labels or the cluster's defaults, if there are any."""
         is_namespace = attempt.row.name == "namespaces"
         namespace = attempt.obj if is_namespace else batch.find("namespaces", "", attempt.namespace)
         settings = batch.configuration.pod_security
@@ -69,7 +69,10 @@ def _exemption(attempt: Attempt, pod: Obj, exemptions: Obj) -> str:
 
 
 def _images(pod: Obj) -> list[list[str]]:
-    """An update is checked only if it adds a container or changes an image, so that you can still label an old Pod."""
+    """Return the images of a Pod's containers.
+
+    An update is checked only if it adds a container or changes an image, so that you can still label an old Pod.
+    """
     return [[container.get("image", "") for container in pod["spec"].get(name) or ()] for name in CONTAINER_LISTS]
 
 

@@ -19,13 +19,13 @@ OTHER_POLICY = (
 
 
 class Priority(Plugin):
-    """Pods name a class; the number that counts is written by nobody but this plugin."""
+    """Sets a Pod's numeric priority from its PriorityClass."""
 
     name = "Priority"
     resources = PODS
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Copied, so that a pod keeps its priority when the class is deleted."""
+        """Copy the priority and preemption policy from the Pod's PriorityClass, or from the global default."""
         assert attempt.obj is not None
         spec = attempt.obj["spec"]
         value, policy, name = 0, DEFAULT_POLICY, spec.get("priorityClassName") or ""

@@ -1,4 +1,4 @@
-"""The admission plugins there are, in the order they are asked."""
+"""All admission plugins, in the order in which they run."""
 
 from core.kubernetes.apiserver.admission.alwayspullimages import AlwaysPullImages
 from core.kubernetes.apiserver.admission.base import Plugin

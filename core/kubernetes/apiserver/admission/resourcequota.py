@@ -1,7 +1,7 @@
 """ResourceQuota: rejects requests that would exceed a ResourceQuota of the namespace.
 
 The usage is charged to the quota's status in the same transaction as the object, so two requests cannot both take
-the last of it; giving back is the quota controller's work, which counts anew. A quota not yet counted is counted here
+the last of it; the quota controller releases usage when it recalculates. A quota not yet counted is counted here
 (the real server answers "status unknown" until its controller has done so).
 Reference: apiserver `pkg/admission/plugin/resourcequota`, pkg/quota/v1/evaluator/core.
 """
@@ -24,7 +24,7 @@ MUST_SPECIFY = "failed quota: {quota}: must specify {missing}"
 
 
 class ResourceQuota(Plugin):
-    """Counts in the same transaction that writes the object: two at once cannot both take the last one."""
+    """Enforces ResourceQuotas. It charges usage in the transaction of the write, so concurrent writes cannot exceed one."""
 
     name = "ResourceQuota"
     verbs = frozenset({"create", "update"})
@@ -44,7 +44,9 @@ class ResourceQuota(Plugin):
         return noted("counted against {names}", names=", ".join(charged)) if charged else None
 
     def _charge(self, quota: Obj, attempt: Attempt, batch: Batch) -> bool:
-        """Add what the write takes to the quota's status; whether it takes anything. Raises Forbidden."""
+        """Add the write's usage to the quota's status, and return whether it had any. Raises Forbidden if it does not
+        fit.
+        """
         hard: dict[str, str] = (quota.get("spec") or {}).get("hard") or {}
         obj, old = attempt.obj, attempt.old
         if obj is None or not in_scope(quota, obj):

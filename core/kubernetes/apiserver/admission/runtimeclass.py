@@ -18,13 +18,13 @@ CONFLICT = "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {wanted}; po
 
 
 class RuntimeClass(Plugin):
-    """A class says which runtime a pod runs in, and what that costs and where it is."""
+    """Applies the overhead and scheduling constraints of a Pod's RuntimeClass."""
 
     name = "RuntimeClass"
     resources = PODS
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Overhead, node selector and tolerations become the pod's own."""
+        """Copy the overhead, node selector and tolerations of the RuntimeClass to the Pod. Reject an unknown class."""
         assert attempt.obj is not None
         spec = attempt.obj["spec"]
         name = spec.get("runtimeClassName")

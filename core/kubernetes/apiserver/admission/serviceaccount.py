@@ -23,7 +23,7 @@ NOT_FOUND = 'error looking up service account {namespace}/{name}: serviceaccount
 
 
 class ServiceAccount(Plugin):
-    """Every pod is somebody: `default`, when it does not say who."""
+    """Assigns a ServiceAccount to each Pod: `default`, unless the Pod names another."""
 
     name = "ServiceAccount"
     resources = PODS
@@ -49,7 +49,7 @@ class ServiceAccount(Plugin):
         return noted("runs as ServiceAccount {name}", name=name)
 
     def _mount(self, spec: dict[str, Any], batch: Batch) -> None:
-        """Give the pod the volume, and each container that mounts nothing there a mount of it."""
+        """Add the projected token volume to a Pod, and mount it in each container that has nothing at that path."""
         containers = [
             container
             for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ()))

@@ -15,13 +15,13 @@ FINALIZERS = {CLAIMS: CLAIM_PROTECTION, VOLUMES: VOLUME_PROTECTION}
 
 
 class StorageObjectInUseProtection(Plugin):
-    """So that nothing can be deleted between its creation and the first look of a controller."""
+    """Protects a claim or a volume with a finalizer from its creation on, before any controller sees it."""
 
     name = "StorageObjectInUseProtection"
     resources = frozenset(FINALIZERS)
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """Add the finalizer of the kind."""
+        """Add the `pvc-protection` or `pv-protection` finalizer."""
         assert attempt.obj is not None
         finalizer, known = FINALIZERS[attempt.row.name], finalizers_of(attempt.obj)
         if finalizer in known:

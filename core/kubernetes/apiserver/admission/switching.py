@@ -1,7 +1,7 @@
-"""Switching admission plugins on and off, cluster by cluster.
+"""Enables and disables admission plugins for one cluster.
 
-A real API server is started anew for that, with `--enable-admission-plugins` or `--disable-admission-plugins`. Here what is
-on is read with every write, so that the next one is decided by it, in whichever process.
+A real API server must restart with `--enable-admission-plugins` or `--disable-admission-plugins`. Here every transaction
+reads the setting, so a change applies to the next write in every process.
 """
 
 from collections.abc import Callable, Mapping
@@ -29,7 +29,7 @@ SWITCHED = {
 
 
 class UnknownPlugin(LookupError):
-    """There is no such plugin; `names` are those there are."""
+    """No admission plugin has this name. `names` lists the valid ones."""
 
     def __init__(self, name: str) -> None:
         self.names = [plugin.name for plugin in PLUGINS]
@@ -39,23 +39,22 @@ class UnknownPlugin(LookupError):
 
 
 class NotSwitched(ValueError):
-    """It is so already, or cannot be otherwise; the message says which."""
+    """The plugin is already in the requested state, or cannot be switched. The message says which."""
 
 
 def is_on(cluster: Cluster, plugin: type[Plugin]) -> bool:
-    """Whether the cluster's API server asks it."""
+    """Return whether an admission plugin is enabled in the cluster."""
     return bool(cluster.admission.get(plugin.name, plugin.on_by_default))
 
 
 def purpose(plugin: type[Plugin]) -> str:
-    """What it is for: the first sentence of its manual, without its name."""
+    """Return a plugin's description: the first paragraph of its module docstring, without the plugin's name."""
     manual = modules[plugin.__module__].__doc__ or ""
     return " ".join(manual.split("\n\n")[0].split()).partition(": ")[2]
 
 
 def switch(cluster: Cluster, name: str, on: bool, *, by: str = "", now: Callable[[Cluster], float]) -> str:
-    """Have the API server ask the plugin `name` from now on, or no longer. Answers what was done; raises UnknownPlugin,
-    NotSwitched."""
+    """Enable or disable an admission plugin, and return a message for the user. Raises UnknownPlugin or NotSwitched."""
     plugin = next((one for one in PLUGINS if one.name == name), None)
     if plugin is None:
         raise UnknownPlugin(name)

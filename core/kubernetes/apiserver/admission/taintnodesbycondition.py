@@ -1,7 +1,7 @@
 """TaintNodesByCondition: taints a new node as not ready, so that no Pods are scheduled on it until the node controller
 removes the taint.
 
-Off by default, unlike in the real server: a kubelet here registers its node and reports it ready in one breath.
+Off by default, unlike in the real server: a kubelet here registers its node and reports it ready in one write.
 Reference: plugin/pkg/admission/nodetaint/admission.go.
 """
 
@@ -14,14 +14,14 @@ TAINT = {"key": NOT_READY, "effect": NO_SCHEDULE}
 
 
 class TaintNodesByCondition(Plugin):
-    """Off by default. No pod comes to a node before its controller has seen it ready."""
+    """Keeps Pods off a new Node until the node controller has seen it ready."""
 
     name = "TaintNodesByCondition"
     resources = frozenset({"nodes"})
     on_by_default = False
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
-        """The node controller takes the taint away."""
+        """Add the `not-ready:NoSchedule` taint to a new Node. The node controller removes it."""
         assert attempt.obj is not None
         spec = attempt.obj.setdefault("spec", {})
         taints = spec.get("taints") or []

@@ -61,7 +61,7 @@ class ValidatingAdmissionPolicy(DynamicPlugin):
     configured_by = f"validatingadmissionpolicies.{ADMISSION}"
 
     def validate(self, attempt: Attempt, batch: Batch) -> None:
-        """Raises the error that the denying validation's `reason` names."""
+        """Evaluate the matching policies. If one denies the request, raise the error that its `reason` names."""
         invocations = invocations_of(self.configurations(attempt, batch), BINDINGS, attempt, batch)
         if not invocations:
             return
@@ -141,7 +141,7 @@ def _evaluate(invocation: Invocation, inputs: Inputs) -> Result:
 
 
 def _failures(validations: list[Obj], evaluator: Evaluator) -> Iterator[Failure]:
-    """Raises cel.BudgetExceeded."""
+    """Yield a failure for each validation that is false or cannot be evaluated. Raises cel.BudgetExceeded."""
     for position, validation in enumerate(validations):
         try:
             if evaluator.evaluate(validation["expression"]) is not True:
@@ -153,7 +153,7 @@ def _failures(validations: list[Obj], evaluator: Evaluator) -> Iterator[Failure]
 
 
 def _message(validation: Obj, evaluator: Evaluator) -> str:
-    """`messageExpression` counts only if it gives one line of limited length."""
+    """Return a failed validation's message: from `messageExpression` if that gives one short line, or else the fallback."""
     fallback = validation.get("message", "").strip() or f"failed expression: {validation['expression'].strip()}"
     try:
         value = evaluator.evaluate(source) if (source := validation.get("messageExpression")) else None

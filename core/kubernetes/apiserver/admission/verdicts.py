@@ -23,7 +23,7 @@ DENIED = noted("denied: {message}")
 
 @dataclass(frozen=True, slots=True)
 class Verdicts:
-    """Writes the lines of one plugin at one stage."""
+    """Records the verdicts of one admission plugin in a request's trace."""
 
     batch: Batch
     stage: Stage
@@ -57,5 +57,5 @@ def plugin_of(who: str) -> str:
 
 
 def is_policy_line(line: Line) -> bool:
-    """Whether it is the verdict of a level, a policy or a webhook."""
+    """Return whether a trace line is the verdict of a Pod Security level, a policy or a webhook."""
     return line.stage in (Stage.MUTATING, Stage.VALIDATING) and " " in line.who

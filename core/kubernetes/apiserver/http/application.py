@@ -1,8 +1,8 @@
-"""The ASGI application of the Kubernetes API: bytes in, bytes out, nothing of Django's middleware between.
+"""The ASGI application of the Kubernetes API, which bypasses Django's middleware.
 
-A request is read here, answered by `Door.answer` in a thread (everything there may touch the database), and sent from
-here; watches go on as streams in the event loop. Reads and writes have threads of their own, so that writes which wait for
-the store to find a leader never keep anybody from reading.
+It reads a request, calls `Router.answer` in a thread, where database access is allowed, and sends the response. Watches
+continue as streams in the event loop. Reads and writes use separate thread pools, so that writes that wait for an etcd
+leader never block reads.
 """
 
 import asyncio
@@ -27,7 +27,7 @@ from core.lib.kube.streams import Connection, Opener, Target
 Scope = MutableMapping[str, Any]
 
 READERS, WRITERS = 4, 16  # threads; each has a database connection of its own
-PATIENT = 48  # threads for who may wait seconds for a quorum, as a whole class does in one lab; made as they are needed
+PATIENT = 48  # threads, created on demand, for requests that may wait for a quorum, such as those of a whole class
 BULKY = 256 * 1024  # bytes; JSON takes up to fifty times its size once it is read, so larger bodies are
 BULKY_WRITERS = 2  # dealt with by these threads only
 BODIES_MAX = 64 * 1024 * 1024  # bytes of bodies that arrive or wait at once, twenty of the largest
@@ -40,7 +40,7 @@ log = logging.getLogger(__name__)
 
 
 def certificate_of(scope: Scope) -> str:
-    """The client's own, in PEM (ASGI's TLS extension); empty when it showed none."""
+    """Return the client certificate from ASGI's TLS extension as PEM, or '' if the client presented none."""
     chain = scope.get("extensions", {}).get("tls", {}).get("client_cert_chain") or ("",)
     return str(chain[0])
 
@@ -58,7 +58,7 @@ class Body:
         self.size = 0
 
     def add(self, chunk: bytes) -> None:
-        """Raises TooLarge, and of a bulky body TooManyRequests while there are too many of them."""
+        """Append a chunk of the body. Raises TooLarge, or TooManyRequests if large bodies take too much memory in total."""
         self.chunks.append(chunk)
         self.size += len(chunk)
         self.application.bodies += len(chunk)
@@ -68,7 +68,7 @@ class Body:
             raise TooManyRequests(TOO_MANY, retry_after=1)
 
     def whole(self) -> bytes:
-        """All of it, once."""
+        """Return the complete body and release its chunks. Call this only once."""
         chunks, self.chunks = self.chunks, []
         return chunks[0] if len(chunks) == 1 else b"".join(chunks)
 
@@ -79,8 +79,11 @@ async def no_streams(cluster_id: int, target: Target) -> Connection:
 
 
 class KubernetesApplication:
-    """`lookup` finds the API server of a cluster by name, `wall` is the wall clock in seconds since the Unix epoch, and
-    `streams` opens streams to the nodes."""
+    """The ASGI application that serves the Kubernetes API of all clusters.
+
+    `lookup` finds the API server of a cluster by name, `wall` is the wall clock in seconds since the Unix epoch, and
+    `streams` opens streams to the nodes.
+    """
 
     def __init__(
         self,
@@ -102,7 +105,7 @@ class KubernetesApplication:
         self.bodies = 0  # bytes of them in memory
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """One request from head to answer. Whatever a client does wrong is answered, not raised."""
+        """Serve one HTTP or WebSocket request. A client's error becomes a response, and is not raised."""
         if scope["type"] == "websocket":
             await self.handshake(scope, receive, send)
             return
@@ -169,7 +172,7 @@ class KubernetesApplication:
 
     @contextmanager
     def holding(self) -> Iterator["Body"]:
-        """A body that counts in `bodies` until its request is answered."""
+        """Yield a request body whose size counts toward the server's memory limit until the block ends."""
         body = Body(self)
         try:
             yield body
@@ -177,7 +180,7 @@ class KubernetesApplication:
             self.bodies -= body.size
 
     async def read(self, scope: Scope, receive: Receive, body: "Body") -> Incoming:
-        """The request with its body. Raises TooLarge as soon as that is known, TooManyRequests, and Gone."""
+        """Receive a request and its whole body. Raises TooLarge as early as possible, TooManyRequests, or Gone."""
         headers = scope["headers"]
         declared = next((value for name, value in headers if name == b"content-length"), b"0")
         if declared.isdigit() and (len(declared) > 12 or int(declared) > BODY_MAX):
@@ -202,8 +205,10 @@ class KubernetesApplication:
         )
 
     async def answer(self, incoming: Incoming) -> Answer:
-        """In a thread of the right kind: bodies in bulk may only hold up each other, so may requests to broken clusters, and
-        no cluster takes all places."""
+        """Handle a request in a thread pool, or return status 429 if too many are in flight overall or for its cluster.
+
+        Large bodies and requests to broken clusters have their own pools, so that they delay only each other.
+        """
         if self.inflight.total() >= INFLIGHT_MAX:
             return of_error(TooManyRequests(TOO_MANY, retry_after=1))
         name = meant_by(incoming.raw_path)
@@ -231,7 +236,7 @@ class KubernetesApplication:
                 del self.inflight[name]
 
     async def reply(self, scope: Scope, answer: Response | Stream, audit_id: str, receive: Receive, send: Send) -> None:
-        """Send a whole answer, or keep the connection for a stream."""
+        """Send the response headers, and then the whole body or a stream."""
         code = answer.code if isinstance(answer, Response) else 200
         await send({"type": "http.response.start", "status": code, "headers": head_of(answer, audit_id, self.wall())})
         if isinstance(answer, Response):

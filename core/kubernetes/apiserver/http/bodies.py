@@ -1,8 +1,7 @@
-"""Bodies: what type they may have for which verb, and what they decode to.
+"""Checks the content type of a request body, and decodes it.
 
-Bytes become JSON values with the decoder's limits (`core.lib.apimachinery.decode`); that the value is the right kind of
-object is checked by the pipeline. Compressed bodies are refused: no client insists on them. Protobuf is read, but never
-spoken.
+Bytes become JSON values within the decoder's limits (`apimachinery.decode`), and the pipeline checks the kind later.
+Compressed bodies are rejected, because no client requires them. Protobuf is accepted, but never used for responses.
 """
 
 from typing import Any
@@ -25,7 +24,7 @@ PATCHES = frozenset(PatchType)
 
 
 def decode_into(request: Request, row: Resource, incoming: Incoming) -> tuple[str, ...]:
-    """Set the request's body and patch type. Answers warnings. Raises BadRequest, TooLarge, UnsupportedMediaType."""
+    """Set the request's body and patch type, and return warnings. Raises BadRequest, TooLarge or UnsupportedMediaType."""
     if request.verb in WITHOUT_BODY:
         return ()
     encoding = incoming.header(b"content-encoding")
@@ -52,7 +51,7 @@ def decode_into(request: Request, row: Resource, incoming: Incoming) -> tuple[st
     level = request.options.get("fieldValidation", "Warn")
     decoded = decode_body(incoming.body, content_type, kind=kind, find_duplicates=level in ("Warn", "Strict"))
     _take(request, decoded.value)
-    if kind == row.kind:  # told together with unknown fields, once the object is decoded
+    if kind == row.kind:  # reported together with unknown fields, once the object is decoded
         request.duplicates = decoded.warnings
         request.field_order = decoded.order if request.verb != "patch" else ()  # a patch's own errors come first
         return ()
@@ -63,7 +62,7 @@ def decode_into(request: Request, row: Resource, incoming: Incoming) -> tuple[st
 
 
 def _take(request: Request, value: Any) -> None:
-    """What is to be deleted is said by the path: such a request's body holds options, and the query goes before it."""
+    """Store a decoded body in the request. The body of a delete holds options, which the query string overrides."""
     if request.verb not in OPTIONAL:
         request.body = value
     elif isinstance(value, dict):

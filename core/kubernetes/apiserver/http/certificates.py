@@ -2,7 +2,7 @@
 
 Clients get the authority's certificate in their kubeconfig, and trust nothing else. Keys are on the curve P-256, which is
 fast to make and to shake hands with. A certificate that does not name the host one listens on, or that is about to end,
-is made anew by the same authority, so kubeconfigs stay valid.
+is reissued by the same authority, so kubeconfigs stay valid.
 """
 
 import datetime
@@ -48,12 +48,14 @@ def server_certificate(data_dir: Path, *hosts: str) -> ServerCertificate:
 
 
 def authority_pem(data_dir: Path) -> bytes:
-    """The certificate that kubeconfigs carry; made if need be."""
+    """Return the CA certificate for kubeconfigs, creating the CA if necessary."""
     return _pem(authority_in(data_dir / FOLDER)[0])
 
 
 def authority_in(folder: Path) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
-    """The authority and its key, made by whoever comes first; both are in one file, so that they always fit."""
+    """Return the CA certificate and key in `folder`, creating them if necessary. One file holds both, so they always
+    match.
+    """
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     both, public = folder / "ca.pem", folder / "ca.crt"
     if not both.exists():
@@ -98,7 +100,7 @@ def _is_good(files: ServerCertificate, authority: x509.Certificate, names: list[
         key = serialization.load_pem_private_key(files.key.read_bytes(), None)
         certificate.verify_directly_issued_by(authority)
         named = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except Exception:  # missing, cut short, of another authority: whatever it is, it is made anew
+    except Exception:  # a missing, truncated or foreign certificate is reissued
         return False
     left = certificate.not_valid_after_utc - datetime.datetime.now(datetime.UTC)
     return left.days >= RENEW_DAYS and set(names) <= set(named) and key.public_key() == certificate.public_key()
@@ -163,7 +165,7 @@ def _key_pem(key: ec.EllipticCurvePrivateKey) -> bytes:
 
 
 def _write(path: Path, content: bytes) -> None:
-    """Put `content` there at once, readable by the owner only: nobody ever sees half a file."""
+    """Write a file atomically, readable only by its owner."""
     draft = path.with_name(f"{path.name}.{os.getpid()}.new")
     with os.fdopen(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
         file.write(content)

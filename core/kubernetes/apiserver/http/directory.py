@@ -1,7 +1,6 @@
-"""Which clusters there are, remembered for a moment so that a request need not ask the database again.
+"""Finds a cluster's API server by name, and caches the result so that not every request queries the database.
 
-What is remembered is dropped as soon as an announcement says that something about the cluster changed (it was deleted, its
-clock was set, a component was stopped), and after a second anyway.
+An entry expires after a second, or as soon as the cluster is deleted, its clock is set, or a component stops.
 """
 
 import time
@@ -30,7 +29,9 @@ PLACES_UNKNOWN = 200  # half of the server's, so that a flood before the first l
 
 
 class Entry(NamedTuple):
-    """A cluster that can be asked. `until` and `looked_up` are monotonic; `is_whole`: no member is down and no wire cut."""
+    """A cached cluster with its API server. `until` and `looked_up` are monotonic times; `is_whole` means etcd has no
+    fault.
+    """
 
     server: ApiServer
     batcher: Batcher
@@ -47,7 +48,7 @@ class Entry(NamedTuple):
 
 
 class Directory:
-    """From a cluster's name in a URL to its API server; answers are kept for a moment, and dropped when it changes."""
+    """A short-lived cache from the cluster name in a URL to that cluster's API server."""
 
     def __init__(self, lookup: Lookup) -> None:
         self.lookup = lookup
@@ -56,7 +57,7 @@ class Directory:
         on_announcement(self._announced)
 
     def find(self, name: str) -> Entry:
-        """Raises NotFound, which names the clusters there are, and Unavailable."""
+        """Return the entry of the cluster `name`. Raises NotFound, or Unavailable if its API server is down."""
         entry = self._entries.get(name)
         if entry is None or entry.until < time.monotonic() or entry.is_at_clock_limit:
             entry = self._entries[name] = (entry and self._renewed(entry)) or self._look(name)
@@ -67,26 +68,26 @@ class Directory:
         return self._look(name, is_insecure=True)
 
     def places(self, name: str) -> float:
-        """How many of its requests may be under way at once. Of one that nobody has asked for lately it is not known yet."""
+        """Return how many requests a cluster may have in flight, or a default if the cluster is not cached."""
         entry = self._entries.get(name)
         return entry.cluster.limits.places if entry else PLACES_UNKNOWN
 
     def is_prompt(self, name: str) -> bool:
-        """Whether it is known that its requests need not wait for a quorum or for users' expressions."""
+        """Return whether the cluster's requests are known not to wait for a quorum or for users' expressions."""
         entry = self._entries.get(name)
         return entry is not None and entry.is_whole and not entry.server.has_deferred
 
     def has_webhooks(self, name: str, *, for_read: bool = False) -> bool:
-        """Whether its writes, or its reads, may have to wait for a webhook."""
+        """Return whether the cluster's writes, or with `for_read` its reads, may have to wait for a webhook."""
         entry = self._entries.get(name)
         return entry is not None and (entry.server.has_conversion_webhooks if for_read else entry.server.has_webhooks)
 
     def forget(self, name: str) -> None:
-        """Look the cluster up anew at the next request."""
+        """Remove a cluster from the cache, so that the next request looks it up again."""
         self._entries.pop(name, None)
 
     def missing(self, name: str) -> NotFound:
-        """The error that names those there are, unless anybody may ask."""
+        """Return the NotFound error for an unknown cluster. It lists the existing ones, except on a shared server."""
         said = Cluster.unknown(name, tells_others=not settings.IS_SHARED)
         return NotFound(said, details={"name": name, "kind": "clusters"})
 

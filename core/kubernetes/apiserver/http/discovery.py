@@ -81,7 +81,7 @@ def group_list(
 
 
 def group(name: str, registry: Registry = BUILT_IN) -> Obj | None:
-    """The answer to `/apis/GROUP`; None for a group that nobody knows."""
+    """Return the APIGroup document for `/apis/GROUP`, or None for an unknown group."""
     if name not in groups((), registry):
         return None
     return {"kind": "APIGroup", "apiVersion": "v1", **_group(name, versions(name, registry))}
@@ -147,7 +147,7 @@ def _subresources(row: Resource) -> Iterable[str]:
 
 
 def _response_kind(row: Resource) -> Obj:
-    """Only a custom resource names its own group and version."""
+    """Return the group and version for `responseKind` in aggregated discovery. They are empty for a built-in resource."""
     return (
         {"group": row.group, "version": row.version}
         if isinstance(row, CustomResource)
@@ -163,7 +163,7 @@ def _foreign(row: Resource, below: Subresource) -> Obj:
 
 
 def storage_version_hash(row: Resource) -> str:
-    """Changes when objects are stored in another version."""
+    """Return a resource's `storageVersionHash`, which changes with the version in which its objects are stored."""
     row = row.storage_version if isinstance(row, CustomResource) else stored_row(row)
     digest = hashlib.sha256(f"{row.group}/{row.version}/{row.kind}".encode()).digest()
     return base64.b64encode(digest[:8]).decode()

@@ -1,6 +1,6 @@
-"""Paths that are not resources: discovery, health, version, OpenAPI, metrics, and the keys of service accounts.
+"""Serves the non-resource URLs: discovery, health, version, OpenAPI, metrics, and the keys for ServiceAccount tokens.
 
-One table: the first segment → who answers. An endpoint answers None when the rest of the path means nothing to it.
+`ENDPOINTS` maps the first path segment to a handler, which returns None if it does not know the rest of the path.
 """
 
 import re
@@ -48,7 +48,7 @@ PUBLIC_HOUR: Header = (b"cache-control", b"public, max-age=3600")
 
 @dataclass(frozen=True)
 class Visit:
-    """A request for such a path. `rest` are the segments after the first."""
+    """A request for a non-resource URL. `rest` has the path segments after the first."""
 
     entry: Entry
     incoming: Incoming
@@ -58,7 +58,7 @@ class Visit:
 
     @property
     def address(self) -> str:
-        """The host as the client called it: the answer may name no other that would lead nowhere."""
+        """The request's Host header. URLs in responses use it, because the client may not reach any other address."""
         return self.incoming.header(b"host")
 
     @cached_property
@@ -68,13 +68,13 @@ class Visit:
         return self.entry.server.cache.registry
 
     def shown(self, obj: Obj | None) -> Answer | None:
-        """The answer with `obj`; none for None, which becomes a 404."""
+        """Return `obj` as a response in the negotiated format. None stays None, and becomes a 404."""
         if obj is None:
             return None
         return of_object(obj, self.form(), pretty=self.pretty)
 
     def form(self) -> Form:
-        """JSON, or YAML when it was asked for; these answers are no tables."""
+        """Return the response format that the client accepts: JSON or YAML, but never a Table."""
         form = negotiate(self.incoming.header(b"accept"))
         return Form(form.media_type)
 
@@ -83,7 +83,7 @@ Endpoint = Callable[[Visit], Answer | None]
 
 
 def api(visit: Visit) -> Answer | None:
-    """The core group, which has no name."""
+    """Serve discovery for the core API group, under `/api`."""
     match visit.rest:
         case ():
             return aggregated(visit, core=True) or visit.shown(discovery.api_versions(visit.address))
@@ -94,7 +94,7 @@ def api(visit: Visit) -> Answer | None:
 
 
 def apis(visit: Visit) -> Answer | None:
-    """The named groups."""
+    """Serve discovery for the named API groups, under `/apis`."""
     cache = visit.entry.server.cache
     without = aggregation.missing_addons(visit.entry.cluster, cache)
     if len(visit.rest) == 2:
@@ -115,7 +115,7 @@ def apis(visit: Visit) -> Answer | None:
 
 
 def aggregated(visit: Visit, *, core: bool) -> Answer | None:
-    """The whole discovery at once, for those who ask for it in that form."""
+    """Return the aggregated discovery document, or None if the client did not request that format."""
     form = negotiate(visit.incoming.header(b"accept"))
     if form.view != DISCOVERY_VIEW:
         return None
@@ -127,7 +127,7 @@ def aggregated(visit: Visit, *, core: bool) -> Answer | None:
 
 
 def cached(visit: Visit, body: bytes, etag: str, kind: str, headers: list[Header]) -> Response:
-    """A document that a client may have already: 304 when it names its ETag."""
+    """Return a document with its ETag, or status 304 if `If-None-Match` has that ETag."""
     headers = [*headers, (b"etag", etag.encode()), (b"vary", b"Accept")]
     if etag in visit.incoming.header(b"if-none-match"):
         return Response(304, b"", kind, headers)
@@ -145,7 +145,7 @@ def version_of(cluster: Cluster) -> dict[str, str]:
 
 
 def version(visit: Visit) -> Answer | None:
-    """What `kubectl version` prints of the server."""
+    """Serve `/version`, which `kubectl version` prints."""
     return visit.shown(version_of(visit.entry.cluster)) if not visit.rest else None
 
 
@@ -164,7 +164,7 @@ def openid(visit: Visit) -> Answer | None:
 
 
 def well_known(visit: Visit) -> Answer | None:
-    """Where those keys are, as OpenID Connect has it."""
+    """Serve the OpenID Connect discovery document of the ServiceAccount token issuer."""
     if visit.rest != ("openid-configuration",):
         return None
     prefix = visit.incoming.raw_path.removesuffix(b"/.well-known/openid-configuration").decode("latin-1")
@@ -179,7 +179,7 @@ def well_known(visit: Visit) -> Answer | None:
 
 
 def open_api(visit: Visit) -> Answer | None:
-    """Version 2 as one document, version 3 with an index, and each as text or protobuf."""
+    """Serve `/openapi/v2`, and the index and documents of `/openapi/v3`."""
     accepted = visit.incoming.header(b"accept")
     if openapi.PROTOBUF in accepted and visit.rest == ("v2",):
         document = openapi.v2_protobuf()
@@ -203,7 +203,7 @@ def open_api(visit: Visit) -> Answer | None:
 
 
 def file(visit: Visit, document: openapi.Document, kind: str, headers: list[Header]) -> Response:
-    """A document as Go serves files: whole, a piece of it, or not at all to a client that has it."""
+    """Serve a document with support for conditional and range requests, as Go's file server does."""
     headers = [*headers, (b"last-modified", document.modified.encode())]
     named = visit.incoming.header(b"if-none-match")
     if document.etag in named or (not named and visit.incoming.header(b"if-modified-since") == document.modified):
@@ -229,7 +229,7 @@ def measured(visit: Visit) -> Answer | None:
 
 
 def status_page(visit: Visit) -> Answer | None:
-    """`/statusz`: what runs here, since when."""
+    """Serve `/statusz`, with the API server's version and uptime."""
     return (
         None
         if visit.rest
@@ -259,7 +259,7 @@ ENDPOINTS: dict[str, Endpoint] = {
 
 
 def answer(entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer:
-    """Raises ApiError."""
+    """Return the response for a non-resource URL. Raises ApiError."""
     if not parts:
         return of_object({"paths": paths(entry.server.cache.registry)}, Form(), pretty=pretty)
     endpoint = ENDPOINTS.get(parts[0])

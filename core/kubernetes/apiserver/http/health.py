@@ -1,6 +1,6 @@
-"""`/healthz`, `/livez`, `/readyz`: named checks, each of which looks at something real.
+"""The checks behind `/healthz`, `/livez` and `/readyz`. Each returns an error message, or '' if it passes.
 
-The real server has some forty, most of them one per start hook; here are those that can fail.
+kube-apiserver has about forty checks, mostly for post-start hooks. This module has those that can fail here.
 """
 
 from collections.abc import Callable
@@ -11,7 +11,7 @@ from core.lib.kube.health import API_SERVER_CHECKS, ETCD_CHECK_ERROR, report
 
 
 def ping(entry: Entry) -> str:
-    """Whoever can answer is well."""
+    """The `ping` health check, which always passes."""
     return ""
 
 
@@ -26,7 +26,7 @@ def informer_sync(entry: Entry) -> str:
 
 
 def bootstrap_roles(entry: Entry) -> str:
-    """Without them nobody but the administrator may do anything."""
+    """The health check for the default RBAC roles. It fails if the ClusterRole `cluster-admin` is missing."""
     found = entry.server.cache.get("clusterroles.rbac.authorization.k8s.io", "", "cluster-admin")
     return "" if found else "the ClusterRole cluster-admin is missing"
 
@@ -42,7 +42,7 @@ ENDPOINTS = API_SERVER_CHECKS
 
 
 def answer(entry: Entry, endpoint: str, check: str, verbose: bool, excluded: list[str]) -> Response | None:
-    """None if there is no check of that name."""
+    """Return the response of a health endpoint or of one of its checks, or None for an unknown check."""
     query = {"exclude": excluded, **({"verbose": []} if verbose else {})}
     found = report(ENDPOINTS, f"{endpoint}/{check}", query, lambda name: CHECKS[name](entry))
     if found is None:

@@ -1,4 +1,4 @@
-"""Who asks: by bearer token or client certificate, remembered for as long as in the real server; then impersonation.
+"""Determines the user of an HTTP request from its token or certificate, caches the result, and applies impersonation.
 
 Cookies are ignored, so that no page in a browser can act through a person's session.
 """
@@ -29,14 +29,14 @@ NO_EXTRA = "impersonating extra fields is not supported"
 
 
 class Identities:
-    """`wall` is the wall clock in seconds since the Unix epoch: tokens expire by it."""
+    """Authenticates HTTP requests, and caches the results. `wall` returns the Unix time, by which tokens expire."""
 
     def __init__(self, wall: Callable[[], float]) -> None:
         self.wall = wall
         self._known: dict[tuple[int, float | None, bytes], tuple[float, User]] = {}
 
     def user_of(self, entry: Entry, incoming: Incoming) -> User:
-        """Raises Unauthorized."""
+        """Return the authenticated user of a request. Raises Unauthorized."""
         header = incoming.header(b"authorization")
         digest = hashlib.sha256((incoming.certificate + header).encode()).digest()
         key = (entry.cluster.pk, entry.cluster.credentials_revoked, digest)
@@ -62,7 +62,7 @@ class Identities:
         return user
 
     def acting_as(self, entry: Entry, incoming: Incoming, user: User, asked: Attributes) -> User:
-        """The user to go on as (`kubectl --as`). Raises Forbidden, BadRequest."""
+        """Return the effective user after any impersonation headers (`kubectl --as`). Raises Forbidden or BadRequest."""
         if not any(name.startswith(b"impersonate-") for name, _ in incoming.headers):
             return user
         if any(name.startswith(EXTRA) for name, _ in incoming.headers):

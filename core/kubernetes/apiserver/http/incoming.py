@@ -1,4 +1,4 @@
-"""What a client sent, as the rest of this package sees it: no ASGI beyond this point."""
+"""The HTTP request type that this package uses, so that handlers do not depend on ASGI."""
 
 import os
 import uuid
@@ -12,7 +12,7 @@ BODY_MAX = BODY_BYTES_MAX
 
 
 def too_large() -> TooLarge:
-    """The same error for a body that says so beforehand and for one that grows too large."""
+    """Return the error for a request body whose declared or actual size exceeds the limit."""
     return TooLarge(TOO_LARGE.format(limit=BODY_MAX))
 
 
@@ -40,5 +40,5 @@ class Incoming:
         return ""
 
     def all_headers(self, name: bytes) -> list[str]:
-        """Those that may stand several times, such as `Impersonate-Group`."""
+        """Return every value of a repeatable header, such as `Impersonate-Group`."""
         return [value.decode("latin-1") for key, value in self.headers if key == name]

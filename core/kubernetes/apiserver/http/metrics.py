@@ -52,7 +52,7 @@ def page(entry: Entry, path: tuple[str, ...], version: Mapping[str, str]) -> str
 
 
 def _etcd(cluster_id: int, member: str) -> str:
-    """Raises Forbidden while a drill hides the members."""
+    """Return the metrics page of an etcd member. Raises Forbidden while a drill hides the members."""
     if any(INTERNALS in run.fog for run in LabRun.objects.filter(cluster_id=cluster_id)):
         raise Forbidden(HIDDEN)
     return member_metrics(Cluster.read(cluster_id), member)

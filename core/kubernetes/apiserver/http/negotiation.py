@@ -1,4 +1,4 @@
-"""What form the client wants the answer in: `Accept`, and `pretty`.
+"""Negotiates the format of a response from the `Accept` header and the `pretty` parameter.
 
 JSON or YAML, and besides the object itself its views `Table` and `PartialObjectMetadata(List)`. A client that accepts
 protobuf only is refused with 406; those that list it before JSON get JSON. Reference: apiserver
@@ -28,7 +28,7 @@ DISCOVERY_VIEW = "APIGroupDiscoveryList"
 
 @dataclass(frozen=True, slots=True)
 class Form:
-    """`view` is empty for the object itself; `version` is the view's, e.g. `v1`."""
+    """A negotiated response format: a media type and, optionally, a `view` such as Table with its `version`."""
 
     media_type: str = JSON
     view: str = ""
@@ -37,9 +37,9 @@ class Form:
 
 @remembered(512, ACCEPT_MAX)
 def negotiate(accept: str, *, has_tables: bool = True) -> Form:
-    """The first form of an Accept header that can be had, by the client's preference. Raises NotAcceptable.
+    """Return the supported format that an Accept header prefers. Raises NotAcceptable.
 
-    What is asked and not stored (a review, a token) has no rows: `has_tables` is false, and a Table of it is not to be had.
+    `has_tables` is false for resources that are never stored, such as reviews, which have no Table view.
     """
     clauses = [_clause(text) for text in accept.split(",")]
     for media_type, parameters in sorted(clauses, key=lambda clause: -_weight(clause[1])):
@@ -80,7 +80,7 @@ def _form(media_type: str, parameters: dict[str, str]) -> Form | None:
 
 
 def is_pretty(asked: list[str] | None, user_agent: str) -> bool:
-    """Whether to indent: as the query says, else for those through which people read."""
+    """Return whether to indent JSON: as the `pretty` parameter says, or else depending on the user agent."""
     if asked and asked[0]:
         return asked[0].lower() not in ("0", "f", "false")
     return AgentRule.INDENT_JSON.applies_to(user_agent)

@@ -1,4 +1,4 @@
-"""Which resource a URL names: exact segments, no tricks.
+"""Parses a request's URL path into the cluster, resource, namespace, name and subresource.
 
 `/clusters/NAME` comes off first; what is left is a Kubernetes path. `/api/VERSION/…` and `/apis/GROUP/VERSION/…` name
 resources, the rest are paths of their own (`/version`, `/openapi/v3`). Segments are taken from the undecoded path, so a
@@ -17,7 +17,7 @@ PROXIED = (b"nodes", b"pods", b"services")
 
 
 class NoSuchPath(Exception):
-    """The URL cannot name anything."""
+    """The URL path is malformed, or does not name a cluster."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ def segments(raw_path: bytes) -> tuple[str, ...]:
 
 
 def _own(parts: list[bytes]) -> int:
-    """How many segments are the API's: what follows `proxy` is a path on another server, which knows its own slashes."""
+    """Return how many leading path segments belong to the API. Those after `proxy` are passed on unchanged."""
     for index, part in enumerate(parts):
         if part == b"proxy" and index >= 2 and parts[index - 2] in PROXIED:
             return index + 1
@@ -80,7 +80,7 @@ def split_cluster(parts: tuple[str, ...]) -> tuple[str, tuple[str, ...]]:
 
 
 def meant_by(raw_path: bytes) -> str:
-    """The cluster that a path names; empty when it names none, for then credentials say which is meant."""
+    """Return the cluster name in a URL path, or '' if it has none and the credentials must identify the cluster."""
     try:
         return split_cluster(segments(raw_path))[0]
     except NoSuchPath:

@@ -28,7 +28,7 @@ NO_LINE = "this API server has no connection to the kubelets"
 
 @dataclass(frozen=True, slots=True)
 class Log:
-    """One container's log, as it can be asked for again and again."""
+    """A reader of one container's log, which can be polled for new output."""
 
     server: ApiServer
     pod: Obj
@@ -47,7 +47,7 @@ class Log:
 
 
 def answer(server: ApiServer, cluster: Cluster, request: Request, readers: Executor) -> Answer:
-    """`request` is authorized. Raises ApiError."""
+    """Return the log for an authorized `pods/log` request, as a stream if it sets `follow`. Raises ApiError."""
     server.cache.catch_up()
     pod = server.cache.get("pods", request.namespace, request.name)
     if pod is None:
@@ -55,7 +55,7 @@ def answer(server: ApiServer, cluster: Cluster, request: Request, readers: Execu
     options = log_options(request.name, request.options, *server.read_clock(cluster))
     container = container_meant(pod, request.options.get("container") or "")
     if not pod["spec"].get("nodeName"):
-        return Response(204, b"", TEXT)  # nobody to ask yet, and nothing printed
+        return Response(204, b"", TEXT)  # an unscheduled Pod has no log
     log = Log(server, pod, container, options)
     piece = log.read()
     if not request.options.get("follow") or piece.ended:
@@ -65,7 +65,7 @@ def answer(server: ApiServer, cluster: Cluster, request: Request, readers: Execu
 
 
 async def following(log: Log, piece: LogPiece, readers: Executor) -> AsyncIterator[bytes]:
-    """What there is, then each new piece, until the container ends, the client goes or the time is over."""
+    """Yield a container's log and then its new output, until the container ends, the client leaves or time runs out."""
     loop = asyncio.get_running_loop()
     end = loop.time() + FOLLOW_SECONDS
     tail = log.server.tail

@@ -50,7 +50,7 @@ class Field(NamedTuple):
 
 
 class Malformed(ValueError):
-    """Not the bytes of such a message."""
+    """The bytes are not a valid protobuf encoding of the expected message."""
 
 
 @lru_cache(maxsize=512)  # there are not many more messages than that, and none is made by a client
@@ -75,7 +75,7 @@ def definition_of(message: str) -> Definition:
 
 
 def _type(schema: Definition) -> tuple[str, str]:
-    """(many, type) of a field, by its schema."""
+    """Return whether a field's schema is a list, a map or neither, and the type of its values."""
     if "$ref" in schema:
         return "", gotypes.message_of(schema["$ref"].removeprefix(REFERENCE))
     kind = type_of(schema)

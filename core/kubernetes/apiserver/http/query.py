@@ -1,4 +1,4 @@
-"""The query of a URL as options: one parser for all, with the real server's idea of numbers and booleans.
+"""Parses a query string into request options, with kube-apiserver's rules for numbers and booleans.
 
 Only ASCII digits are numbers. A boolean is true unless it is missing, `0` or `false`; so `?watch` alone is true. Options
 nobody knows are ignored, as the real server does. Reference: apimachinery `pkg/runtime/converter.go`, `conversion.go`.

@@ -1,4 +1,4 @@
-"""How often one cluster may be asked: a bucket of tokens for each that shares the machine with others (`Cluster.limits`).
+"""Limits the request rate of each cluster on a shared server with a token bucket (`Cluster.limits`).
 
 API Priority and Fairness lets a request of a busy flow wait for its turn, and refuses it with 429 when the queue is full.
 Here the refusal itself waits (`HELD`): a client that asks again at once is slowed down by that, and costs others nothing.
@@ -17,7 +17,7 @@ TOO_MANY = "Too many requests, please try again later.\n"
 
 
 class Rates:
-    """`now` is a clock in seconds from any origin."""
+    """The token buckets that limit each cluster's request rate. `now` is a clock in seconds."""
 
     def __init__(self, now: Callable[[], float] = monotonic) -> None:
         self._now = now
@@ -25,7 +25,7 @@ class Rates:
         self._left: dict[int, tuple[float, float]] = {}  # cluster → tokens, and when they were counted
 
     def allow(self, cluster: Cluster) -> bool:
-        """Take a token of the cluster's; whether there was one."""
+        """Take a token from the cluster's bucket, and return whether the request is within the rate limit."""
         if not cluster.guest:
             return True
         limits, now = cluster.limits, self._now()

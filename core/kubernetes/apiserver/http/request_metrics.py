@@ -13,7 +13,10 @@ STREAMS = ("WATCH", "CONNECT")  # these are counted when they open, so their dur
 
 
 def request_families(server: ApiServer) -> Iterator[Family]:
-    """A request for a custom resource may or may not name its version, so two counts can belong to one series."""
+    """Build the Prometheus metrics for the number and the duration of requests.
+
+    A request for a custom resource may or may not name its version, so two counts can belong to one series.
+    """
     totals: Counter[LabelPairs] = Counter()
     durations: dict[LabelPairs, Counter[int]] = defaultdict(Counter)
     for series, number in server.counts.totals().items():
@@ -30,7 +33,7 @@ def request_families(server: ApiServer) -> Iterator[Family]:
 
 
 def _observations(labels: LabelPairs, counts: Counter[int]) -> Observations:
-    """`counts[0]` is the number of all requests. The first bucket gets those that are in no other."""
+    """Return the labels, bucket counts and sum of one duration histogram. `counts[0]` is the total of all buckets."""
     slower = [counts[bucket] for bucket in range(1, len(BOUNDS) + 1)]
     return dict(labels), [counts[0] - sum(slower), *slower], counts[MILLISECONDS] / 1000
 

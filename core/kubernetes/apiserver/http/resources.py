@@ -73,7 +73,7 @@ DEPRECATED = {
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """A request for a resource that is understood so far: what `verb` on what `row`, with which options."""
+    """An HTTP request for a resource, with its parsed path, verb, options and response format."""
 
     entry: Entry
     incoming: Incoming
@@ -102,7 +102,7 @@ class Write:
 
 
 def verb_of(incoming: Incoming, path: ResourcePath) -> str:
-    """The verb, as authorization knows it. Unknown methods keep their name, which nobody may do."""
+    """Return the Kubernetes verb for an HTTP method and path. An unknown method keeps its name, in lowercase."""
     if path.is_watch:
         return "watch"
     verb = VERBS.get((incoming.method, bool(path.name)), incoming.method.lower())
@@ -112,13 +112,13 @@ def verb_of(incoming: Incoming, path: ResourcePath) -> str:
 
 
 def attributes(verb: str, path: ResourcePath) -> Attributes:
-    """What authorization is asked. A namespace is inside of itself: who may do all there may read it."""
+    """Return the authorization attributes for a path. A request for a Namespace counts as one in that namespace."""
     namespace = path.name if path.plural == "namespaces" and not path.group else path.namespace
     return Attributes(verb, path.group, path.plural, path.subresource, namespace, path.name)
 
 
 def has_tables(path: ResourcePath) -> bool:
-    """Whether what the path names can be shown as a Table: what is only ever created is an answer, not a row."""
+    """Return whether the resource at a path has a Table view. Create-only resources, such as reviews, have none."""
     row = find_by_path(path.group, path.version, path.plural)
     return path.subresource not in WITHOUT_ROWS and (row is None or "get" in row.verbs)
 
@@ -132,12 +132,12 @@ def row_of(entry: Entry, path: ResourcePath) -> Resource | None:
 
 
 def is_known_version(path: ResourcePath) -> bool:
-    """Whether any built-in kind is served there: else the path is a 404 of plain text, before anybody is asked."""
+    """Return whether the path's group and version have any built-in resource."""
     return any(row.group == path.group and row.version == path.version for row in REGISTRY.values())
 
 
 def answer(asked: Asked, user: User, readers: Executor) -> Answer:
-    """Raises ApiError."""
+    """Execute a request for a resource and return its response, waiting for it if it is a write. Raises ApiError."""
     found = begin(asked, user, readers)
     return found.submit() if isinstance(found, Write) else found
 
@@ -215,7 +215,7 @@ def is_in_scope(row: CustomResource, path: ResourcePath, verb: str) -> bool:
 
 
 def request_of(incoming: Incoming, path: ResourcePath, verb: str) -> Request:
-    """What a path asks for, as far as it and the headers say."""
+    """Build a `Request` from the path and the headers, without its user, options or body."""
     row = find_by_path(path.group, path.version, path.plural)
     return Request(
         verb,
@@ -233,7 +233,7 @@ def request_of(incoming: Incoming, path: ResourcePath, verb: str) -> Request:
 
 
 def credential_of(incoming: Incoming) -> Credential:
-    """By what it is known who sends it."""
+    """Return the type of a request's credentials: a certificate, a token or none."""
     if incoming.certificate:
         return Credential.CERTIFICATE
     return Credential.TOKEN if incoming.header(b"authorization") else Credential.NONE
@@ -320,7 +320,7 @@ def _open_stream(asked: Asked, user: User, server: ApiServer) -> Answer:
 
 
 def watch(asked: Asked, request: Request, readers: Executor) -> Answer:
-    """A stream, of JSON only, as with the real server."""
+    """Open a watch and return its event stream. As in Kubernetes, YAML is not acceptable for a watch."""
     if asked.form.media_type != "application/json":
         raise NotAcceptable(WATCH_IN_YAML)
     server = asked.entry.server

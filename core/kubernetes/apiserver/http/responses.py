@@ -1,4 +1,4 @@
-"""Answers as bytes: encoding, status codes, the headers every answer has."""
+"""The types of HTTP responses, their encoding, and their standard headers."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -35,7 +35,7 @@ GENERIC = (403, 404, 405, 406)
 
 @dataclass(slots=True)
 class Response:
-    """A whole answer. `headers` besides those every answer gets; `held`: wall seconds that the client waits for it."""
+    """A complete HTTP response. `headers` adds to the standard ones, and `held` delays it by that many wall seconds."""
 
     code: int
     body: bytes
@@ -46,7 +46,7 @@ class Response:
 
 @dataclass(slots=True)
 class Stream:
-    """An answer that goes on: `chunks` is called in the event loop. Ends when the client leaves."""
+    """A streaming HTTP response, which ends when the client leaves. `chunks` is called in the event loop."""
 
     chunks: Callable[[], AsyncIterator[bytes]]
     content_type: str = JSON
@@ -73,7 +73,7 @@ Answer = Response | Stream | Deferred | Upgrade
 
 
 def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:
-    """JSON as Go indents it when it is to be `pretty`, or YAML."""
+    """Serialize an object as YAML or JSON. With `pretty`, JSON is indented as Go does it."""
     if form.media_type == YAML:
         return yaml.dump(obj).encode()
     if pretty:
@@ -82,7 +82,7 @@ def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:
 
 
 def of_object(obj: Any, form: Form, *, code: int = 200, pretty: bool = False) -> Response:
-    """In the media type that was negotiated."""
+    """Return a response with an object, in the negotiated media type."""
     return Response(code, encode(obj, form, pretty), form.media_type)
 
 
@@ -125,12 +125,12 @@ def of_error(error: ApiError, form: Form | None = None, *, pretty: bool = False)
 
 
 def of_text(text: str | bytes, code: int = 200) -> Response:
-    """Plain text, which browsers are told not to take for anything else."""
+    """Return a plain text response with the `nosniff` header."""
     return Response(code, text if isinstance(text, bytes) else text.encode(), TEXT, [NO_SNIFF])
 
 
 def page_not_found() -> Response:
-    """In Go's words, for paths that lead to no group: there is no Status for these."""
+    """Return Go's plain text 404, which paths outside any API group get instead of a Status."""
     return of_text(NOT_FOUND, 404)
 
 
@@ -154,7 +154,7 @@ def http_date(second: int) -> bytes:
 
 
 def head_of(answer: Response | Stream, audit_id: str, wall: float) -> list[Header]:
-    """The headers of an answer, with those that all have."""
+    """Return all headers of a response, including the standard ones such as `Audit-Id` and `Date`."""
     headers = [
         (b"audit-id", audit_id.encode()),
         (b"content-type", answer.content_type.encode()),

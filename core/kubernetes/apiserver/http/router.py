@@ -1,7 +1,7 @@
-"""One request from its path to its answer: which cluster, who asks, and which part of the API is meant.
+"""Routes an HTTP request: finds the cluster, authenticates the user, and calls the handler for the path.
 
-Called in a thread. Everything that can go wrong is an `ApiError`, and becomes the `Status` a client knows; a database that
-cannot be reached is 503, and the next request tries anew.
+This code runs in a thread. Every `ApiError` becomes a `Status` response. An unreachable database gives status 503, and
+the next request tries again.
 """
 
 import logging
@@ -53,8 +53,10 @@ class Continuation(NamedTuple):
 
 
 class Router:
-    """One for all clusters of a process. `wall` tells the real time, which certificates and tokens go by; `readers` are the
-    threads in which streams look for what is new."""
+    """Routes the API requests for all clusters of a process.
+
+    `wall` returns the real time, by which certificates and tokens expire. Streams poll in the `readers` threads.
+    """
 
     def __init__(self, lookup: Lookup, wall: Callable[[], float], readers: Executor) -> None:
         self.directory = Directory(lookup)
@@ -63,7 +65,7 @@ class Router:
         self.rates = Rates()
 
     def answer(self, incoming: Incoming) -> Answer:
-        """Never raises for what a client did: whatever is wrong becomes a Status in the form that was asked for."""
+        """Handle one request and return its response. A client's error becomes a Status in the requested format."""
         found = self._begin(incoming)
         return self._guarded(incoming, found.submit) if isinstance(found, Write) else found
 
@@ -109,7 +111,10 @@ class Router:
                 connection.close_if_unusable_or_obsolete()
 
     def ask(self, incoming: Incoming, pretty: bool) -> Answer | Write:
-        """Raises ApiError, NoSuchPath and what the database raises."""
+        """Find the cluster from the path or the credentials, and route the request. Raises ApiError or NoSuchPath.
+
+        Database errors also propagate.
+        """
         parts = segments(incoming.raw_path)
         # `kubectl get --raw /readyz` leaves the server's path out; its credentials say which cluster is meant.
         name = home_of(incoming.header(b"authorization"), incoming.certificate) if parts[:1] != (CLUSTERS,) else ""
@@ -121,7 +126,7 @@ class Router:
         return self.ask_cluster(self.directory.find(name), parts, incoming, pretty)
 
     def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer | Write:
-        """`parts`: the path below `/clusters/NAME`. Whoever asks is known before anything else is told."""
+        """Authenticate, rate-limit and route a request to one cluster. `parts` is the path below `/clusters/NAME`."""
         path = resource_path(parts)
         try:
             user = self.identities.user_of(entry, incoming)
@@ -130,7 +135,7 @@ class Router:
                 request = resources.request_of(incoming, path, resources.verb_of(incoming, path))
                 entry.server.record_response(request, error, Stage.AUTHENTICATION)
             raise
-        if not self.rates.allow(entry.cluster):  # who cannot come in takes nothing from who can
+        if not self.rates.allow(entry.cluster):  # after authentication, so rejected clients use no tokens
             return too_many_requests()
         if (
             entry.cluster.guest
@@ -181,7 +186,7 @@ def error_response(incoming: Incoming, error: ApiError) -> Response:
 
 
 def too_many_requests() -> Response:
-    """To whoever asks more than their share, in the real server's words."""
+    """Return kube-apiserver's 429 response, with a Retry-After header."""
     refusal = of_text(TOO_MANY, TooManyRequests.code)
     refusal.headers.append((b"retry-after", str(RETRY_AFTER).encode()))
     refusal.held = HELD

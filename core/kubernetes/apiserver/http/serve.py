@@ -1,4 +1,4 @@
-"""uvicorn with TLS: the door of the Kubernetes API. `core.simulator.processes.web` opens it, beside the dashboard's.
+"""Runs the HTTPS listener of the Kubernetes API with uvicorn. `processes.web` starts it beside the dashboard's.
 
 uvicorn hands a body over piece by piece and reads no further than the application asks, so it can refuse what is too large
 while it arrives. What uvicorn leaves open is bounded here: how large the head of a request may be and how long it may take
@@ -27,13 +27,13 @@ HEAD_MAX = 65_536  # bytes of a request before its body
 DISCARD_SECONDS = 300.0  # for the rest of a refused body; many clients read the response only after sending all of it
 LINGER_SECONDS = 2.0  # of silence that end a refused request with `Connection: close`
 HEAD_SECONDS = 20.0  # from a connection, or from the first byte of a later request, to the end of the head
-IDLE_SECONDS = 120  # longer than Go's clients keep an idle connection: who closes second can never lose a request
+IDLE_SECONDS = 120  # longer than Go's clients keep an idle connection, so that closing it never loses a request
 JOINED_MAX = 16_384  # bytes of a body that are copied to join its head; a TLS record holds no more
 CANNOT_LISTEN = "cannot listen on {host}:{port}: {why}"
 
 
 class CannotListen(OSError):
-    """The message says which address, and why."""
+    """The server cannot listen on an address. The message has the address and the reason."""
 
 
 class JoiningTransport:
@@ -47,7 +47,7 @@ class JoiningTransport:
         self._head: bytes | None = None  # None until the first write
 
     def write(self, data: bytes) -> None:
-        """Send `data`, unless it is such a head."""
+        """Send `data`, but hold back headers with a Content-Length until the body starts."""
         if self._head is None and b"\r\ncontent-length: " in data:
             self._head = data
             return
@@ -60,7 +60,7 @@ class JoiningTransport:
 
 
 class BoundedProtocol(HttpToolsProtocol):
-    """A connection whose requests are of bounded size, with heads that come within bounded time."""
+    """An HTTP connection that limits the size of request headers, and the time that they take to arrive."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -72,19 +72,19 @@ class BoundedProtocol(HttpToolsProtocol):
         self.tls: dict[str, Any] = {}
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
-        """The time for the first head begins with the connection. Who shows a certificate has shown it by then."""
+        """Read the client certificate, and start the timeout for the first request's headers."""
         super().connection_made(transport)
         self.tls = tls_extension(transport)
         self._expect_head()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        """No timer may outlive it."""
+        """Cancel the connection's timers."""
         self._have_head()
         self._stop_lingering()
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
-        """Counts what comes before the head is complete."""
+        """Parse incoming data, and respond with status 400 if the headers exceed their size limit."""
         super().data_received(data)
         if self.head_timer is None:
             return
@@ -94,14 +94,16 @@ class BoundedProtocol(HttpToolsProtocol):
             self.send_400_response("Request header too large.")
 
     def on_message_begin(self) -> None:
-        """A later request on the same connection has its own time."""
+        """Add the TLS extension to a new request's scope, and start the timeout for its headers."""
         super().on_message_begin()
         if self.tls:
             self.scope["extensions"] = self.tls
         self._expect_head()
 
     def on_headers_complete(self) -> None:
-        """From here on the application decides how much it reads. Closing before the body's end would cause a reset."""
+        """Stop the header timeout, and keep the connection open until the body ends, because closing it would cause a
+        reset.
+        """
         self._have_head()
         previous = self.cycle
         super().on_headers_complete()
@@ -113,7 +115,7 @@ class BoundedProtocol(HttpToolsProtocol):
             self.close_after_body = self.cycle.keep_alive = True
 
     def on_body(self, body: bytes) -> None:
-        """uvicorn discards the body of a request that has its response; that may go on for DISCARD_SECONDS."""
+        """Receive part of the body. If the response is already sent, discard it, for at most DISCARD_SECONDS."""
         super().on_body(body)
         if self.cycle is not None and self.cycle.response_complete:
             self.discard_until = self.discard_until or self.loop.time() + DISCARD_SECONDS
@@ -128,7 +130,7 @@ class BoundedProtocol(HttpToolsProtocol):
             self.shutdown()
 
     def on_response_complete(self) -> None:
-        """A client that got an early response may never send its body."""
+        """Limit the wait for the rest of the request body, which a client may never send after an early response."""
         super().on_response_complete()
         self._linger()
 
@@ -183,7 +185,7 @@ class WebSocketProtocol(WebSocketsSansIOProtocol):
         await super().run_asgi()
 
     async def send(self, message: Any) -> None:
-        """uvicorn logs an unfinished handshake as an error, even if the application has sent a response."""
+        """Send an ASGI message. After an HTTP response, mark the handshake as complete, or uvicorn would log an error."""
         await super().send(message)
         if message["type"] == "websocket.http.response.body" and not message.get("more_body"):
             self.handshake_complete = True
@@ -197,17 +199,17 @@ def tls_extension(transport: asyncio.Transport) -> dict[str, Any]:
 
 
 def is_ours(record: logging.LogRecord) -> bool:
-    """What a client got wrong it is told; the log is for what went wrong here."""
+    """Return whether a log record is about a server error. Errors that clients cause are not logged."""
     error = record.exc_info[1] if record.exc_info else None
     return record.levelno >= logging.ERROR and not isinstance(error, UnicodeDecodeError)
 
 
 class Listener(uvicorn.Server):
-    """One port. Signals are `core.simulator.processes.web`'s business."""
+    """A uvicorn server for one port. It leaves signal handling to `processes.web`."""
 
     @contextmanager
     def capture_signals(self) -> Iterator[None]:
-        """Takes none."""
+        """Install no signal handlers, unlike uvicorn's default."""
         yield
 
     def __init__(self, config: uvicorn.Config) -> None:
@@ -238,7 +240,7 @@ def listen(host: str, port: int, *, is_shared: bool = False) -> socket.socket:
 
 
 def create_listener(application: Any, *, tls: ssl.SSLContext | None = None) -> Listener:
-    """Ready to serve a socket; plain HTTP without `tls`."""
+    """Return a configured uvicorn server for an ASGI application. Without `tls`, it serves plain HTTP."""
     config = uvicorn.Config(
         application,
         http=BoundedProtocol,
@@ -260,8 +262,10 @@ def create_listener(application: Any, *, tls: ssl.SSLContext | None = None) -> L
 
 
 def tls_context(files: ServerCertificate) -> ssl.SSLContext:
-    """TLS 1.2 or newer, with the chain up to our own authority. A client may show a certificate of that authority; one of
-    another ends the handshake, where a real server answers 401."""
+    """Return the server's TLS context: TLS 1.2 or newer, with optional client certificates from the instance's CA.
+
+    A certificate from another CA fails the handshake, where kube-apiserver responds with status 401.
+    """
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.minimum_version = ssl.TLSVersion.TLSv1_2
     context.load_cert_chain(files.certificate, files.key)

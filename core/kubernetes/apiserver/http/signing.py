@@ -1,4 +1,4 @@
-"""Signing for others: what kube-controller-manager is given `--cluster-signing-key-file` for.
+"""Signs CertificateSigningRequests, as kube-controller-manager does with its `--cluster-signing-key-file`.
 
 A certificate's times are those of the wall clock, whatever a cluster's own time is: TLS libraries judge them. Reference:
 kubernetes `pkg/controller/certificates/authority/policies.go`, PermissiveSigningPolicy.
@@ -56,7 +56,7 @@ class ClusterAuthority:
 
     @cached_property
     def pem(self) -> str:
-        """Read once: as much work as to start a control loop."""
+        """The CA certificate in PEM. It is cached, because loading it is slow."""
         return authority_pem(self.data_dir).decode()
 
     def sign(self, request: str, usages: Sequence[str], seconds: int) -> str:
@@ -99,7 +99,7 @@ def issued_at(pem: str) -> float:
 
 
 def _usages(usages: Sequence[str]) -> list[tuple[x509.ExtensionType, bool]]:
-    """What the certificate is good for, as two extensions, each if it says anything; and whether it is critical."""
+    """Return the KeyUsage and ExtendedKeyUsage extensions that the usages need, each with its `critical` flag."""
     flags = dict.fromkeys(KEY_USAGES.values(), False) | {
         KEY_USAGES[usage]: True for usage in usages if usage in KEY_USAGES
     }

@@ -1,6 +1,6 @@
-"""The object, the list, the Table or the metadata only: what a client asked to be shown of what there is.
+"""Converts an object or a list to the view that the client requested: itself, a Table, or PartialObjectMetadata.
 
-Objects come from the cache and are shared, so each view is built anew around them and nothing is changed in them.
+Objects from the cache are shared, so a view never changes them.
 """
 
 from core.kubernetes.apiserver import tables
@@ -45,7 +45,7 @@ def shown(
 
 
 def _without_types(collection: Obj, items: list[Obj]) -> Obj:
-    """A list says once what its items are, not in each of them."""
+    """Return a list whose items omit `kind` and `apiVersion`, as lists of built-in resources do."""
     bare = [item.copy() for item in items]
     for item in bare:
         del item["kind"], item["apiVersion"]

@@ -1,8 +1,7 @@
-"""An open watch as a stream of lines: events as they come, bookmarks now and then, an end in time.
+"""Streams a watch over HTTP, as one JSON event per line, with periodic bookmarks.
 
-What to send is `core.kubernetes.apiserver.store.watch.Watch`, when to look says `core.journal.tail`; here both meet in
-the event loop. Every line is a JSON object. A stream ends after `timeoutSeconds`, or half an hour to an hour, so that
-clients spread over time.
+`store.watch.Watch` selects the events, and `core.journal.tail` signals when there are new ones. A stream ends after
+`timeoutSeconds`, or else after 30 to 60 minutes, so that clients do not all reconnect at once.
 """
 
 import asyncio
@@ -32,13 +31,16 @@ ROOM = 1024 * 1024  # bytes in one chunk, or one event: what each of two hundred
 
 
 def check_room(server: ApiServer, cluster: Cluster) -> None:
-    """Raises TooManyRequests when the cluster has as many followers as it may have."""
+    """Raise TooManyRequests if the cluster has reached its limit of open watches."""
     if (count := len(server.tail.followers)) >= cluster.limits.watches:
         raise TooManyRequests(TOO_MANY.format(count=count), retry_after=5)
 
 
 class WatchStream:
-    """`read_clock` is called for each event, because the offset of client time can change while a watch is open."""
+    """The HTTP response stream of one watch.
+
+    `read_clock` is called for each event, because the offset of client time can change while a watch is open.
+    """
 
     def __init__(
         self,
@@ -63,11 +65,11 @@ class WatchStream:
 
     @property
     def response(self) -> Stream:
-        """Begins when the server asks for its first piece."""
+        """The streaming response. It starts to send events when the server reads its first chunk."""
         return Stream(self.lines, self.form.media_type)
 
     async def lines(self) -> AsyncIterator[bytes]:
-        """What changes, in chunks, until the watch closes, the client goes or its time is over. Bookmarks in between."""
+        """Yield chunks of events and bookmarks until the watch closes or times out, or the client leaves."""
         loop = asyncio.get_running_loop()
         tail = self.server.tail
         follower = tail.follow(self.watch.stored.name)
@@ -107,7 +109,7 @@ class WatchStream:
         return min(now + BOOKMARK_EVERY, last_call)
 
     def chunks(self, events: list[dict[str, Any]]) -> Iterator[bytes]:
-        """The events as lines, some at a time."""
+        """Encode watch events as JSON lines, and yield them in chunks of limited size."""
         lines: list[bytes] = []
         size = 0
         for event in events:

@@ -36,7 +36,7 @@ FLAGS = {
 
 
 def statusz(entry: Entry, accept: str, version: dict[str, str]) -> Response:
-    """Since when the server runs, in client time, and as which version. Raises NotAcceptable."""
+    """Return the `/statusz` page, with the server's start time and version. Raises NotAcceptable."""
     row = Component.objects.filter(cluster_id=entry.cluster.pk, kind="apiserver", state=State.RUNNING).first()
     now = entry.server.read_clock(entry.cluster)
     since = row.since + now.offset if row is not None else now.client_time
@@ -70,7 +70,7 @@ def statusz(entry: Entry, accept: str, version: dict[str, str]) -> Response:
 
 
 def flagz(entry: Entry, accept: str) -> Response:
-    """How the server was set up. Raises NotAcceptable."""
+    """Return the `/flagz` page, with the server's command-line flags. Raises NotAcceptable."""
     ports = entry.server.configuration.current().node_ports
     flags = FLAGS | {"service-node-port-range": f"{ports[0]}-{ports[-1]}"}
     if api_version := _wanted("Flagz", accept):

@@ -1,4 +1,4 @@
-"""The line to the kubelets, for the few questions that the API server cannot answer from its store."""
+"""The interface through which the API server gets logs and metrics from kubelets."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Protocol
@@ -12,19 +12,19 @@ Find = Callable[[str, str, str], Obj | None]
 
 
 class Kubelets(Protocol):
-    """Those of one cluster. Whose does not answer is an ApiError, where one node is asked for."""
+    """A client for the kubelets of one cluster. A request to a single unreachable kubelet raises ApiError."""
 
     def container_logs(self, pod: Obj, container: str, options: LogOptions) -> LogPiece:
-        """What a container of a bound pod printed."""
+        """Return the log of a container in a scheduled Pod."""
 
     def summary(self, node: str) -> Obj:
-        """`/stats/summary`: all that the node knows of what is used on it."""
+        """Return a node's resource usage, as its kubelet serves it at `/stats/summary`."""
 
     def metrics(self, node: str, path: str, offset: int, find: Find) -> str:
-        """The page at one of `METRICS_PATHS`. `offset` converts its times to client time."""
+        """Return a kubelet's metrics page at one of `METRICS_PATHS`. `offset` converts its times to client time."""
 
     def uses(self, nodes: Iterable[str]) -> Mapping[str, NodeUse]:
-        """What is used on those of the nodes that answer."""
+        """Return the resource usage on those of `nodes` whose kubelets respond."""
 
     def totals(self, nodes: Iterable[str]) -> Mapping[str, Used]:
         """Return `uses` for whole nodes, at a limited cost. The figures can be some seconds old."""

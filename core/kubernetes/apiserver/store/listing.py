@@ -1,4 +1,4 @@
-"""Lists: options, selection, pages that stay consistent while the cluster moves on.
+"""Serves list requests, with selectors, and with pagination that stays consistent while the cluster changes.
 
 A page's `continue` token names the revision the first page was read at and the key to go on from, in the real server's
 form. An older revision comes from undoing the changes in the watch cache's window, or else from etcd. A compacted revision
@@ -56,7 +56,7 @@ COMPACTION_INTERVAL = 300  # virtual seconds
 
 
 class ReadSource(Protocol):
-    """What a read looks at: the batch being decided, or the cache as it is."""
+    """The source of objects for a read: the current `Batch` with its staged writes, or the watch cache alone."""
 
     cache: WatchCache
     authorizer: Authorizer
@@ -66,17 +66,17 @@ class ReadSource(Protocol):
 
     @property
     def revision(self) -> int:
-        """The one that all of it is read at."""
+        """The etcd revision at which all objects are read."""
 
     @property
     def registry(self) -> Registry:
         """The cluster's resources at that revision."""
 
     def find(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """None when there is no such object."""
+        """Return the object with this namespace and name, or None."""
 
     def all(self, resource: str, namespace: str = "") -> Iterable[Obj]:
-        """Of all namespaces for ''."""
+        """Return the objects of a resource in `namespace`, or in all namespaces if that is empty."""
 
     def ordered(self, row: Resource, namespace: str) -> list[Obj]:
         """Return a new list of those objects, in the order of a response."""
@@ -116,7 +116,7 @@ def answer(row: Resource, request: Request, view: ReadSource) -> Obj:
 
 
 def predicate(row: Resource, request: Request) -> Predicate | None:
-    """What label and field selectors (and a name, as in a watch of one object) ask for; None when nothing. BadRequest."""
+    """Return a filter for a request's label selector, field selector and name, or None if it has none. Raises BadRequest."""
     labels, fields = request.options.get("labelSelector") or "", request.options.get("fieldSelector") or ""
     if not isinstance(labels, str) or not isinstance(fields, str):
         raise BadRequest("selectors must be strings")
@@ -146,7 +146,7 @@ def parse_revision(text: Any, prefix: str = "invalid resource version: ") -> int
 
 
 def check_revision(text: Any, current: int) -> None:
-    """A plain resourceVersion means: not older than that. Raises ServerTimeout when the store is not there yet."""
+    """Raise ServerTimeout if the requested resourceVersion is newer than the `current` revision."""
     wanted = parse_revision(text, prefix="")
     if wanted is not None and wanted > current:
         raise ServerTimeout(
@@ -159,7 +159,7 @@ def check_revision(text: Any, current: int) -> None:
 
 
 def collection(row: Resource, items: list[Obj], revision: int) -> Obj:
-    """A List object."""
+    """Return a List object, such as a PodList, with these items and this resourceVersion."""
     return {
         "kind": row.list_kind,
         "apiVersion": row.api_version,
@@ -169,7 +169,7 @@ def collection(row: Resource, items: list[Obj], revision: int) -> Obj:
 
 
 def order(row: Resource, obj: Obj) -> str:
-    """Where etcd keeps the object among its kind: lists are ordered by it."""
+    """Return an object's sort key in a list: `namespace/name`, as in its etcd key."""
     meta = obj["metadata"]
     return f"{meta.get('namespace', '')}/{meta['name']}" if row.namespaced else str(meta["name"])
 
@@ -281,7 +281,7 @@ def _parse_token(token: Any) -> tuple[int, str]:
 
 
 class ExpiredToken(Expired):
-    """Carries a token that goes on at the newest revision, for clients that prefer an inconsistent list to none."""
+    """The 410 error for an expired `continue` token. It has a new token, for clients that accept an inconsistent list."""
 
     def __init__(self, token: str) -> None:
         super().__init__(CONTINUE_TOO_OLD)
@@ -289,7 +289,7 @@ class ExpiredToken(Expired):
 
     @property
     def status(self) -> Obj:
-        """With a fresh token, by which the client can go on if it does not mind a gap."""
+        """The Status object, with a new `continue` token that resumes the list at the latest revision."""
         return super().status | {"metadata": {"continue": self.token}}
 
 

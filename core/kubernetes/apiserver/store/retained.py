@@ -1,7 +1,7 @@
-"""All objects of a cluster as they were at an old revision: a watch cache that stands still, or is led on by hand.
+"""A snapshot of all objects of a cluster at a past revision, for the dashboard's timeline.
 
-Clients are not served from it, for they may not see what is compacted: it is for people who look back. Most objects of
-then are as they are now, and these are not read again.
+API clients are never served from it, because it includes compacted revisions. Objects that have not changed since are
+shared with the current watch cache.
 """
 
 from collections.abc import Iterable
@@ -12,7 +12,7 @@ from core.kubernetes.etcd import Change, newest_versions, values_of
 
 
 class RetainedObjects(WatchCache):
-    """`present` is the cache of now, whose objects are shared."""
+    """A watch cache that is fixed at a past revision. It shares unchanged objects with the `present` cache."""
 
     def __init__(self, present: WatchCache, revision: int) -> None:
         self._present, self._at = present, revision
@@ -34,8 +34,8 @@ class RetainedObjects(WatchCache):
             self.objects.setdefault(resource, {})[key] = Stored(value, revision)
 
     def catch_up(self, newest: int | None = None) -> None:
-        """What was is as it was."""
+        """Do nothing, because a cache of a past revision must not follow new commits."""
 
     def follow(self, changes: Iterable[Change]) -> None:
-        """Let the next changes happen, in their order; `since` tells them as it did then."""
+        """Advance the cache by replaying the next `changes`, which `since` then returns as watch events."""
         self.apply(changes)

@@ -1,7 +1,7 @@
-"""An object as it is stored: JSON text, which becomes an object when somebody reads it.
+"""A cached object, which stays JSON text until it is first read.
 
-Every process that serves or drives a cluster hears of all its changes, and reads few: a kubelet reads no ReplicaSets, and
-only people read the Events, of which each pod has four. Text costs nothing to take in, and a tenth of the object's memory.
+Every process receives all changes of its clusters, but reads few of them: a kubelet reads no ReplicaSets, and no
+component reads Events. Text needs no parsing, and takes a tenth of the object's memory.
 """
 
 from zlib import crc32
@@ -17,7 +17,7 @@ class Stored:
     __slots__ = ("_like", "_object", "_sum", "_text", "revision", "size")
 
     def __init__(self, text: bytes, revision: int, obj: Obj | None = None, before: "Stored | None" = None) -> None:
-        """`obj` is the object, where it is at hand. `before` is the version that this one takes the place of."""
+        """Wrap an object's JSON. Pass `obj` if it is already parsed, and the previous version as `before`."""
         self.revision = revision
         self.size = len(text)
         self._sum = crc32(text)
@@ -27,7 +27,7 @@ class Stored:
 
     @property
     def object(self) -> Obj:
-        """Shared, so read-only."""
+        """The object, parsed on first use. It is shared, so do not change it."""
         text = self._text
         if text is None:
             assert self._object is not None
@@ -51,11 +51,11 @@ class Stored:
         return obj
 
     def is_still(self, text: bytes) -> bool:
-        """Whether it was made of this text."""
+        """Return whether `text` has the same checksum as this version's JSON."""
         return self._sum == crc32(text)
 
     def gone(self, revision: int) -> "Stored":
-        """Its last state as a watcher is told that it was deleted: at the revision of that."""
+        """Return the object's last state for a DELETED event, with the revision of the deletion."""
         if self._text is not None:
             return Stored(self._text, revision)
         last = self.object
@@ -67,7 +67,7 @@ class Stored:
 
 
 def _share(obj: Obj, old: Obj) -> None:
-    """Let a version use the parts that are equal in the one before: mostly the spec, which is most of a pod."""
+    """Save memory by making `obj` share the top-level fields that are equal in its previous version."""
     for field, value in obj.items():
         before = old.get(field)
         if value == before:

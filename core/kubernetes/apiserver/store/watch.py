@@ -2,7 +2,7 @@
 
 A change may take an object into a selection or out of it: the watcher then sees ADDED or DELETED although the object was
 only modified. A watcher that fell behind what is remembered gets one ERROR event, 410, and must list again. Nothing here
-waits: `poll` says what is new since the last time, and whoever streams it is told by `core.journal.on_announcement` when
+waits: `poll` says what is new since the last time, and the caller learns from `core.journal.on_announcement` when
 to poll. Reference: apiserver `pkg/storage/cacher`, KEP-3157 for `sendInitialEvents`.
 """
 
@@ -30,11 +30,11 @@ class Watch:
     request    who watches, and what
     since      the revision it began after
     revision   how far it has come
-    woken      the newest change it told
+    woken      the latest change that it delivered
     """
 
     def __init__(self, row: Resource, request: Request, cache: WatchCache) -> None:
-        """Raises BadRequest or Invalid on bad options."""
+        """Start a watch with the request's selectors and resourceVersion. Raises BadRequest or Invalid."""
         options = request.options
         self.row = row
         self.request = request
@@ -56,10 +56,10 @@ class Watch:
         self.woken: Event | None = None
 
     def poll(self, room: int | None = None) -> list[dict[str, Any]]:
-        """The watch events since the last call, oldest first: type, object and, of a change, its virtual `time`.
+        """Return the watch events since the last call, oldest first. An event for a change also has its virtual `time`.
 
-        No more changes than have `room`, in bytes of JSON, and one. A slow client holds no more old versions in memory than
-        that, and when it has fallen out of the window it has to list again.
+        The changes exceed `room` bytes of JSON by at most one event, which limits the memory that a slow client holds. A
+        client that falls behind the cache's window has to list again.
         """
         self.has_more = False
         if self.closed:
@@ -89,7 +89,7 @@ class Watch:
         return found
 
     def hears(self, event: Event) -> bool:
-        """Whether it tells of such a change."""
+        """Return whether this watch would deliver an event for the change."""
         try:
             return event.resource == self.stored.name and self._seen(event) is not None
         except ApiError:
@@ -121,7 +121,7 @@ class Watch:
         return found
 
     def _seen(self, event: Event) -> dict[str, Any] | None:
-        """How this watcher sees a change; None when it does not."""
+        """Return the watch event for a change after applying the watch's namespace and selectors, or None."""
         if self.namespace and event.key.namespace != self.namespace:
             return None
         new = self._read(event.now.peek())  # a parsed version would stay in the window, at three times the size
@@ -149,7 +149,7 @@ class Watch:
 
 
 def is_set(value: Any) -> bool:
-    """A boolean option as a query or a caller in-process gives it."""
+    """Return whether a boolean option is true, given as query text or as a Python value."""
     return value in (True, "true", "True", "TRUE", "t", "T", "1", 1)
 
 

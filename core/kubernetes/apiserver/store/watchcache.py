@@ -32,7 +32,7 @@ WINDOW_BYTES = (
 )  # of JSON in them: ten thousand changes of an object of usual size, thirty of the largest
 EVENTS = "events"
 READ_BY_PEOPLE = frozenset({EVENTS})
-"""Of these even what was written here is kept as text: whoever wrote it does not read it."""
+"""Resources that stay JSON text even when this process wrote them, because no component reads them."""
 PLACES = 8192  # parsed keys that are cached; a view of the past parses the key of every object
 PORTION = 64  # changes read at once: a process may have slept while a client wrote a thousand of a megabyte each
 
@@ -52,12 +52,12 @@ class Event(NamedTuple):
 
     @property
     def object(self) -> Obj:
-        """The new state; the last one when it was deleted."""
+        """The object after the change, or its last state if it was deleted."""
         return self.now.object
 
     @property
     def old(self) -> Obj | None:
-        """The state before."""
+        """The object before the change, or None if it was created."""
         return self.then.object if self.then is not None else None
 
     @property
@@ -68,7 +68,7 @@ class Event(NamedTuple):
 
 @remembered(PLACES)
 def place_of(path: str) -> tuple[str, Key]:
-    """Under which resource and key the object at the etcd key `path` is found."""
+    """Return the resource, and the namespace and name, of the object at an etcd key."""
     row = resource_of_key(path)
     *_, namespace, name = path.split("/")
     return row.name, Key(namespace if row.namespaced else "", name)
@@ -109,7 +109,7 @@ class WatchCache:
             return self._registry
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """None when there is no such object."""
+        """Return the cached object with this namespace and name, or None."""
         found = self.objects.get(resource, {}).get(Key(namespace, name))
         return found.object if found is not None else None
 
@@ -135,7 +135,7 @@ class WatchCache:
         return [stored.object for stored in reversed(found)]
 
     def count(self, resource: str) -> int:
-        """How many there are."""
+        """Return the number of objects of a resource."""
         return len(self.objects.get(resource, ()))
 
     def since(self, revision: int) -> list[Event]:
@@ -165,10 +165,9 @@ class WatchCache:
                 self.window_start = gone.revision
 
     def catch_up(self, newest: int | None = None) -> None:
-        """Take in what other processes committed. Revisions have no gaps: where one shows, what was there was compacted
-        away, or the cluster was put back as it was before, and everything is read anew.
+        """Apply the changes that other processes have committed. Pass the cluster's revision as `newest` if you know it.
 
-        newest   the cluster's revision, from whoever has just read its row
+        A gap in the revisions means a compaction or a reset, after which all objects are reloaded.
         """
         if newest is None and store.in_slice:
             newest = store.cluster(self.cluster_id).revision
@@ -185,7 +184,7 @@ class WatchCache:
                 self.apply(changes)
 
     def apply(self, changes: Iterable[Change], parsed: dict[int, Obj] | None = None) -> None:
-        """Take in `changes`, in order. `parsed` holds the objects of those the caller has at hand, by revision."""
+        """Update the cache with committed `changes`, in order. `parsed` has the already parsed objects, by revision."""
         with self.lock:
             fresh = [change for change in changes if change.revision > self.revision]
             if fresh and fresh[0].revision != self.revision + 1:
@@ -220,7 +219,7 @@ class WatchCache:
         self._remember(Event(kind, resource, key, now, before, revision, change.actor, change.cause, change.time))
 
     def _remember(self, event: Event) -> None:
-        """Put a change into the window; what no longer fits falls out, and who watches from before it lists again."""
+        """Add an event to the window of recent changes, and evict the oldest ones that no longer fit."""
         self.window.append(event)
         self.window_bytes += event.size
         while len(self.window) > self.window_max or (
@@ -231,8 +230,10 @@ class WatchCache:
             self.window_start = gone.revision
 
     def reread(self) -> None:
-        """Compare all objects with what the store has, and take over what nobody told of. Resources that change meanwhile
-        are left out: of them one was just told."""
+        """Resynchronize the cache with the database, to pick up changes that produced no watch event.
+
+        Resources that change during the comparison are skipped, because they have just had an event.
+        """
         with self.lock:
             self.catch_up()
             before = self.revision
@@ -262,7 +263,9 @@ class WatchCache:
         self.event_bytes = sum(one.size for one in events.values()) if events else 0
 
     def _load(self) -> None:
-        """Read everything anew; whoever watches from before has to list again."""
+        """Reload all objects from the database, and clear the window of changes, so that earlier watchers must list
+        again.
+        """
         self.objects = {}
         self.window.clear()
         self.window_bytes = 0

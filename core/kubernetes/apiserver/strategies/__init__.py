@@ -18,5 +18,5 @@ __all__ = ["Strategy", "strategy_of"]
 
 
 def strategy_of(row: Resource) -> Strategy:
-    """The plain one for a built-in resource that is nothing special."""
+    """Return the create, update and delete strategy of a resource, or the default one."""
     return CustomStrategy(row) if isinstance(row, CustomResource) else STRATEGIES.get(row.name, PLAIN)

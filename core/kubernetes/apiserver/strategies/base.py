@@ -1,4 +1,4 @@
-"""The default strategy: status apart from spec, everything else as the client wrote it."""
+"""The default strategy, which separates updates of the status from those of the rest of an object."""
 
 from collections.abc import Callable
 from typing import Any, ClassVar
@@ -8,11 +8,11 @@ from core.lib.kube.objects import Obj, take_over
 from core.lib.kube.requests import Request
 
 Prepare = Callable[[Obj, Obj, Batch], None]
-"""Changes the first object, the new one, so that only what may differ from the second, the old one, does."""
+"""A function that resets the fields of a new object that an update may not change to those of the old one."""
 
 
 class Strategy:
-    """Override what differs."""
+    """The default behavior of a resource on create, update and delete. A subclass overrides what differs."""
 
     returns_deleted: ClassVar[bool] = False
     """Whether an immediate deletion answers the object instead of a Status."""
@@ -30,12 +30,12 @@ class Strategy:
         self.has_status = has_status
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Fill what the server decides."""
+        """Set the fields of a new object that the server controls. By default, drop the client's status."""
         if self.has_status:
             obj.pop("status", None)
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """An update of the object itself leaves its status alone."""
+        """Prepare an update of the main resource. By default, keep the stored status."""
         if not self.has_status:
             return
         if "status" in old:
@@ -61,18 +61,18 @@ class Strategy:
             new["status"] = status
 
     def part(self, subresource: str) -> Prepare | None:
-        """How an update of the part `subresource` is prepared."""
+        """Return the function that prepares an update of `subresource`, or None if it cannot be updated."""
         return self.prepare_status if subresource in ("status", "approval") else None
 
     def content(self, obj: Obj) -> Any:
-        """What, when it differs, counts as a new generation."""
+        """Return the part of an object whose change increments `metadata.generation`."""
         return obj | {"metadata": None, "status": None}
 
     def settle(self, new: Obj | None, old: Obj | None, batch: Batch, request: Request) -> None:
-        """Write what has to change with the object, once that is staged; `new` is None when it is gone."""
+        """Write related objects after this object's write is staged. `new` is None for a deletion."""
 
     def grace_seconds(self, obj: Obj, options: dict[str, Any]) -> int:
-        """Seconds between the wish to delete and the removal."""
+        """Return the grace period of a deletion, in seconds. By default, there is none."""
         return 0
 
     def clean_up(self, obj: Obj, batch: Batch, request: Request) -> None:
@@ -87,4 +87,4 @@ class Strategy:
         return obj
 
     def prepare_delete(self, obj: Obj) -> None:
-        """The object stays for a while, marked for deletion."""
+        """Adjust an object that is marked for deletion but not removed yet."""

@@ -1,4 +1,4 @@
-"""Requests for certificates: who asks is written down by the server, and what is asked never changes.
+"""The strategy for CertificateSigningRequests: the server records the requester, and the spec is immutable.
 
 Reference: kubernetes `pkg/registry/certificates/certificates/strategy.go`.
 """
@@ -12,21 +12,21 @@ AUTHOR = ("username", "uid", "groups", "extra")
 
 
 class SigningRequestStrategy(Strategy):
-    """A request is only worth something if nobody can put another's name under it."""
+    """Ensures that a CertificateSigningRequest names its real requester, and that its spec never changes."""
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Signed by whoever sends it, whatever the client wrote there."""
+        """Set the requester in the spec to the authenticated user, replacing what the client sent."""
         super().prepare_create(obj, batch)
         spec = {name: value for name, value in (obj.get("spec") or {}).items() if name not in AUTHOR}
         obj["spec"] = spec | batch.trace.request.user.info
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """Only the metadata can be changed."""
+        """Keep the stored spec and status, so that only the metadata changes."""
         super().prepare_update(new, old, batch)
         new["spec"] = old["spec"]
 
     def prepare_status(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """A decision is dated, if its author did not do it."""
+        """Prepare a status update, and fill in the timestamps that its conditions omit."""
         super().prepare_status(new, old, batch)
         known = {entry["type"]: entry for entry in (old.get("status") or {}).get("conditions") or ()}
         moment = timestamp(batch.now)

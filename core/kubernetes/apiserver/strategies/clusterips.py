@@ -1,4 +1,4 @@
-"""The virtual addresses of Services: which there are (ServiceCIDRs), and which are taken (IPAddresses).
+"""Allocates the cluster IPs of Services from the ServiceCIDRs, and records them as IPAddress objects.
 
 An address belongs to the Service that its IPAddress names. The objects are written in the same transaction as the
 Service, so that two can never have one. As in the real server, random addresses come from above a small band that is left
@@ -24,7 +24,7 @@ FULL = "failed to allocate a serviceIP: range is full"
 
 
 def ranges(batch: Batch) -> Iterator[IPv4Network]:
-    """Where addresses come from: the range that the server was started with, then those that somebody added."""
+    """Yield the IPv4 ranges for cluster IPs: the default range, and then the other ServiceCIDRs."""
     yield IPv4Network(SERVICE_RANGE)
     for found in batch.all(SERVICE_CIDRS):
         if not is_deleting(found):
@@ -35,18 +35,18 @@ def ranges(batch: Batch) -> Iterator[IPv4Network]:
 
 
 def is_in_range(address: str, batch: Batch) -> bool:
-    """Raises ValueError for what is no address."""
+    """Return whether an address is in one of the Service ranges. Raises ValueError if it is malformed."""
     found = ip_address(address)
     return any(found in network for network in ranges(batch))
 
 
 def is_taken(address: str, batch: Batch) -> bool:
-    """Whether a Service has it, or somebody reserved it."""
+    """Return whether an IPAddress object exists for the address."""
     return batch.find(IP_ADDRESSES, "", address) is not None
 
 
 def free(batch: Batch) -> str:
-    """An address that nobody has. Raises ApiError when there is none."""
+    """Return an unallocated cluster IP. Raises ApiError if all ranges are full."""
     for network in ranges(batch):
         size = network.num_addresses
         band = min(STATIC_BAND, max(1, size // 16))
@@ -61,7 +61,7 @@ def free(batch: Batch) -> str:
 
 
 def settle(new: Obj | None, old: Obj | None, batch: Batch, cause: Request) -> None:
-    """Write down whose address it is, and give back the one that the Service no longer has; `cause` is what changed it."""
+    """Create the IPAddress for a Service's new cluster IP, and delete that of its old one. `cause` is the request."""
     now, before = address_of(new), address_of(old)
     if now == before:
         return
@@ -74,13 +74,13 @@ def settle(new: Obj | None, old: Obj | None, batch: Batch, cause: Request) -> No
 
 
 def address_of(service: Obj | None) -> str:
-    """Empty for a Service that has none."""
+    """Return a Service's cluster IP, or '' if it has none or is headless."""
     address = ((service or {}).get("spec") or {}).get("clusterIP") or ""
     return "" if address == HEADLESS else address
 
 
 def record(service: Obj, uid: str = "", created: str = "") -> Obj:
-    """The IPAddress that says that an address is this Service's."""
+    """Return the IPAddress object that reserves a Service's cluster IP."""
     meta = service["metadata"]
     made = {"uid": uid, "creationTimestamp": created} if uid else {}
     parent = {"resource": "services", "namespace": meta["namespace"], "name": meta["name"]}

@@ -1,4 +1,4 @@
-"""Custom resources. Reference: apiextensions-apiserver `pkg/registry/customresource`."""
+"""The strategy for custom resources. Reference: apiextensions-apiserver `pkg/registry/customresource`."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from core.lib.kube.requests import Request
 
 
 class CustomStrategy(Strategy):
-    """The status is separate from the rest only in a version that has the status subresource."""
+    """The strategy of a custom resource. Its status is updated separately only if it has the status subresource."""
 
     unconditional_update = False
 
@@ -27,10 +27,10 @@ class CustomStrategy(Strategy):
         new["metadata"] = dict(old["metadata"])
 
     def content(self, obj: Obj) -> Any:
-        """Without the status subresource, a change of the status is a new generation too."""
+        """Return the fields that increment the generation. They include the status if there is no status subresource."""
         return super().content(obj), None if self.has_status else obj.get("status")
 
     def settle(self, new: Obj | None, old: Obj | None, batch: Batch, request: Request) -> None:
-        """A terminating definition waits for its last object."""
+        """Finish deleting a terminating CustomResourceDefinition when its last object is deleted."""
         if new is None and self.row.is_terminating:
             finish_cleanup(self.row.name, batch, request)

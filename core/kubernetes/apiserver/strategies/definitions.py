@@ -27,7 +27,10 @@ COMPLETED = ("False", "InstanceDeletionCompleted", "removed all instances")
 
 
 class DefinitionStrategy(Strategy):
-    """The server writes the accepted names and the conditions. A client may change only `storedVersions` of the status."""
+    """The strategy for CustomResourceDefinitions.
+
+    The server writes the accepted names and the conditions. A client may change only `storedVersions` of the status.
+    """
 
     returns_deleted = True
     collects_dependents = False
@@ -35,12 +38,12 @@ class DefinitionStrategy(Strategy):
     kept_by_status = ("labels", "annotations", "finalizers", "ownerReferences")
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Start from an empty status."""
+        """Discard the client's status, and compute the definition's accepted names and conditions."""
         obj["status"] = {}
         _update_status(obj, batch)
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """Follow a change of the names or of the storage version."""
+        """Update the definition's status after a change of its names or its storage version."""
         super().prepare_update(new, old, batch)
         _update_status(new, batch)
 
@@ -62,11 +65,11 @@ class DefinitionStrategy(Strategy):
             _remove_finalizer(obj, batch)
 
     def as_created(self, obj: Obj) -> Obj:
-        """Kubernetes responds before it accepts the names."""
+        """Return the definition without accepted names or conditions, because Kubernetes responds before it sets them."""
         return obj | {"status": obj["status"] | {"conditions": None, "acceptedNames": {"plural": "", "kind": ""}}}
 
     def as_deleted(self, obj: Obj, batch: Batch) -> Obj:
-        """Kubernetes responds before it begins the cleanup."""
+        """Return the definition as terminating, because Kubernetes responds before it begins the cleanup."""
         marked = clone(obj)
         marked["metadata"] |= {"deletionTimestamp": timestamp(batch.now), "finalizers": [CLEANUP]}
         _set_terminating(marked, PENDING, batch)
@@ -112,7 +115,7 @@ def stalled_cleanups(cache: WatchCache) -> list[Request]:
 
 
 def _update_status(obj: Obj, batch: Batch) -> None:
-    """This runs before validation, so any field of the spec can be missing."""
+    """Set a definition's accepted names, conditions and stored versions. The spec is not validated yet."""
     if not obj["spec"].get("group"):
         return
     status = status_of(obj, names_in_use(_rest_of_group(obj, batch)), timestamp(batch.now))

@@ -1,7 +1,6 @@
-"""Jobs: their pods are told apart by labels that the server makes up, so that nobody has to think of a selector.
+"""The strategy for Jobs, which generates the selector and the Pod labels unless `manualSelector` is set.
 
-With `manualSelector` the client has, and nothing is added. Reference: kubernetes `pkg/registry/batch/job/strategy.go`
-(generateSelector).
+Reference: kubernetes `pkg/registry/batch/job/strategy.go` (generateSelector).
 """
 
 from core.kubernetes.apiserver.processing.batch import Batch
@@ -21,7 +20,7 @@ class JobStrategy(Strategy):
     )
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Make the selector, and the labels by which the template meets it."""
+        """Generate the Job's selector, and add the matching labels to its Pod template."""
         super().prepare_create(obj, batch)
         spec, meta = obj.get("spec"), obj["metadata"]
         if not isinstance(spec, dict) or spec.get("manualSelector") or not isinstance(spec.get("template"), dict):

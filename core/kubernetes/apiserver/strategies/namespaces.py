@@ -16,7 +16,7 @@ class NamespaceStrategy(Strategy):
     returns_deleted = True
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """The finalizer `kubernetes` and the label with its name come with every namespace."""
+        """Add the `kubernetes` finalizer to a new Namespace, and set its phase to Active."""
         spec = obj.setdefault("spec", {})
         finalizers = spec.setdefault("finalizers", [])
         if KUBERNETES not in finalizers:
@@ -24,21 +24,21 @@ class NamespaceStrategy(Strategy):
         obj["status"] = {"phase": "Active"}
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """The spec holds finalizers only, and these change through `finalize`."""
+        """Keep the stored spec, because its finalizers change only through the `finalize` subresource."""
         super().prepare_update(new, old, batch)
         new["spec"] = old["spec"]
 
     def part(self, subresource: str) -> Prepare | None:
-        """`finalize` alone may take the finalizer off."""
+        """Return the function that prepares an update of the `finalize` or `status` subresource."""
         return self.prepare_finalize if subresource == "finalize" else super().part(subresource)
 
     def prepare_finalize(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """Everything but the status may change."""
+        """Prepare an update of the `finalize` subresource: accept the new `spec.finalizers`, and keep the status."""
         finalizers = (new.get("spec") or {}).get("finalizers") or []
         super().prepare_update(new, old, batch)
         new["spec"] = {"finalizers": finalizers} if finalizers else {}
 
     def prepare_delete(self, obj: Obj) -> None:
-        """The phase tells everybody, admission first, that nothing new may begin in it."""
+        """Set the Namespace's phase to Terminating, so that admission rejects new objects in it."""
         obj["status"] = (obj.get("status") or {}) | {"phase": "Terminating"}
         obj["metadata"].pop("deletionGracePeriodSeconds", None)

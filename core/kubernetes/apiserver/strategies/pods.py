@@ -1,8 +1,7 @@
-"""Pods: they start Pending, have a quality of service, and die gracefully.
+"""The strategy for Pods: their initial status, QoS class and graceful deletion.
 
-A pod on a node is not removed by whoever deletes it: it gets a deadline, and the kubelet, once the containers have
-stopped, deletes it with grace 0. A pod on no node, or one that has ended, goes at once.
-Reference: pkg/registry/core/pod/strategy.go.
+Deleting a Pod on a node only sets a deadline. After the containers have stopped, the kubelet deletes it with a grace
+period of 0. An unscheduled or finished Pod is removed at once. Reference: pkg/registry/core/pod/strategy.go.
 """
 
 from collections.abc import Iterable
@@ -17,13 +16,13 @@ GATED = "Scheduling is blocked due to non-empty scheduling gates"
 
 
 class PodStrategy(Strategy):
-    """Deleting a pod on a node gives it time to end; its kubelet removes it."""
+    """Sets a Pod's initial status, limits what its subresources can change, and deletes it gracefully."""
 
     returns_deleted = True
     kept_by_status = ("ownerReferences",)  # old kubelets garbled them
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Pending, with its quality of service, which never changes afterwards."""
+        """Set a new Pod's phase to Pending, and compute its QoS class."""
         if obj["spec"].get("terminationGracePeriodSeconds", 0) < 0:
             obj["spec"]["terminationGracePeriodSeconds"] = 1
         _merge_label_keys(obj)
@@ -33,7 +32,7 @@ class PodStrategy(Strategy):
             obj["status"]["conditions"] = [gated | {"reason": "SchedulingGated", "message": GATED}]
 
     def prepare_status(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """A kubelet that forgets the quality of service does not take it away."""
+        """Prepare a Pod's status update, keeping `qosClass` if the update omits it."""
         super().prepare_status(new, old, batch)
         quality = (old.get("status") or {}).get("qosClass")
         if quality and isinstance(new.get("status"), dict):
@@ -42,12 +41,12 @@ class PodStrategy(Strategy):
             condition.setdefault("lastProbeTime", None)  # the one field of a pod that is null rather than absent
 
     def part(self, subresource: str) -> Prepare | None:
-        """Ephemeral containers are added to a running pod, resources of one are resized."""
+        """Return the function that prepares an update of the `ephemeralcontainers`, `resize` or `status` subresource."""
         parts = {"ephemeralcontainers": self.prepare_ephemeral, "resize": self.prepare_resize}
         return parts.get(subresource) or super().part(subresource)
 
     def prepare_ephemeral(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """Debugging containers may be added to a running pod (`kubectl debug`), and nothing else."""
+        """Accept only the changes to a Pod's ephemeral containers (`kubectl debug`)."""
         added = (new.get("spec") or {}).get("ephemeralContainers") or []
         _restore(new, old)
         if added:
@@ -66,7 +65,7 @@ class PodStrategy(Strategy):
             new["spec"]["resources"] = wanted.get("resources") or {}
 
     def grace_seconds(self, obj: Obj, options: dict[str, Any]) -> int:
-        """None for a pod that has no node or has ended: nobody would remove it later."""
+        """Return the grace period for deleting a Pod. It is 0 for a Pod that is unscheduled or finished."""
         spec = obj["spec"]
         if not spec.get("nodeName") or is_finished(obj):
             return 0
@@ -89,7 +88,7 @@ def _resized(containers: list[Obj], wanted: Iterable[Obj]) -> list[Obj]:
 
 
 def _merge_label_keys(pod: Obj) -> None:
-    """Keys whose values are the pod's own become part of the selectors: which pods are meant is settled here.
+    """Merge a Pod's own values for `matchLabelKeys` into its topology spread and affinity selectors.
 
     Spread is merged since Kubernetes 1.34, affinity since 1.29 (KEPs 3243 and 3633).
     """

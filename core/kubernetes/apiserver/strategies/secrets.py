@@ -17,7 +17,7 @@ NO_ACCOUNT = 'cluster-viz: this Secret gets no token, because the ServiceAccount
 
 
 class SecretStrategy(Strategy):
-    """Other types of Secrets are stored as they are."""
+    """Fills in ServiceAccount token Secrets. Other Secrets are stored unchanged."""
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
         """Add the token, the namespace and the cluster's CA certificate."""
@@ -38,7 +38,7 @@ class SecretStrategy(Strategy):
         )
 
     def as_created(self, obj: Obj) -> Obj:
-        """To see the token, you need permission to read the Secret."""
+        """Return the response to a create, omitting a generated token, which you need read permission to see."""
         return {name: value for name, value in obj.items() if name != "data"} if obj.get("type") == TOKEN_TYPE else obj
 
 

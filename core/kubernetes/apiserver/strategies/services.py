@@ -1,4 +1,4 @@
-"""Services: what each is given when it is stored, its virtual address and node ports.
+"""The strategy for Services, which allocates their cluster IPs and node ports.
 
 A node port is free when no Service has it: the Services themselves are the allocator's memory. Addresses have objects of
 their own (`clusterips.py`).
@@ -24,7 +24,7 @@ PORT_OUT_OF_RANGE = "provided port is not in the valid range. The range of valid
 
 
 class ServiceStrategy(Strategy):
-    """A Service has its addresses and ports from the moment it exists."""
+    """Allocates a Service's cluster IP and node ports as part of its write."""
 
     returns_deleted = True
 
@@ -34,13 +34,13 @@ class ServiceStrategy(Strategy):
         allocate(obj, None, batch)
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """What the old type had and the new one does not need is free again."""
+        """Drop the fields that only the Service's old type needed, and allocate what its new type needs."""
         super().prepare_update(new, old, batch)
         servicetypes.tidy(new, old)
         allocate(new, old, batch)
 
     def settle(self, new: Obj | None, old: Obj | None, batch: Batch, request: Request) -> None:
-        """The address goes with the Service that has it."""
+        """Create or delete the IPAddress object for the Service's cluster IP."""
         clusterips.settle(new, old, batch, request)
 
 
@@ -56,7 +56,7 @@ def allocate(new: Obj, old: Obj | None, batch: Batch) -> None:
 
 
 def _allocate_ip(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
-    """Validation refuses a changed address, together with the Service's other errors."""
+    """Allocate a cluster IP, or check the requested one. A changed address is left for validation to reject."""
     _normalize_ips(spec, before)
     causes = family_errors(spec, before)
     if causes and not batch.apply_leniency(FIELD_CHECKS):
@@ -72,7 +72,7 @@ def _allocate_ip(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
 
 
 def _normalize_ips(spec: Obj, before: Obj) -> None:
-    """A client can set either `clusterIP` or `clusterIPs`, and can omit both in an update."""
+    """Make `clusterIP` and `clusterIPs` agree. A client can set either, and can omit both in an update."""
     addresses = spec.get("clusterIPs") or [""]
     address = spec.get("clusterIP") or addresses[0] or before.get("clusterIP") or ""
     spec["clusterIP"] = address
@@ -110,7 +110,7 @@ def _allocate_ports(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
 
 
 def _allocate_health_check(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
-    """A port at which each node tells a load balancer whether it has an endpoint. Raises Invalid."""
+    """Allocate or check `healthCheckNodePort`, if the Service needs one. Raises Invalid."""
     if not servicetypes.needs_health_check(spec):
         return
     taken = _taken_ports(new, batch) | {("TCP", port.get("nodePort", 0)) for port in spec.get("ports") or ()}

@@ -13,23 +13,23 @@ WITH_NODE_PORTS = ("NodePort", "LoadBalancer")
 
 
 def kind(spec: Obj) -> str:
-    """ClusterIP where nothing is said."""
+    """Return a Service's type, which defaults to ClusterIP."""
     found: str = spec.get("type") or "ClusterIP"
     return found
 
 
 def needs_cluster_ip(spec: Obj) -> bool:
-    """ExternalName is a DNS alias and nothing more; a headless Service "has" the address `None`."""
+    """Return whether a Service has a `clusterIP`, which is `None` for a headless one. Only ExternalName has none."""
     return kind(spec) != "ExternalName"
 
 
 def needs_node_ports(spec: Obj) -> bool:
-    """A load balancer may do without, if it reaches pods directly."""
+    """Return whether a Service needs node ports. A LoadBalancer can opt out with `allocateLoadBalancerNodePorts`."""
     return kind(spec) in WITH_NODE_PORTS and spec.get("allocateLoadBalancerNodePorts") is not False
 
 
 def needs_health_check(spec: Obj) -> bool:
-    """A balancer that may send to nodes with an endpoint only has to be told which they are."""
+    """Return whether a Service needs a `healthCheckNodePort`: it is a LoadBalancer with the traffic policy Local."""
     return is_balanced(spec) and spec.get("externalTrafficPolicy") == "Local"
 
 
@@ -39,7 +39,7 @@ def is_balanced(spec: Obj) -> bool:
 
 
 def is_reached_from_outside(spec: Obj) -> bool:
-    """Only then `externalTrafficPolicy` means anything."""
+    """Return whether a Service is externally accessible, so that `externalTrafficPolicy` applies."""
     return kind(spec) in WITH_NODE_PORTS or bool(kind(spec) == "ClusterIP" and spec.get("externalIPs"))
 
 
@@ -52,7 +52,7 @@ NEEDS: tuple[tuple[Callable[[Obj], bool], tuple[str, ...]], ...] = (
 
 
 def tidy(new: Obj, old: Obj) -> None:
-    """Take from `new` what only the type of `old` needed and the client left as it was."""
+    """Remove from an updated Service the fields that only its old type needed, unless the client changed them."""
     spec, before = new["spec"], old["spec"]
     for needs, fields in NEEDS:
         if needs(before) and not needs(spec):

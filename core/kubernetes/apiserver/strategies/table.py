@@ -1,4 +1,4 @@
-"""Which strategy belongs to which resource; those not named here have the plain one."""
+"""Maps resources to their create, update and delete strategies. Other resources use the default one."""
 
 from typing import Any
 
@@ -16,24 +16,24 @@ from core.lib.kube.resources import API_SERVICES, CRDS
 
 
 class ReturnsDeleted(Strategy):
-    """DELETE answers the object that was deleted, where others answer a Status."""
+    """A strategy whose DELETE returns the deleted object instead of a Status."""
 
     returns_deleted = True
 
 
 class BeginsPending(ReturnsDeleted):
-    """Volumes and claims are pending until a controller brings them together."""
+    """The strategy for PersistentVolumes and their claims, which start in the phase Pending."""
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Whatever status the client wrote."""
+        """Replace the client's status with the phase Pending."""
         obj["status"] = {"phase": "Pending"}
 
 
 class NodeStrategy(Strategy):
-    """A Node comes with its status: a kubelet registers with all that it knows (pkg/registry/core/node/strategy.go)."""
+    """The strategy for Nodes, which a kubelet creates together with their status (pkg/registry/core/node/strategy.go)."""
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """As it was sent."""
+        """Keep the status that the client sent with the new Node."""
 
 
 class ReplicationControllerStrategy(Strategy):
@@ -43,13 +43,13 @@ class ReplicationControllerStrategy(Strategy):
 
 
 class EventStrategy(Strategy):
-    """The garbage collector does not watch Events, so it would never remove its finalizers from one."""
+    """Ignores propagation policies for Events, because the garbage collector would never remove their finalizers."""
 
     collects_dependents = False
 
 
 class NeedsVersion(Strategy):
-    """Updates must say which state they were made for: of these, one that does not would undo somebody else's unseen."""
+    """A strategy that rejects an update without a resourceVersion, which could overwrite a concurrent change."""
 
     unconditional_update = False
 
@@ -62,17 +62,17 @@ class AccountStrategy(ReturnsDeleted):
     """A ServiceAccount refers to its Secrets by name only."""
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
-        """Drop the other fields of each reference."""
+        """Keep only the name in each of the ServiceAccount's Secret references."""
         if "secrets" in obj:
             obj["secrets"] = [{"name": secret["name"]} if "name" in secret else {} for secret in obj["secrets"]]
 
     def prepare_update(self, new: Obj, old: Obj, batch: Batch) -> None:
-        """As on creation."""
+        """Keep only the name in each Secret reference, as on creation."""
         self.prepare_create(new, batch)
 
 
 class KeepsLabels(Strategy):
-    """A Deployment's status takes no labels along."""
+    """A strategy whose status updates cannot change the object's labels."""
 
     kept_by_status = ("labels",)
 
@@ -81,12 +81,12 @@ class DeploymentStrategy(KeepsLabels):
     """A change of annotations is a new generation too, because the controller copies them to the ReplicaSet."""
 
     def content(self, obj: Obj) -> Any:
-        """Include the annotations."""
+        """Return the fields that increment a Deployment's generation, which include its annotations."""
         return super().content(obj), obj["metadata"].get("annotations") or {}
 
 
 class AttachmentStrategy(NeedsVersion):
-    """The status takes nothing of the metadata along (metav1.ResetObjectMetaForStatus)."""
+    """The strategy for VolumeAttachments, whose status updates cannot change metadata (ResetObjectMetaForStatus)."""
 
     kept_by_status = ("labels", "annotations", "finalizers", "ownerReferences")
 
@@ -95,7 +95,7 @@ class SliceStrategy(Strategy):
     """EndpointSlices count a change of labels as a new generation too: proxies select by them."""
 
     def content(self, obj: Obj) -> Any:
-        """Labels along with the rest."""
+        """Return the fields that increment an EndpointSlice's generation, which include its labels."""
         return super().content(obj), obj["metadata"].get("labels")
 
 

@@ -81,7 +81,7 @@ META_VERSION = "meta.k8s.io/v1"
 
 
 def columns_of(resource: str) -> Columns:
-    """Name and Age for a resource without a row of its own."""
+    """Return the `kubectl get` columns of a built-in resource, by default Name and Age."""
     return TABLES.get(resource, cluster.ANY)
 
 
@@ -127,7 +127,7 @@ def _row(resource: str, columns: Columns, obj: Obj, stored: Obj, now: float, inc
 
 
 def _cell(column: Column, obj: Obj, now: float) -> Any:
-    """One cell. An object that is not shaped as its kind should be must not keep the rest from being listed."""
+    """Return an object's value for a column, or `<unknown>` if it is malformed, so that the other rows still print."""
     try:
         return column.cell(obj, now)
     except (AttributeError, KeyError, IndexError, TypeError, ValueError):

@@ -1,4 +1,4 @@
-"""What a table is made of: columns that know how to print one object.
+"""The building blocks for the columns that `kubectl get` prints.
 
 A column is a row of data with one function, so that a resource's table is a tuple of columns, nothing more. Columns of
 priority 1 are those that `kubectl get -o wide` adds.
@@ -21,7 +21,7 @@ Cell = Callable[[Obj, float], Any]
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """`cell` makes the text or number; with a priority above 0 it is shown by `-o wide` only."""
+    """A column of `kubectl get`. `cell` computes its value, and a priority above 0 shows it only with `-o wide`."""
 
     name: str
     cell: Cell
@@ -32,7 +32,7 @@ class Column:
 
     @property
     def definition(self) -> Obj:
-        """In the wire format, at the head of a table."""
+        """The column's entry in a Table's `columnDefinitions`."""
         return {
             "name": self.name,
             "type": self.type,
@@ -43,7 +43,7 @@ class Column:
 
 
 def at(obj: Any, *path: str, default: Any = None) -> Any:
-    """What lies at `path`, or `default` where the way there is missing or null."""
+    """Return the nested field at `path`, or `default` if it is missing or null."""
     for step in path:
         if not isinstance(obj, dict):
             return default
@@ -79,7 +79,7 @@ def yes_no(name: str, *path: str, type: str = "string", description: str = "") -
 
 
 def joined(values: Iterable[Any], separator: str = ",", empty: str = NONE) -> str:
-    """One text of many values; `empty` stands for none at all."""
+    """Join the values with `separator`, or return `empty` if there are none."""
     return separator.join(str(value) for value in values) or empty
 
 

@@ -1,4 +1,4 @@
-"""The tables of services, what stands behind them, and what leads to them."""
+"""The `kubectl get` columns for networking resources, such as Services, EndpointSlices and Ingresses."""
 
 from typing import Any
 

@@ -39,7 +39,7 @@ def _gates(pod: Obj, now: float) -> str:
 
 
 def row_conditions(pod: Obj) -> list[Obj]:
-    """What marks a row of a pod that has ended, so that clients may grey it out."""
+    """Return the `Completed` row condition for a finished Pod in a Table, or an empty list."""
     phase = at(pod, "status", "phase")
     if phase not in FINISHED:
         return []

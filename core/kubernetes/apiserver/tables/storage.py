@@ -36,7 +36,7 @@ VOLUMES = (
 
 
 def _bound(*path: str) -> Column:
-    """What a claim got is shown once it is bound to a volume."""
+    """Return a claim's Capacity or Access Modes column, which is empty until the claim is bound."""
     name = "Capacity" if path[-1] == "storage" else "Access Modes"
     shown = _modes(*path).cell if name == "Access Modes" else field(*path)
     return Column(name, lambda obj, now: shown(obj, now) if at(obj, "spec", "volumeName") else "")

@@ -1,4 +1,4 @@
-"""The tables of what makes pods: apps, batch, autoscaling and policy."""
+"""The `kubectl get` columns for the API groups apps, batch, autoscaling and policy."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ from core.lib.kube.times import parse_timestamp
 
 
 def of_replicas(*path: str) -> Cell:
-    """`ready/desired`."""
+    """Return a cell that shows the count at `path` and the desired replicas, such as `2/3`."""
     return lambda obj, now: f"{at(obj, *path, default=0)}/{at(obj, 'spec', 'replicas', default=0)}"
 
 

@@ -31,7 +31,7 @@ def get(row: Resource, request: Request, view: ReadSource) -> Obj:
 
 
 def create(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Raises AlreadyExists for a group version that the API server itself serves."""
+    """Create an APIService. Raises AlreadyExists for a group version that the API server itself serves."""
     taken = {each["metadata"]["name"] for each in computed.api_services(row, batch)} - {METRICS_SERVICE}
     created = writing.create(row, request, batch)
     if created["metadata"]["name"] in taken:
@@ -40,7 +40,7 @@ def create(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def change(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Serve an update or a patch. One of the built-in metrics-server's APIService creates the stored one."""
+    """Update or patch an APIService. Changing that of the built-in metrics-server creates a stored one in its place."""
     is_patch, local = request.verb == "patch", _local(row, request.name, batch)
     if local is not None and request.name != METRICS_SERVICE:
         raise MethodNotAllowed(BUILT_IN.format(name=request.name))

@@ -1,7 +1,7 @@
-"""Decode: from a request's body to an object of the resource's kind, strictly or leniently.
+"""Decodes a request's body into an object of the resource's kind, with strict or lenient field validation.
 
-What the bytes say was read at the door; here the body must be an object of the right kind and version, for the namespace
-and name of the URL. A body without kind or version is taken for what the URL says, as the real server does.
+The HTTP layer has already parsed the bytes. The body must match the kind, version, namespace and name of the URL. As in
+Kubernetes, a missing kind or version defaults to that of the URL.
 """
 
 from typing import Any
@@ -41,7 +41,7 @@ NOT_AN_OBJECT = (
 
 
 def decode(row: Resource, request: Request) -> Obj:
-    """A fresh copy of the request's body, checked to be one for this request, as `row` stores it. Raises BadRequest."""
+    """Return a checked copy of the request's body, converted to the resource's storage version. Raises BadRequest."""
     if not isinstance(request.body, dict):
         raise BadRequest(NOT_AN_OBJECT.format(kind=row.kind))
     try:
@@ -52,13 +52,13 @@ def decode(row: Resource, request: Request) -> Obj:
 
 
 def check_size(packed: bytes) -> None:
-    """What the store cannot take is refused, after validation has had its say. Raises TooLarge."""
+    """Raise TooLarge if a serialized object exceeds etcd's size limit."""
     if len(packed) > VALUE_MAX:
         raise TooLarge(TOO_LARGE)
 
 
 def unpack(packed: bytes) -> Obj:
-    """A copy of what may be looked at. Raises TooLarge."""
+    """Parse a JSON body into a new object. Raises TooLarge if it exceeds the request size limit."""
     if len(packed) > BODY_BYTES_MAX:
         raise TooLarge(TOO_LARGE)
     obj: Obj = orjson.loads(without_nul(packed))
@@ -66,9 +66,9 @@ def unpack(packed: bytes) -> Obj:
 
 
 def accept(stored: Resource, request: Request, obj: Obj) -> Obj:
-    """Check that `obj`, sent or made by a patch, is one for this request; complete what the URL says. Raises BadRequest.
+    """Check a submitted or patched object against the request's URL, and fill in omitted values from it.
 
-    The client may speak another kind than the one that is stored: `obj` is that, what is answered is the stored one.
+    Return the object in its storage version, which can differ from the client's. Raises BadRequest.
     """
     row = spoken_row(stored, request)
     accept_kind(row, obj)
@@ -116,7 +116,7 @@ def _drop_duplicate_owners(request: Request, meta: Obj) -> None:
 
 
 def accept_place(row: Resource, request: Request, meta: Obj) -> None:
-    """The namespace is the URL's. Raises BadRequest."""
+    """Set an object's namespace from the URL. Raises BadRequest if the body names another."""
     if row.namespaced:
         if meta.get("namespace", request.namespace) != request.namespace:
             raise BadRequest(NAMESPACE_MISMATCH)
@@ -126,9 +126,9 @@ def accept_place(row: Resource, request: Request, meta: Obj) -> None:
 
 
 def check_fields(row: Resource, request: Request, obj: Obj) -> None:
-    """Types must be right; unknown fields are dropped; they and duplicates are refused, told or ignored as the client says.
+    """Check the types of an object's fields, and drop unknown fields.
 
-    How is the query option `fieldValidation`: Strict, Warn or Ignore.
+    Unknown and duplicate fields cause an error, a warning or nothing, as `fieldValidation` says: Strict, Warn or Ignore.
     """
     unknown = conform(row, obj)
     mode = request.options.get("fieldValidation") or "Warn"
@@ -152,7 +152,7 @@ def without_nulls(value: Any) -> Any:
 
 
 def accept_kind(row: Resource, obj: Obj) -> None:
-    """Kind and version are the resource's, and written into `obj` where it leaves them out. Raises BadRequest."""
+    """Check an object's `kind` and `apiVersion` against the resource, and fill them in if omitted. Raises BadRequest."""
     if isinstance(row, CustomResource):
         check_kind(row, obj)
     kind, version = obj.get("kind") or row.kind, obj.get("apiVersion") or row.api_version

@@ -70,7 +70,7 @@ def delete(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def delete_collection(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Delete each object the list would answer; answers that list, as it was."""
+    """Delete every object that the request selects, and return them as a list, in their previous state."""
     _warn(row, request)
     found = listing.answer(row, request, batch)
     calls: list[Call | PendingCall] = []  # of all objects, so that the request is not deferred once for each
@@ -105,13 +105,13 @@ def finish_if_released(row: Resource, request: Request, batch: Batch, old: Obj, 
 
 
 def _remove(row: Resource, request: Request, batch: Batch, old: Obj) -> None:
-    """The object goes, and what goes with it."""
+    """Stage an object's removal from etcd, and let its strategy clean up related objects."""
     batch.remove(row, old, request)
     strategy_of(row).settle(None, old, batch, request)
 
 
 def check_wanted(row: Resource, old: Obj, wanted: dict[str, Any]) -> None:
-    """Whether `old` is the one that was meant to go. Raises Conflict."""
+    """Raise Conflict unless `old` meets the UID and resourceVersion preconditions of a deletion."""
     for name, text in (("uid", UID_MISMATCH), ("resourceVersion", VERSION_MISMATCH)):
         given, actual = wanted.get(name), old["metadata"][name]
         if given is not None and given != actual:
@@ -126,7 +126,7 @@ def check_wanted(row: Resource, old: Obj, wanted: dict[str, Any]) -> None:
 
 
 def _mark(new: Obj, policy: str, grace: int, options: dict[str, Any], batch: Batch) -> bool:
-    """Write into `new` what the deletion asks for; answers whether it still waits for its grace period."""
+    """Set the finalizers and the deletion timestamp that a delete needs. Return whether a grace period remains."""
     meta = new["metadata"]
     finalizers = list(meta.get("finalizers") or ())
     add, take_off = POLICIES.get(policy, (None, ()))
@@ -163,7 +163,10 @@ def _warn(row: Resource, request: Request) -> None:
 
 
 def _policy(strategy: Strategy, obj: Obj, options: dict[str, Any]) -> str:
-    """The request's policy goes first, then a finalizer that the object already has, then the default of the kind."""
+    """Return the propagation policy to apply to a deletion, or '' to leave the finalizers as they are.
+
+    The request's policy goes first, then a finalizer that the object already has, then the default of the kind.
+    """
     if not strategy.collects_dependents:
         return ""
     has_finalizer = not {ORPHAN, FOREGROUND}.isdisjoint(finalizers_of(obj))
@@ -171,14 +174,14 @@ def _policy(strategy: Strategy, obj: Obj, options: dict[str, Any]) -> str:
 
 
 def _requested_policy(options: dict[str, Any]) -> str:
-    """What becomes of the dependents; `orphanDependents` is the old way to say it."""
+    """Return the propagation policy from DeleteOptions, including the legacy `orphanDependents`, or ''."""
     if options.get("orphanDependents") is not None:
         return "Orphan" if options["orphanDependents"] else "Background"
     return options.get("propagationPolicy") or ""
 
 
 def _finalizers_left(obj: Obj) -> bool:
-    """Whether somebody still has to clean up: metadata.finalizers, and of namespaces spec.finalizers."""
+    """Return whether an object has finalizers, including the `spec.finalizers` of a Namespace."""
     return bool(obj["metadata"].get("finalizers")) or (
         (obj["apiVersion"], obj["kind"]) == ("v1", "Namespace") and bool((obj.get("spec") or {}).get("finalizers"))
     )

@@ -1,8 +1,7 @@
-"""What is accepted and stored but does nothing here: said in a `Warning:` header and in docs/reference/differences.md.
+"""Warns about fields that the simulator stores but ignores. docs/reference/differences.md lists them too.
 
-A learner cannot tell an ignored field from a mistake, so each is a row of this table. `tests/fields` walks the schemas of
-Pods, Services and the workloads, and requires a row or a test of its effect for every field.
-Components are not told: only requests with a user agent come from somebody who can read.
+A learner cannot tell an ignored field from a mistake, so each has a row here. A test walks the schemas of Pods, Services
+and the workloads, and requires a row or a test of its effect for every field. Only external clients get the warnings.
 """
 
 from collections.abc import Iterator
@@ -24,7 +23,7 @@ BAD_ANNOTATION = "annotation {name} contains invalid value"
 
 
 class Silent(NamedTuple):
-    """A field of a resource, or (without a path) the whole kind, and why nothing comes of it. `*`: every item of a list.
+    """A field that the simulator ignores, and the reason. An empty path means the whole kind, and `*` every list item.
 
     unless   the values that need no warning
     """
@@ -162,7 +161,7 @@ TABLE = (*KINDS, *POD, *CLAIM, *STORAGE, *OTHERS)
 
 
 def rows_of(resource: str) -> tuple[Silent, ...]:
-    """What concerns a resource: its own rows, and for a workload those of pods, below its template."""
+    """Return the ignored fields of a resource, including those in a workload's Pod template."""
     return BY_RESOURCE.get(resource, ())
 
 
@@ -214,7 +213,7 @@ def _values(obj: Obj | None, row: Silent) -> list[Any]:
 
 
 def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
-    """A sentence for each thing without effect that `new` has and `old`, if there is one, has not or otherwise."""
+    """Return a warning for each field of `new` that the simulator ignores, unless it is unchanged from `old`."""
     sentences = []
     present = set(_present(new, _tree_of(resource))) if resource in BY_RESOURCE else ()
     rows = [rows_of(resource)[index] for index in sorted(present)]
@@ -251,7 +250,7 @@ def _ingress_annotations(obj: Obj) -> Iterator[Silent]:
 
 
 def _found(value: Any, path: tuple[str, ...]) -> Iterator[Any]:
-    """The values at `path`; what is missing or of another shape on the way is nothing."""
+    """Yield the values at a field path, in which `*` matches every list item. Missing fields yield nothing."""
     if not path:
         yield value
     elif path[0] == "*":
@@ -262,7 +261,7 @@ def _found(value: Any, path: tuple[str, ...]) -> Iterator[Any]:
 
 
 def shown(path: tuple[str, ...]) -> str:
-    """`spec.containers[*].volumeDevices`, `metadata.annotations[example.com/a]`."""
+    """Format a field path, such as `spec.containers[*].volumeDevices` or `metadata.annotations[example.com/a]`."""
     text = ""
     for step in path:
         text += "[*]" if step == "*" else f"[{step}]" if "." in step else f".{step}" if text else step

@@ -31,7 +31,7 @@ TOO_MANY = "This pod has more than one PodDisruptionBudget, which the eviction s
 
 
 def evict(row: Resource, request: Request, batch: Batch) -> Obj:
-    """A deletion that asks the pod's budget first. Raises TooManyRequests while that allows none."""
+    """Delete a Pod if its PodDisruptionBudget allows it, and otherwise raise TooManyRequests."""
     pod = find(row, request, batch)
     eviction = admit_subresource(row, request, batch, request.body if isinstance(request.body, dict) else {})
     asked = eviction.get("deleteOptions")
@@ -50,7 +50,7 @@ def evict(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def _is_free(pod: Obj) -> bool:
-    """A pod that has ended, has not begun or is being deleted is no loss to its budget."""
+    """Return whether an eviction can ignore disruption budgets, because the Pod is finished, pending or terminating."""
     return is_finished(pod) or is_deleting(pod) or phase_of(pod) == "Pending"
 
 
@@ -67,7 +67,7 @@ def _budget_of(pod: Obj, batch: Batch) -> Obj | None:
 
 
 def _needs_no_allowance(pod: Obj, budget: Obj) -> bool:
-    """An unready pod may go if the budget says always, or is met without it."""
+    """Return whether an unready Pod can be evicted for free: the policy is AlwaysAllow, or the budget is met without it."""
     if is_true(pod, "Ready"):
         return False
     status = budget.get("status") or {}
@@ -92,7 +92,7 @@ def _charge(budget: Obj, pod: Obj, request: Request, batch: Batch) -> None:
 
 
 def _excuse(row: Resource, pod: Obj, request: Request, batch: Batch) -> None:
-    """Write on the pod why it goes."""
+    """Add the DisruptionTarget condition to a Pod that is being evicted."""
     status = pod.get("status") or {}
     conditions = with_condition(status.get("conditions"), disruption(timestamp(batch.now), REASON, EVICTING))
     told = {**pod, "metadata": dict(pod["metadata"]), "status": status | {"conditions": conditions}}

@@ -1,9 +1,8 @@
-"""get and list of metrics.k8s.io: what nodes and pods use now, which nobody stores (`kubectl top`, the autoscaler).
+"""Serves get and list for metrics.k8s.io: the current usage of nodes and Pods, for `kubectl top` and the autoscaler.
 
-On a real cluster that is metrics-server's: it asks every kubelet each 15 s, and the API server passes requests on to it (API
-aggregation). Simplified: the kubelets are asked when somebody wants to know. Whose kubelet does not answer has no metrics,
-and neither has a pod before each of its containers has run for a whole window.
-Reference: metrics-server `pkg/api/pod.go`, `pkg/api/node.go`.
+In a real cluster, metrics-server scrapes every kubelet each 15 s, and the API server proxies to it. Simplified: the
+kubelets are queried on demand. An unreachable node has no metrics, and neither has a Pod until each of its containers
+has run for a whole window. Reference: metrics-server `pkg/api/pod.go`, `pkg/api/node.go`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -23,7 +22,7 @@ from core.lib.kube.times import timestamp
 
 
 def get(row: Resource, request: Request, view: ReadSource) -> Obj:
-    """Raises NotFound: for the object itself, or for metrics that it has not yet."""
+    """Return the metrics of one node or Pod. Raises NotFound if it does not exist, or has no metrics yet."""
     _check_served(view)
     found = view.find(row.plural, request.namespace, request.name)
     if found is None:
@@ -36,7 +35,7 @@ def get(row: Resource, request: Request, view: ReadSource) -> Obj:
 
 
 def list_metrics(row: Resource, request: Request, view: ReadSource) -> Obj:
-    """Of the nodes or pods that the selectors choose, by their own labels and fields."""
+    """Return the metrics of the nodes or Pods that match the request's selectors."""
     _check_served(view)
     matches = listing.predicate(REGISTRY[row.plural], request)
     chosen = [obj for obj in view.all(row.plural, request.namespace) if matches is None or matches(obj)]
@@ -77,7 +76,7 @@ def _of_pods(row: Resource, pods: Iterable[Obj], view: ReadSource) -> Iterator[O
 
 
 def _metrics(row: Resource, obj: Obj, at: float) -> Obj:
-    """What all metrics begin with: they are made anew for each request, but have the labels of what they speak of."""
+    """Return the common fields of a NodeMetrics or PodMetrics object, with the labels of the node or Pod."""
     meta = obj["metadata"]
     named = {name: meta[name] for name in ("name", "namespace") if name in meta}
     if labels := labels_of(obj):

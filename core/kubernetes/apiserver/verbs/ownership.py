@@ -1,4 +1,4 @@
-"""Field ownership of the objects that clients write: which request is recorded as whose, and server-side apply.
+"""Maintains `managedFields` for writes, and implements server-side apply.
 
 What a client sends over HTTPS is recorded under its `fieldManager`, or what its user agent calls itself. The cluster's own
 components write in-process and without a user agent: they are recorded only where a record exists already, so that the
@@ -40,9 +40,9 @@ NO_SUCH_UID = "uid mismatch: the provided object specified uid {uid}, and no exi
 
 
 def record(row: Resource, request: Request, old: Obj | None, new: Obj, batch: Batch) -> None:
-    """Write into `new` that this request made it out of `old`.
+    """Update `managedFields` in `new` with the fields that this request changed.
 
-    An apply has said already who owns what; but one to `scale` is, to the object behind it, an update of its replicas.
+    A server-side apply has already done so, except one to `scale`, which counts as an update of the replicas.
     """
     if request.is_apply and request.subresource != "scale":
         return
@@ -67,7 +67,7 @@ def record(row: Resource, request: Request, old: Obj | None, new: Obj, batch: Ba
 
 
 def applied(row: Resource, request: Request, current: Obj | None, batch: Batch) -> Obj:
-    """A new object: `current`, or nothing yet, with what is applied. Raises ApiError."""
+    """Return the result of a server-side apply to `current`, which is None for a new object. Raises ApiError."""
     spoken = spoken_row(row, request)
     wanted = to_stored(spoken, _wanted(spoken, request))
     if _fields(row, wanted) + _fields(row, current or {}) > FIELDS_MAX:
@@ -107,7 +107,7 @@ def _last_applied(row: Resource, obj: Obj) -> Obj | None:
 
 
 def _wanted(row: Resource, request: Request) -> Obj:
-    """What is applied, checked to be about the object of the URL."""
+    """Return the apply configuration in the request's body, after checking that it matches the URL."""
     body = request.body
     if not isinstance(body, dict) or not isinstance(body.get("metadata", {}), dict):
         raise BadRequest(decoding.NOT_AN_OBJECT.format(kind=row.kind))
@@ -141,7 +141,7 @@ def _fields(row: Resource, obj: Obj) -> int:
 
 
 def _manager(request: Request) -> str:
-    """`fieldManager`, else the program that its user agent names, else the component that its user is."""
+    """Return a request's field manager: the `fieldManager` option, the user agent's program, or the component's name."""
     named = request.options.get("fieldManager") or request.user_agent.partition("/")[0]
     if not named and request.is_component:
         user = request.user.name

@@ -1,6 +1,6 @@
-"""get and list.
+"""The handlers for get and list requests.
 
-A list is a consistent picture at one revision: the current one from memory, an older one (`continue`, or
+A list is a consistent snapshot at one revision: the current one from memory, an older one (`continue`, or
 `resourceVersionMatch=Exact`) from the changes that etcd has kept since.
 """
 
@@ -26,7 +26,7 @@ from core.lib.kube.resources import Resource
 
 @dataclass(slots=True)
 class CacheReader:
-    """The cache as it is, for a read outside of any transaction."""
+    """Reads objects from the watch cache, for a request that runs outside a transaction."""
 
     cache: WatchCache
     authorizer: Authorizer
@@ -41,21 +41,21 @@ class CacheReader:
         return self.cache.registry
 
     def find(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """None when there is no such object."""
+        """Return the object with this namespace and name, or None."""
         return self.cache.get(resource, namespace, name)
 
     def all(self, resource: str, namespace: str = "") -> list[Obj]:
-        """Of all namespaces for ''."""
+        """Return the objects of a resource in `namespace`, or in all namespaces if that is empty."""
         return self.cache.all(resource, namespace)
 
     def ordered(self, row: Resource, namespace: str) -> list[Obj]:
-        """Within a namespace, the cache's order is that of a response."""
+        """Return the objects of a resource in `namespace`, sorted as in a list response."""
         objects = self.all(row.name, namespace)
         return objects if namespace else listing.in_order(row, objects)
 
 
 def get(row: Resource, request: Request, view: ReadSource) -> Obj:
-    """Raises NotFound, and asks for patience when the client has seen a newer revision than there is here."""
+    """Return the requested object. Raises NotFound, or ServerTimeout for a resourceVersion that is too new."""
     listing.check_revision(request.options.get("resourceVersion"), view.revision)
     return find(row, request, view)
 
@@ -72,7 +72,7 @@ def find(row: Resource, request: Request, view: ReadSource) -> Obj:
 
 
 def list_objects(row: Resource, request: Request, view: ReadSource) -> Obj:
-    """What selectors, `limit` and `continue` leave."""
+    """Return the List object for a request, applying its selectors, `limit` and `continue`."""
     if view.configuration.node:
         check_readable(view.configuration, row, view.all(row.name, request.namespace), in_list=True)
     return listing.answer(row, request, view)

@@ -1,4 +1,4 @@
-"""Reviews: questions put as objects that are answered and never stored (`kubectl auth can-i`, `whoami`), and TokenRequest.
+"""Handles TokenRequests and the review resources (`kubectl auth can-i`, `whoami`), which are never stored.
 
 References: pkg/registry/authorization, pkg/registry/authentication, pkg/registry/core/serviceaccount/storage/token.go.
 """
@@ -133,7 +133,7 @@ def request_token(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def _asked(row: Resource, request: Request, batch: Batch) -> Obj:
-    """The question, with a record of who asks it: it is answered as an object, though it is never stored."""
+    """Decode a review from the request's body, drop its status, and add `managedFields` for an external client."""
     question = decode(row, request)
     question.pop("status", None)
     if not request.is_component:

@@ -32,7 +32,7 @@ META = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
 
 
 def get_scale(row: Resource, request: Request, batch: Batch) -> Obj:
-    """The replicas of any workload in one form, as autoscalers read them."""
+    """Return the Scale subresource of a workload."""
     obj = find(row, request, batch)
     scale = _scale(row, obj)
     if isinstance(row, CustomResource) and read(row, obj, SPEC_REPLICAS) is None:
@@ -41,19 +41,19 @@ def get_scale(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def update_scale(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Set the replicas of whatever it is."""
+    """Set a workload's replicas from the Scale in the request's body."""
     scale = decoded(SCALE, request, batch)
     return _set(row, request, batch, find(row, request, batch), scale)
 
 
 def patch_scale(row: Resource, request: Request, batch: Batch) -> Obj:
-    """As `update_scale`, from a patch of the Scale."""
+    """Patch a workload's Scale, and set its replicas from the result."""
     old = find(row, request, batch)
     return _set(row, request, batch, old, patched(SCALE, request, _unowned(_scale(row, old)), batch))
 
 
 def _unowned(scale: Obj) -> Obj:
-    """A Scale is made anew for each request: what is applied to it conflicts with nobody (an empty entry is a reset)."""
+    """Return a Scale with its `managedFields` reset, so that a server-side apply to it never conflicts."""
     return scale | {"metadata": scale["metadata"] | {"managedFields": [{}]}}
 
 
@@ -109,7 +109,10 @@ def _set(row: Resource, request: Request, batch: Batch, old: Obj, scale: Obj) ->
 
 
 def _set_custom(row: CustomResource, request: Request, batch: Batch, old: Obj, scale: Obj) -> Obj:
-    """Unlike the object, its Scale can be updated without a resourceVersion. The object's validation checks the number."""
+    """Set the replicas of a custom object from a Scale, and return the new Scale.
+
+    Unlike the object, its Scale can be updated without a resourceVersion. The object's validation checks the number.
+    """
     if is_unversioned(scale):
         scale["metadata"]["resourceVersion"] = old["metadata"]["resourceVersion"]
     check_preconditions(row, request, scale, old)

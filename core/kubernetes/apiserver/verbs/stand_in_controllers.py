@@ -1,4 +1,4 @@
-"""Reports a custom object whose controller is a stand-in, with a warning and an Event.
+"""Warns, also with an Event, that a custom object will not be reconciled because its controller's image is not simulated.
 
 A workload counts as a controller of the resources that its ServiceAccount can watch.
 """

@@ -43,7 +43,7 @@ def write_part(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def bind(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Assign a pod to a node, once: what the scheduler ends with."""
+    """Assign an unscheduled Pod to the node that a Binding names. This is the scheduler's last step."""
     binding = admit_subresource(row, request, batch, request.body if isinstance(request.body, dict) else {})
     node = (binding.get("target") or {}).get("name") if isinstance(binding.get("target"), dict) else None
     if not node or not isinstance(node, str):

@@ -51,14 +51,17 @@ def record_counted_pods(job: Obj, pods: Iterable[Obj]) -> None:
 
 
 def _record_adoption(old: Obj | None, new: Obj) -> None:
-    """An adopted Pod need not match the template of its controller."""
+    """Record that a controller has adopted a Pod, which therefore need not match the controller's template."""
     owner = controller_of(new)
     if owner and owner != (old and controller_of(old)):
         set_record(new, replace(record_of(new), is_adopted=True))
 
 
 def _record_verified(old: Obj | None, new: Obj) -> None:
-    """A webhook that an earlier release stored needs no `caBundle` until its `clientConfig` changes."""
+    """Record which webhooks of a configuration must have their certificates verified.
+
+    A webhook that an earlier release stored needs no `caBundle` until its `clientConfig` changes.
+    """
     record = record_of(new)
     before = {each["name"]: each.get("clientConfig") for each in (old or {}).get("webhooks") or ()}
     after = {each.get("name", ""): each.get("clientConfig") for each in new.get("webhooks") or ()}
@@ -68,7 +71,10 @@ def _record_verified(old: Obj | None, new: Obj) -> None:
 
 
 def _record_client_times(row: Resource, sent: Mapping[str, tuple[str, str]], new: Obj) -> None:
-    """Record only what is stored: the server ignores parts of a request, such as the status in an update of the spec."""
+    """Remember the timestamps that the client sent, so that it reads them back unchanged.
+
+    Record only what is stored: the server ignores parts of a request, such as the status in an update of the spec.
+    """
     stored = {found.path: found.value for found in timestamps_in(new, time_fields(row.api_version, row.kind))}
     written = {path: times for path, times in sent.items() if stored.get(path) == times[0]}
     if written:

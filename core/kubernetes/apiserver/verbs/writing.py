@@ -1,4 +1,4 @@
-"""create, update and patch: what a write goes through between being let in and being staged.
+"""The handlers for create, update and patch, which take an authorized request to a staged write.
 
 decode → mutating admission → defaulting → the resource's strategy → validation → validating admission → stage. An update
 that changes nothing still passes admission, but makes no revision, as in the real server. What is compared, owned,
@@ -81,7 +81,7 @@ SYSTEM_FIELDS = (
 
 
 def create(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Raises AlreadyExists, and Invalid with everything that is wrong."""
+    """Create the object in the request's body. Raises AlreadyExists, or Invalid with all validation errors."""
     obj = decoded(row, request, batch)
     _warn(row, request, batch, obj, None)
     return _create(row, request, batch, obj)
@@ -134,7 +134,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
 
 
 def _record_created(row: Resource, request: Request, batch: Batch, obj: Obj) -> None:
-    """The client owns what it wrote and what that means by default, but nothing of what admission adds."""
+    """Set a new object's `managedFields`. The client owns its fields and their defaults, but not what admission adds."""
     if request.is_component and "managedFields" not in obj["metadata"]:
         return
     full = clone(obj)
@@ -147,7 +147,7 @@ def _record_created(row: Resource, request: Request, batch: Batch, obj: Obj) -> 
 
 
 def update(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Put the whole object in the place of the old one. Raises Conflict when that has changed since it was read."""
+    """Replace an object with the request's body. Raises Conflict if it has changed since the client read it."""
     new = decoded(row, request, batch)
     is_new = is_unversioned(new) and "uid" not in new["metadata"]
     if is_new and row.name in CREATED_BY_UPDATE and batch.find(row.name, request.namespace, request.name) is None:
@@ -174,7 +174,7 @@ def _check_name(request: Request, obj: Obj) -> None:
 
 
 def patch(row: Resource, request: Request, batch: Batch) -> Obj:
-    """Change what the patch names; server-side apply also creates what is not there."""
+    """Apply the request's patch to an object. A server-side apply also creates a missing object."""
     if request.is_apply and batch.find(row.name, request.namespace, request.name) is None:
         return _create_by_apply(row, request, batch)
     old = find(row, request, batch)
@@ -184,7 +184,7 @@ def patch(row: Resource, request: Request, batch: Batch) -> Obj:
 
 
 def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
-    """To apply what is not there is to create it, and needs the right to."""
+    """Create a missing object from a server-side apply, which needs the `create` permission."""
     authorize(batch.authorizer, request.user, attributes_of(request)._replace(verb="create"))
     obj = ownership.applied(row, request, None, batch)
     _warn(row, request, batch, obj, None)
@@ -231,8 +231,10 @@ def _patched(row: Resource, request: Request, current: Obj, batch: Batch) -> Obj
 
 
 def check_preconditions(row: Resource, request: Request, new: Obj, old: Obj) -> None:
-    """The name is the URL's; uid and resourceVersion, where given, are those of the object that is there. Whether a
-    resourceVersion has to be given is the strategy's say (registry/generic/registry/store.go, Update)."""
+    """Check that an update's name matches the URL, and that its UID and resourceVersion match the stored object.
+
+    The strategy decides whether a resourceVersion is required (registry/generic/registry/store.go, Update).
+    """
     meta, current = new["metadata"], old["metadata"]
     _check_name(request, new)
     if meta.get("uid", current["uid"]) != current["uid"]:
@@ -249,7 +251,7 @@ def check_preconditions(row: Resource, request: Request, new: Obj, old: Obj) -> 
 
 
 def is_unversioned(obj: Obj) -> bool:
-    """Whether it does not say which state of the object it was made from; 0 says nothing either."""
+    """Return whether an object's resourceVersion is missing, empty or `0`, which makes an update unconditional."""
     return obj["metadata"].get("resourceVersion") in (None, "", "0")
 
 
@@ -261,7 +263,7 @@ def replace(
     new: Obj,
     prepare: Callable[[Obj, Obj, Batch], None] | None = None,
 ) -> Obj:
-    """Put `new` over `old`, keeping what no client may change. `prepare` replaces the strategy's own preparation."""
+    """Admit, validate and stage an update from `old` to `new`. `prepare` overrides the strategy's `prepare_update`."""
     strategy = strategy_of(row)
     meta, current = new["metadata"], old["metadata"]
     take_over(meta, current, SYSTEM_FIELDS)
@@ -342,7 +344,7 @@ def _warn_about_images(row: Resource, request: Request, batch: Batch, new: Obj, 
 
 
 def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, obj: Obj, *more: object) -> None:
-    """Raises Invalid, with every cause there is."""
+    """Run the validation function `check` on an object, and raise Invalid with all its errors."""
     causes = batch.outside(check, row, obj, *more) if can_be_slow(row, obj) else check(row, obj, *more)
     if causes:
         batch.trace.request.warnings += [str(cause) for cause in causes if cause.reason == WARNING]
@@ -357,7 +359,7 @@ def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, ob
 
 
 def generate_name(row: Resource, request: Request, batch: Batch, prefix: str) -> str:
-    """A free name: the prefix and five characters."""
+    """Return a name for `generateName`: the prefix and five random characters, retrying if it is taken."""
     for _ in range(GENERATE_TRIES):
         name = generated(prefix, batch.random)
         if batch.find(row.name, request.namespace, name) is None:

@@ -1,4 +1,4 @@
-"""What each controller may do: all it writes, and no more. A new controller needs a row here."""
+"""The RBAC rules of each built-in controller, limited to what it needs. A new controller needs a row here."""
 
 from core.kubernetes.apiserver.access.bootstrap.roles import READ, Spec
 
@@ -6,7 +6,7 @@ PODS_OWNED: Spec = (f"{READ},create,delete,patch,update", "", "pods")
 
 
 def _workload(group: str, plural: str) -> tuple[Spec, ...]:
-    """What a controller needs that keeps pods for objects of one kind."""
+    """Return the RBAC rules for a controller that manages the Pods of one workload resource."""
     return (
         (f"{READ},patch,update", group, plural),
         ("patch,update", group, f"{plural}/status"),

@@ -1,7 +1,7 @@
-"""What a cluster lacks of the objects that it should have started with: it is older than they are, or somebody took them.
+"""Restores the default objects that a cluster lacks, because it predates them or because a user deleted them.
 
-The real server mends its roles and bindings at each start (the hook `rbac/bootstrap-roles`, `pkg/registry/rbac/rest`): what
-is missing is made, and a role gets back the rules that it lacks. Rules that somebody added stay, and a role with the
+kube-apiserver reconciles its roles and bindings at each start (the hook `rbac/bootstrap-roles` in
+`pkg/registry/rbac/rest`): it creates missing ones, and adds missing rules. Extra rules stay, and a role with the
 annotation `rbac.authorization.kubernetes.io/autoupdate: "false"` is left alone.
 
 Earlier releases bound the group `system:nodes` to the role `system:node`, which bypasses the Node authorizer. That
@@ -27,7 +27,7 @@ Find = Callable[[str, str, str], Obj | None]
 
 
 def mending(find: Find) -> Iterator[Request]:
-    """The requests that make it whole."""
+    """Yield the requests that create missing default objects, and repair the default roles and bindings."""
     for resource, wanted in bootstrap_objects():
         if resource in TAKEN_FOR_GOOD:
             continue

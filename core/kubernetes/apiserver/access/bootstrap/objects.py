@@ -1,4 +1,4 @@
-"""What a cluster starts with, in the order in which it is created."""
+"""The default objects of a new cluster, in the order of their creation."""
 
 from collections.abc import Collection, Iterator
 from typing import Any
@@ -51,7 +51,7 @@ STORAGE_CLASSES: tuple[tuple[str, str, dict[str, str]], ...] = (
 def bootstrap_objects(
     api_address: str = API_SERVER_ADDRESS, *, without: Collection[str] = ()
 ) -> Iterator[tuple[str, Obj]]:
-    """(resource, object) in the order to create them. Pods reach the API at `api_address`."""
+    """Yield the (resource, object) pairs that a new cluster starts with. Pods reach the API at `api_address`."""
     for resource, obj in _objects(api_address, without):
         if resource in REGISTRY:
             yield resource, obj
@@ -100,7 +100,7 @@ def _rbac() -> Iterator[tuple[str, Obj]]:
 
 
 def _storage() -> Iterator[tuple[str, Obj]]:
-    """The simulated driver, as its manifests would register it, and two classes of its disks."""
+    """Yield the simulated CSIDriver and its StorageClasses."""
     driver = {"attachRequired": True, "podInfoOnMount": False, "volumeLifecycleModes": ["Persistent"]}
     yield CSI_DRIVERS, _object("storage.k8s.io/v1", "CSIDriver", DISK_DRIVER) | {"spec": driver}
     for name, mode, annotations in STORAGE_CLASSES:
@@ -112,7 +112,7 @@ def _storage() -> Iterator[tuple[str, Obj]]:
 
 
 def _local_storage() -> Iterator[tuple[str, Obj]]:
-    """Without a cloud, the default class uses directories on the nodes, as in a kind cluster."""
+    """Yield the default StorageClass of a cluster without a cloud, which uses directories on the nodes, as in kind."""
     found = _object("storage.k8s.io/v1", "StorageClass", "standard", annotations={IS_DEFAULT_CLASS: "true"})
     yield (
         CLASSES,
@@ -121,8 +121,7 @@ def _local_storage() -> Iterator[tuple[str, Obj]]:
 
 
 def _api_service(address: str) -> Iterator[tuple[str, Obj]]:
-    """The range of Services' addresses, and the Service `kubernetes`, by which pods find the API server; its endpoints are
-    nobody's controller's business."""
+    """Yield the default ServiceCIDR, and the `kubernetes` Service with its endpoints, which no controller manages."""
     yield (
         SERVICE_CIDRS,
         _object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes") | {"spec": {"cidrs": [SERVICE_RANGE]}},

@@ -1,6 +1,6 @@
-"""The roles of people and of the control plane, and who has them.
+"""The default RBAC roles and bindings for users and for the control plane.
 
-A rule is a Spec, of three texts: verbs, API groups, resources, each a list with commas.
+A rule is a `Spec` of three comma-separated lists: verbs, API groups and resources.
 """
 
 from core.lib.kube.consumption import METRICS

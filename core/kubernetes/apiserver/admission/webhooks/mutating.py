@@ -24,13 +24,13 @@ NOT_APPLICABLE = '{op} operation does not apply: doc is missing path: "{path}": 
 
 
 class MutatingAdmissionWebhook(DynamicPlugin):
-    """The order is that of the configurations' names, and then that of their lists."""
+    """Calls mutating webhooks in the order of their configurations' names, and then in the order listed."""
 
     name = "MutatingAdmissionWebhook"
     configured_by = MUTATING_WEBHOOKS
 
     def mutate(self, attempt: Attempt, batch: Batch) -> None:
-        """Raises the denial of a webhook, the failure of one that fails closed, or the error of a patch."""
+        """Call each matching webhook and apply its patch. Raises ApiError for a denial, a bad patch, or failing closed."""
         if not (configurations := self.configurations(attempt, batch)):
             return
         verdicts = Verdicts(batch, Stage.MUTATING, self.name)
@@ -59,7 +59,7 @@ def _call(invocation: Invocation, round_number: int) -> bool:
 
 
 def _apply(invocation: Invocation, patch: list[Any]) -> bool:
-    """A patch that does not apply fails the request, whatever the `failurePolicy`."""
+    """Apply a webhook's JSON patch. A patch that does not apply fails the request, whatever the `failurePolicy`."""
     attempt, row = invocation.attempt, invocation.row
     if (before := versioned(attempt, attempt.obj, row)) is None:
         raise internal_error(NO_OBJECT.format(name=invocation.name))

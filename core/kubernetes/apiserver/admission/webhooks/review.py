@@ -80,7 +80,7 @@ def post_for(webhook: Obj, request: Obj, uid: str) -> Post:
 
 
 def response_of(webhook: Obj, post: Post, uid: str, outcome: Outcome, *, may_patch: bool) -> Response:
-    """Check what a call came to. Raises CallFailed."""
+    """Parse and validate a webhook's AdmissionReview response. Raises CallFailed."""
     if outcome.error == NOT_PEM:
         raise CallFailed(f"could not get REST client: {NOT_PEM}")
     if outcome.error:
@@ -147,7 +147,7 @@ def _decode(outcome: Outcome) -> Obj:
 
 
 def _problem_in_v1(review: Obj, uid: str, *, may_patch: bool) -> str:
-    """Version v1beta1 has none of these requirements."""
+    """Return why a response is not a valid v1 AdmissionReview, if it is not. v1beta1 has none of these requirements."""
     response = review["response"]
     if response.get("uid") != uid:
         return f'expected response.uid="{uid}", got {orjson.dumps((response.get("uid") or "")[:TEXT_MAX]).decode()}'

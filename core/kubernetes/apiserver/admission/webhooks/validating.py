@@ -11,13 +11,13 @@ from core.lib.kube.webhooks import VALIDATING_WEBHOOKS, Outcome
 
 
 class ValidatingAdmissionWebhook(DynamicPlugin):
-    """Of several errors, the client gets the one that came first."""
+    """Calls validating webhooks in parallel. Of several errors, the client gets the one that came first."""
 
     name = "ValidatingAdmissionWebhook"
     configured_by = VALIDATING_WEBHOOKS
 
     def validate(self, attempt: Attempt, batch: Batch) -> None:
-        """Raises the denial of a webhook, or the failure of one that fails closed."""
+        """Call the matching webhooks. Raises ApiError if one denies the request, or fails closed."""
         if not (configurations := self.configurations(attempt, batch)):
             return
         verdicts = Verdicts(batch, Stage.VALIDATING, self.name)

@@ -43,7 +43,7 @@ BEARER = {
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """`modified`: when it was built, as an HTTP date."""
+    """A serialized OpenAPI document with its ETag. `modified` is its build time, as an HTTP date."""
 
     body: bytes
     etag: str
@@ -51,12 +51,12 @@ class Document:
 
     @classmethod
     def of(cls, content: Schema) -> "Document":
-        """As JSON."""
+        """Create a document by serializing `content` as JSON."""
         return cls.of_bytes(orjson.dumps(content))
 
     @classmethod
     def of_bytes(cls, body: bytes) -> "Document":
-        """With an ETag by which a client that has it already is told so."""
+        """Create a document from its bytes, and compute its ETag."""
         return cls(body, f'"{hashlib.sha512(body).hexdigest().upper()}"', formatdate(usegmt=True))
 
 
@@ -66,7 +66,7 @@ def documents() -> list[str]:
 
 
 def index(registry: Registry = BUILT_IN) -> Document:
-    """Where the documents are. The hash in each URL changes with the schemas, so clients may keep what they fetched."""
+    """Return the index at `/openapi/v3`. The hash in each URL changes with the schemas, so clients can cache documents."""
     states = dict(_built_in_states())
     for row in registry.custom:
         path = f"apis/{row.api_version}"
@@ -87,7 +87,7 @@ def _schema_release() -> str:
 
 
 def _group_version(path: str) -> tuple[str, str]:
-    """Whose resources a document describes; those of nobody in a document of something else."""
+    """Return the API group and version that a document's path names, or empty strings for any other path."""
     match path.split("/"):
         case ("api", version):
             return "", version
@@ -157,7 +157,7 @@ def _v2(custom_rows: tuple[CustomResource, ...]) -> Document:
 
 @lru_cache(maxsize=1)
 def v2_protobuf() -> Document:
-    """The same document in protobuf, with nothing in it but its head: `swagger`, `info` and no `paths`.
+    """Return an OpenAPI v2 document in protobuf that has only `swagger` and `info`, and no paths.
 
     kubectl asks for it only when it meets a kind that no document of version 3 has, to see whether it might be a custom
     one. From the empty one it concludes what is true here, and names the unknown kind; from a refusal it concludes that
@@ -169,5 +169,5 @@ def v2_protobuf() -> Document:
 
 
 def head(name: str, version: str) -> Schema:
-    """What the root of each document has; `name` is the key of its version."""
+    """Return the top-level fields of an OpenAPI document. `name` is the version's key, `swagger` or `openapi`."""
     return {name: version, "info": {"title": "Kubernetes", "version": RELEASE}}

@@ -1,4 +1,4 @@
-"""The documents of what the server says of itself: discovery, its version, the keys of service accounts."""
+"""The OpenAPI descriptions of non-resource URLs: discovery, the version, and the keys for ServiceAccount tokens."""
 
 from typing import Any, NamedTuple
 
@@ -11,7 +11,7 @@ META = "io.k8s.apimachinery.pkg.apis.meta.v1."
 
 
 class About(NamedTuple):
-    """One path that is no resource's."""
+    """The OpenAPI description of one non-resource URL."""
 
     path: str
     operation: str
@@ -22,7 +22,7 @@ class About(NamedTuple):
 
 
 def abouts() -> dict[str, About]:
-    """The document in which a path is described → the path."""
+    """Return the descriptions of the non-resource URLs, keyed by the OpenAPI v3 document that holds each."""
     found = {
         ".well-known/openid-configuration": About(
             "/.well-known/openid-configuration/",
@@ -72,7 +72,7 @@ def abouts() -> dict[str, About]:
 
 
 def path_of(about: About, definitions: Schema, prefix: str) -> Schema:
-    """The operations of such a path."""
+    """Return the OpenAPI path item for a non-resource URL."""
     schema: Schema = {"type": "string"}
     if about.answer in definitions:
         schema = {"$ref": prefix + about.answer}

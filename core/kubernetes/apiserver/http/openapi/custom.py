@@ -88,7 +88,10 @@ def _published(source: Schema, header: Schema, prefix: str) -> Schema:
 
 
 def _for_v2(source: Schema) -> Schema:
-    """Clients validate with version 2, so it must not reject a null or an unknown field that the server accepts."""
+    """Convert the schema of a custom resource to OpenAPI v2.
+
+    Clients validate with version 2, so it must not reject a null or an unknown field that the server accepts.
+    """
     dropped = set(NOT_IN_V2)
     if source.get("nullable") or source.get(PRESERVE):
         dropped |= {"items", "properties"}

@@ -1,7 +1,7 @@
-"""The values a field may have, which the published schema leaves out and the server's own documents tell.
+"""The enum values of built-in fields, which kube-apiserver serves but the published schemas omit.
 
-`kubectl explain` shows them as ENUM. Per type and field the values, by the constants of k8s.io/api; where a value has an
-explanation of its own, it is told with it. A test holds each row against the schema.
+`kubectl explain` shows them as ENUM. The values follow the constants of k8s.io/api, and some have a description. A test
+checks each row against the schema.
 """
 
 from typing import Any

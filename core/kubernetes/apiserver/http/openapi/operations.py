@@ -1,4 +1,4 @@
-"""The paths of OpenAPI documents: what can be asked of a resource, and of the server about itself, read off the registry."""
+"""Generates the paths and operations of the OpenAPI documents from the resource registry."""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -74,7 +74,7 @@ def operations(
     subresource: str = "",
     across: bool = False,
 ) -> Schema:
-    """The operations of one URL by method, and what stands in its path."""
+    """Return the OpenAPI path item for one URL of a resource: its operations by HTTP method, and its path parameters."""
     kind = kind or (row.group, row.version, row.kind)
     connects = f"{row.plural}/{subresource}" in parameters.CONNECT
     found: Schema = {}
@@ -115,7 +115,7 @@ def operations(
 
 
 def _name(row: Resource, prefix: str) -> Schema:
-    """The name of an object in a path: described by its kind, and so never shared."""
+    """Return the `name` path parameter of a resource. Its description includes the kind, so it cannot be shared."""
     parameter = parameters.Parameter("name", "string", "path", f"name of the {row.kind}")
     return parameter.v2 if prefix == V2 else parameter.v3
 
@@ -126,7 +126,7 @@ def _description(row: Resource, verb: Verb, subresource: str) -> str:
 
 
 def tag(group: str, version: str = "") -> str:
-    """`rbacAuthorization_v1`: under which generated clients put what they generate."""
+    """Return the OpenAPI tag of a group version, such as `rbacAuthorization_v1`, by which generators group operations."""
     name = group_word(group)
     return (name[0].lower() + name[1:]) + (f"_{version}" if version else "")
 
@@ -156,12 +156,12 @@ def _responses(definition: str | None, verb: str, prefix: str) -> Schema:
 
 
 def answer_of(schema: Schema, prefix: str, types: tuple[str, ...] = ALL_BODIES) -> Schema:
-    """What is answered, in the form of the version."""
+    """Wrap a response schema in the format of OpenAPI v2 or v3."""
     return {"schema": schema} if prefix == V2 else {"content": {media_type: {"schema": schema} for media_type in types}}
 
 
 def _patch_types(row: Resource) -> list[str]:
-    """kubectl reads from these whether it can send a strategic merge patch, which custom resources do not support."""
+    """Return the patch media types of a resource. They tell kubectl that custom resources have no strategic merge patch."""
     is_custom = isinstance(row, CustomResource)
     return [str(media_type) for media_type in PatchType if not (is_custom and media_type is PatchType.STRATEGIC)]
 

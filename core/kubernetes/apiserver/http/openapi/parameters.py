@@ -1,4 +1,4 @@
-"""What may stand in a query, as OpenAPI describes it: one table for both versions of the documents.
+"""The query and path parameters of the API, for both OpenAPI v2 and v3.
 
 `parameters.json` has type, place and description of each, in the words of the Kubernetes API (Apache License 2.0). Where two
 endpoints mean different things by one name, the key says which: `container/log`. Version 2 keeps those that many endpoints
@@ -41,7 +41,7 @@ LOG = (
 
 
 class Parameter(NamedTuple):
-    """Something that can be said in a URL."""
+    """A query or path parameter of an API operation."""
 
     name: str
     type: str
@@ -50,14 +50,14 @@ class Parameter(NamedTuple):
 
     @property
     def v2(self) -> Schema:
-        """As Swagger 2 has it, the type beside the name."""
+        """The parameter in the format of OpenAPI v2."""
         shown: Schema = {"uniqueItems": True, "type": self.type, "description": self.description, "name": self.name}
         shown["in"] = self.place
         return shown | self._required
 
     @property
     def v3(self) -> Schema:
-        """As OpenAPI 3 has it, the type in a schema of its own."""
+        """The parameter in the format of OpenAPI v3."""
         shown: Schema = {"name": self.name, "in": self.place, "description": self.description}
         return shown | self._required | {"schema": {"type": self.type, "uniqueItems": True}}
 
@@ -68,7 +68,7 @@ class Parameter(NamedTuple):
 
 @cache
 def table() -> dict[str, Parameter]:
-    """Key → parameter."""
+    """Return all parameters from `parameters.json`, by key."""
     found = orjson.loads((Path(__file__).parent / "parameters.json").read_bytes())
     return {
         key: Parameter(key.partition("/")[0], entry["type"], entry["in"], entry["description"])
@@ -77,7 +77,7 @@ def table() -> dict[str, Parameter]:
 
 
 def body(definition: str, *, required: bool = True) -> Schema:
-    """A body, as version 2 has it among its parameters."""
+    """Return the OpenAPI v2 body parameter that refers to a schema definition."""
     shown: Schema = {"name": "body", "in": "body"}
     return shown | ({"required": True} if required else {}) | {"schema": {"$ref": f"#/definitions/{definition}"}}
 
@@ -91,13 +91,13 @@ def shared_name(parameter: Schema) -> str:
 
 
 def shared(bodies: tuple[Schema, ...]) -> dict[str, Schema]:
-    """All that version 2 keeps in one place, by those names."""
+    """Return the top-level `parameters` of the OpenAPI v2 document, which operations refer to by name."""
     all_of_them = [entry.v2 for key, entry in table().items() if key not in NOT_SHARED] + list(bodies)
     return dict(sorted((shared_name(entry), entry) for entry in all_of_them))
 
 
 def refer(parameter: Schema) -> Schema:
-    """To a parameter that the document holds once for all operations."""
+    """Return a `$ref` to a shared parameter of the OpenAPI v2 document."""
     return {"$ref": V2 + shared_name(parameter)}
 
 

@@ -26,7 +26,7 @@ def kinds(definitions: Schema) -> dict[tuple[str, str, str], str]:
 
 
 def closure(definitions: Schema, wanted: set[str]) -> set[str]:
-    """Those definitions and all they refer to."""
+    """Return the names of the `wanted` schema definitions, and of all that they refer to, transitively."""
     found: set[str] = set()
     waiting = set(wanted)
     while waiting:
@@ -54,7 +54,7 @@ def references(value: Any, prefix: str) -> set[str]:
 
 
 def schema_of(definitions: Schema, name: str, prefix: str) -> Schema:
-    """The schema called `name` as a document has it."""
+    """Return the definition `name` as an OpenAPI schema, with its enums and, for v3, its defaults."""
     source = definitions[name]
     result: Schema = rewritten(source, prefix, GVK in source)
     for field, shown in result.get("properties", {}).items():
@@ -64,7 +64,7 @@ def schema_of(definitions: Schema, name: str, prefix: str) -> Schema:
 
 
 def _with_default(name: str, field: str, shown: Schema) -> Schema:
-    """Version 3 tells what a field is when nobody says: `{}` of a struct, zero of what is always written."""
+    """Add a field's OpenAPI v3 default: `{}` for a struct, or the zero value for a field that is always serialized."""
     for inner in ("items", "additionalProperties"):
         part = shown.get(inner)
         if isinstance(part, dict):

@@ -67,7 +67,7 @@ def _of_service(cache: WatchCache, service: Obj, port: str, id: str) -> tuple[st
 
 
 def _is_pod(cache: WatchCache, namespace: str, endpoint: Obj) -> bool:
-    """The proxy only follows endpoints that name the Pod which has their address."""
+    """Return whether an endpoint's `targetRef` is a Pod that has its address. The proxy follows only such endpoints."""
     reference = endpoint.get("targetRef") or {}
     pod = cache.get("pods", reference.get("namespace") or namespace, reference.get("name") or "")
     return pod is not None and [(pod.get("status") or {}).get("podIP")] == endpoint["addresses"][:1]

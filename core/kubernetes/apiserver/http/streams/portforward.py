@@ -45,7 +45,7 @@ class Forwarded:
             await self._input.put(data)
 
     def reset(self) -> None:
-        """The client wants no more output."""
+        """Stop forwarding output, because the client has reset the stream."""
         self._is_reset.set()
 
     async def _run(self, opening: Awaitable[Connection]) -> None:
@@ -74,7 +74,7 @@ class Forwarded:
 
 @dataclass(slots=True)
 class Tunnel:
-    """kubectl's connections. `waiting` has the first stream of each pair, by request id."""
+    """Serves kubectl's port forwarding, which multiplexes its connections as SPDY streams in one WebSocket."""
 
     target: PortForward
     open_stream: Open

@@ -75,7 +75,7 @@ class Proxied:
 
 
 class ResponseReader:
-    """Collects what httptools finds. `status` is 0 until the head is complete."""
+    """Parses a proxied Pod's HTTP response with httptools. `status` is 0 until the headers are complete."""
 
     def __init__(self) -> None:
         self.parser = httptools.HttpResponseParser(self)
@@ -110,7 +110,7 @@ class ResponseReader:
             self.headers.append((name.lower(), value.strip()))
 
     def on_headers_complete(self) -> None:
-        """An informational response is followed by the real one."""
+        """Record the status code, unless it is informational (1xx) and the final response is still to come."""
         if not self.status and 200 <= (status := self.parser.get_status_code()) < 600:
             self.status = status
 
@@ -120,7 +120,7 @@ class ResponseReader:
             self.body.append(body)
 
     def on_message_complete(self) -> None:
-        """Ignore whatever follows."""
+        """Mark the final response as complete, so that any further data is ignored."""
         self.is_complete = bool(self.status)
 
 

@@ -14,7 +14,7 @@ UNSUPPORTED = "none of the requested WebSocket protocols is supported; use one o
 
 
 class Socket:
-    """`offered`: the subprotocols that the client asks for. Sending to a client that has left raises OSError."""
+    """A client's WebSocket. `offered` lists its subprotocols. Sending to a client that has left raises OSError."""
 
     def __init__(self, offered: Sequence[str], receive: Receive, send: Send) -> None:
         self.offered = offered

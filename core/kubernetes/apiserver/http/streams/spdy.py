@@ -40,7 +40,7 @@ class ProtocolError(Exception):
 
 
 class Frame(NamedTuple):
-    """`stream` is the id of a stream or of a ping. Only SYN_STREAM has `headers`, and only DATA has `data`."""
+    """A SPDY frame. `stream` is the ID of a stream or a ping. Only SYN_STREAM has `headers`, and only DATA has `data`."""
 
     kind: int
     stream: int
@@ -50,7 +50,7 @@ class Frame(NamedTuple):
 
 
 class Codec:
-    """One connection. The headers of all frames form one zlib stream in each direction."""
+    """Encodes and decodes the SPDY frames of one connection. Their headers form one zlib stream in each direction."""
 
     def __init__(self) -> None:
         self._buffer = bytearray()

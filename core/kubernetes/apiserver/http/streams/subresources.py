@@ -44,7 +44,7 @@ def connect_options(incoming: Incoming, path: ResourcePath) -> Obj:
 
 
 def answer(server: ApiServer, incoming: Incoming, path: ResourcePath) -> Answer:
-    """Raises ApiError."""
+    """Validate an exec, attach, portforward or proxy request, and return the response that serves it. Raises ApiError."""
     server.cache.catch_up()
     if path.subresource == "proxy":
         return _proxy(server, incoming, path)
@@ -85,7 +85,10 @@ def _ports(values: list[str]) -> list[int]:
 
 
 async def _refuse_spdy(target: PortForward, open_stream: Open, send: Send) -> None:
-    """Report the kubelet's error first: a current kubectl tries SPDY after a failed handshake, and shows only this one."""
+    """Reject a request for a plain SPDY upgrade.
+
+    Report the kubelet's error first: a current kubectl tries SPDY after a failed handshake, and shows only this one.
+    """
     with closing(await open_stream(target)):
         raise BadRequest(TOO_OLD)
 
