@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kubernetes.controllers.batch.job.books import ended_at
-from core.kubernetes.controllers.network.endpointfacts import target_port
+from core.kubernetes.controllers.batch.job.jobpods import finish_time
+from core.kubernetes.controllers.network.endpointutil import target_port
 from core.kubernetes.controllers.pods.podstate import restarts_of
 from core.kubernetes.kubelet.eviction.oom import oom_score_adjust
 from core.lib.kube.errors import ApiError
@@ -33,7 +33,7 @@ def test_the_restarts_and_the_end_of_a_sidecar_count():
     status = {"containerStatuses": ended("c", 1, "1970-01-01T00:00:05Z")}
     status["initContainerStatuses"] = ended("s", 7, "1970-01-01T00:00:09Z")
     pod = make_pod(inits=[SIDECAR]) | {"status": status}
-    assert (restarts_of(pod), ended_at(pod)) == ((1, 7), 9)
+    assert (restarts_of(pod), finish_time(pod)) == ((1, 7), 9)
 
 
 def test_the_oom_killer_scores_sidecars_and_ephemeral_containers():

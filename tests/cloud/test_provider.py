@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.cloud.provider import FIRST, LAST, NETWORK, ProviderError, allot
+from core.kubernetes.cloud.provider import FIRST, LAST, NETWORK, ProviderError, allocate_address
 
 POOL = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
 
@@ -16,7 +16,7 @@ POOL = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
     ],
 )
 def test_an_address_is_allotted(in_use, wish, expected):
-    assert allot(in_use, wish) == expected
+    assert allocate_address(in_use, wish) == expected
 
 
 @pytest.mark.parametrize(
@@ -29,4 +29,4 @@ def test_an_address_is_allotted(in_use, wish, expected):
 )
 def test_the_cloud_refuses(in_use, wish, why):
     with pytest.raises(ProviderError, match=why):
-        allot(in_use, wish)
+        allocate_address(in_use, wish)

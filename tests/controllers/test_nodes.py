@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE, ZoneState, eviction_rate, zone_state
-from core.kubernetes.controllers.nodes.tainteviction import stay_seconds
+from core.kubernetes.controllers.nodes.tainteviction import seconds_until_eviction
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import clone, condition, is_deleting, is_true
 from core.lib.kube.times import micro_timestamp, timestamp
@@ -261,7 +261,7 @@ TAINT = {"key": "k", "value": "v", "effect": "NoExecute", "timeAdded": timestamp
 )
 def test_a_pod_stays_as_long_as_it_tolerates(tolerations, stays):
     meta = {"name": "p", "namespace": "default", "creationTimestamp": timestamp(500), "labels": LABELS}
-    assert stay_seconds({"metadata": meta, "spec": {"tolerations": tolerations}}, [TAINT], 1010) == stays
+    assert seconds_until_eviction({"metadata": meta, "spec": {"tolerations": tolerations}}, [TAINT], 1010) == stays
 
 
 @pytest.mark.parametrize("claimed", [None, -3600, 30 * 86_400], ids=["no timeAdded", "in the past", "in the future"])

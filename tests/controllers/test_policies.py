@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from core.kubernetes.controllers.batch.job.indexes import format_indexes, parse_indexes, pending_indexes
-from core.kubernetes.controllers.batch.job.policies import matched_rule, met_policy
+from core.kubernetes.controllers.batch.job.policies import match_pod_failure_policy, match_success_policy
 
 
 def ended(code, container="work", **condition):
@@ -42,13 +42,13 @@ DISRUPTED = {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"
     ],
 )
 def test_a_failure_policy_has_a_rule_for_an_end(rules, pod, expected):
-    found = matched_rule({"podFailurePolicy": {"rules": rules}}, pod)
+    found = match_pod_failure_policy({"podFailurePolicy": {"rules": rules}}, pod)
     assert (found.action if found else None) == expected
 
 
 def test_a_rule_says_why_it_was_met():
     rules = {"podFailurePolicy": {"rules": [DISRUPTED, codes("In", 42)]}}
-    assert matched_rule(rules, ended(42)).message == (
+    assert match_pod_failure_policy(rules, ended(42)).message == (
         "Container work for pod default/p failed with exit code 42 matching FailJob rule at index 1"
     )
 
@@ -65,7 +65,7 @@ def test_a_rule_says_why_it_was_met():
     ids=["enough", "too few", "all of some", "not all of them", "one of some"],
 )
 def test_a_success_policy_is_met(rule, done, expected):
-    assert (met_policy({"completions": 5, "successPolicy": {"rules": [rule]}}, done) is not None) is expected
+    assert (match_success_policy({"completions": 5, "successPolicy": {"rules": [rule]}}, done) is not None) is expected
 
 
 @given(st.sets(st.integers(0, 40)))

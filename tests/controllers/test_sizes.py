@@ -7,8 +7,8 @@ from hypothesis import strategies as st
 from core.kubernetes.controllers.workloads.deployment.sizes import (
     Limits,
     limits,
-    notes,
     proportional_sizes,
+    replica_annotations,
     size_of_new,
     sizes_of_old,
 )
@@ -55,14 +55,14 @@ def test_a_rollout_keeps_its_promises_and_ends(replicas, surge, unavailable, bro
     for _ in range(20 * replicas + 20):
         total = sum(entry["spec"]["replicas"] for entry in sets)
         new["spec"]["replicas"] = size_of_new(limit, new["spec"]["replicas"], total)
-        assert sum(entry["spec"]["replicas"] for entry in sets) <= limit.most
+        assert sum(entry["spec"]["replicas"] for entry in sets) <= limit.max_total
         for name, size in sizes_of_old(limit, new, old).items():
             (shrunk,) = (entry for entry in old if entry["metadata"]["name"] == name)
             gone = shrunk["spec"]["replicas"] - size
             sick = shrunk["spec"]["replicas"] - shrunk["status"]["availableReplicas"]
             shrunk["spec"]["replicas"] = size
             shrunk["status"]["availableReplicas"] -= max(0, gone - sick)
-        assert sum(entry["status"]["availableReplicas"] for entry in sets) >= limit.least_available
+        assert sum(entry["status"]["availableReplicas"] for entry in sets) >= limit.min_available
         waiting = new["spec"]["replicas"] - new["status"]["availableReplicas"]
         new["status"]["availableReplicas"] += random.randint(min(1, waiting), waiting)
         if not old[0]["spec"]["replicas"] and new["status"]["availableReplicas"] == replicas:
@@ -86,7 +86,7 @@ def test_what_does_not_work_anyway_goes_first():
     ids=["twice as many", "half as many", "none", "as many"],
 )
 def test_a_deployment_scaled_in_a_rollout_keeps_its_shares(replicas, sizes, expected):
-    before = notes(Limits(10, 0, 0))
+    before = replica_annotations(Limits(10, 0, 0))
     active = [replica_set(name, size, size, age=name == "old", **before) for name, size in sizes.items()]
     assert proportional_sizes(deployment(replicas), Limits(replicas, 0, 0), active) == expected
 
@@ -94,7 +94,7 @@ def test_a_deployment_scaled_in_a_rollout_keeps_its_shares(replicas, sizes, expe
 @given(st.integers(0, 50), st.lists(st.integers(1, 9), min_size=1, max_size=4))
 def test_shares_never_fall_below_what_is_wanted(replicas, sizes):
     """Going down, the largest set may have too few to make up for the rounding; the next look takes them."""
-    before = notes(Limits(sum(sizes), 0, 0))
+    before = replica_annotations(Limits(sum(sizes), 0, 0))
     active = [replica_set(f"set-{at}", size, size, age=at, **before) for at, size in enumerate(sizes)]
     shares = proportional_sizes(deployment(replicas), Limits(replicas, 0, 0), active)
     assert replicas <= sum(shares.values()) <= max(replicas, sum(sizes))

@@ -50,7 +50,7 @@ RULES = {
         "of init containers and sidecars only some count, and only for a while",
         "def restarts(pod):\n    return sum(each['restartCount'] for each in pod['status']['containerStatuses'])",
         (
-            "core/kubernetes/controllers/batch/job/books.py",
+            "core/kubernetes/controllers/batch/job/jobpods.py",
         ),  # against the Job's own limit, which counts init containers always
     ),
     "what a pod asks of a node": Rule(

@@ -17,7 +17,7 @@ from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
 from core.kubernetes.cloud.service import wants_load_balancer
-from core.kubernetes.controllers.batch.job.ends import is_finished
+from core.kubernetes.controllers.batch.job.conditions import is_finished
 from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.events import failed_creation
 from core.lib.kube.ingresses import INGRESSES

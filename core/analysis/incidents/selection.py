@@ -1,6 +1,6 @@
 """Which Pods and workloads a Service selects. Pure."""
 
-from core.kubernetes.controllers.network.endpointfacts import selector_of
+from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 
 

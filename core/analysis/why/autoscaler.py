@@ -14,8 +14,8 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.actors import is_person
 from core.kubernetes.client.agenda import next_multiple
+from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
 from core.kubernetes.controllers.workloads.autoscaler.controller import PERIOD
-from core.kubernetes.controllers.workloads.autoscaler.speed import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
 from core.lib.kube.objects import Key, condition
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr

@@ -8,7 +8,7 @@ from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
-from core.kubernetes.controllers.volumes.holding import UNMOUNT_WAIT
+from core.kubernetes.controllers.volumes.forcedetach import UNMOUNT_WAIT
 from core.lib.kube import addons
 from core.lib.kube.hostpaths import DIRECTORIES, refusal
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key_of

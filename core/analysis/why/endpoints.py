@@ -9,8 +9,8 @@ from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
-from core.kubernetes.controllers.network.endpointfacts import pods_behind, ports_of, selector_of
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
+from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.wellknown import SERVICE_NAME

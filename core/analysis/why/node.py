@@ -17,7 +17,7 @@ from core.analysis.why.webhooks import without_lease
 from core.kubernetes.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
 from core.kubernetes.controllers.cluster.leaderelection import ControllerManagerLease
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
-from core.kubernetes.controllers.nodes.tainteviction import no_execute, stay_seconds
+from core.kubernetes.controllers.nodes.tainteviction import no_execute, seconds_until_eviction
 from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS
 from core.lib.kube.nodes import pressures, readiness, status_of
 from core.lib.kube.objects import Obj, condition, is_deleting
@@ -190,7 +190,9 @@ def heartbeat(view: View, name: str) -> float | None:
 
 def leave_in(pods: Iterable[Obj], taints: Sequence[Obj], now: float) -> float | None:
     """Seconds until the taint eviction controller asks the first pod to go, by its own reckoning."""
-    stays = [stay_seconds(pod, list(taints), now) for pod in pods if not is_deleting(pod) and not is_finished(pod)]
+    stays = [
+        seconds_until_eviction(pod, list(taints), now) for pod in pods if not is_deleting(pod) and not is_finished(pod)
+    ]
     return min((stay for stay in stays if stay is not None), default=None) if taints else None
 
 

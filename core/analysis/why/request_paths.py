@@ -7,7 +7,7 @@ from core.analysis.why.answer import Clause, fails
 from core.analysis.why.spoken import some
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
-from core.kubernetes.controllers.network.endpointfacts import selector_of
+from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube.objects import Obj, key_of, labels_of

@@ -12,7 +12,7 @@ from core.analysis.why.view import View
 from core.journal.events import EdgeCount
 from core.journal.traffic import SLOW_MILLIS, failed_percent, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
-from core.kubernetes.controllers.workloads.autoscaler.speed import TOO_MANY
+from core.kubernetes.controllers.workloads.autoscaler.behavior import TOO_MANY
 from core.lib.kube.objects import Obj, condition, is_deleting, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import marked, tr, trc

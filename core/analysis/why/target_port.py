@@ -6,7 +6,7 @@ from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
-from core.kubernetes.controllers.network.endpointfacts import pods_behind, ports_of, selector_of
+from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.language import marked, tr

@@ -47,6 +47,6 @@ class CloudContext(Context):
     machines: Machines
 
 
-def is_ours(node: Obj) -> bool:
+def is_cloud_node(node: Obj) -> bool:
     """Whether the Node says that it is a machine of this cloud. What somebody only wrote down is nobody's."""
     return str((node.get("spec") or {}).get("providerID", "")).startswith(PROVIDER)

@@ -11,7 +11,7 @@ Simplified: a machine's address never changes here, so it is asked for once and 
 
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.cloud.machines import CloudContext, Machine, is_ours
+from core.kubernetes.cloud.machines import CloudContext, Machine, is_cloud_node
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import PatchType, service_account
 from core.lib.kube.taints import UNINITIALIZED, taints_of
@@ -49,7 +49,7 @@ class CloudNodeController(Reconciler):
         machine = self.machines.of(node)
         if machine is None:
             return again(RETRY, UNKNOWN.format(name=key)) if _is_tainted(node) else None
-        await self.client.patch("nodes", "", key, initialization(node, machine))
+        await self.client.patch("nodes", "", key, initialization_patch(node, machine))
         status = {"status": {"addresses": addresses(machine)}}
         await self.client.patch("nodes", "", key, status, subresource="status", patch_type=PatchType.STRATEGIC)
         self.events.normal(node, *SYNCED)
@@ -58,10 +58,10 @@ class CloudNodeController(Reconciler):
 
 def is_initialized(node: Obj) -> bool:
     """Whether the cloud has spoken of the Node, and pods may come."""
-    return is_ours(node) and not _is_tainted(node)
+    return is_cloud_node(node) and not _is_tainted(node)
 
 
-def initialization(node: Obj, machine: Machine) -> Obj:
+def initialization_patch(node: Obj, machine: Machine) -> Obj:
     """The merge patch that makes the Node one of this cloud's."""
     taints = [taint for taint in taints_of(node) if taint["key"] != UNINITIALIZED]
     return {

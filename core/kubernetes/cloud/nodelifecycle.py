@@ -9,7 +9,7 @@ why, and deletes the Node. Garbage collection takes its pods away after that. Be
 
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.cloud.machines import CloudContext, is_ours
+from core.kubernetes.cloud.machines import CloudContext, is_cloud_node
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.requests import service_account
 from core.lib.kube.taints import NO_SCHEDULE, SHUTDOWN, taints_of
@@ -41,10 +41,10 @@ class CloudNodeLifecycleController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Ask the cloud what became of the machine."""
         node: Obj | None = self.nodes.by_key(key)
-        if node is None or not is_ours(node):
+        if node is None or not is_cloud_node(node):
             return None
         if is_true(node, "Ready"):
-            await self._taint(node, is_shut_down=False)
+            await self._set_shutdown_taint(node, is_shut_down=False)
             return None
         machine = self.machines.of(node)
         if machine is None:
@@ -53,10 +53,10 @@ class CloudNodeLifecycleController(Reconciler):
             await self.client.delete("nodes", "", key, preconditions={"uid": node["metadata"]["uid"]})
             return Result(note=noted("deleted the Node because its machine no longer exists"))
         if machine.is_shut_down:
-            await self._taint(node, is_shut_down=True)
+            await self._set_shutdown_taint(node, is_shut_down=True)
         return again(PERIOD)
 
-    async def _taint(self, node: Obj, *, is_shut_down: bool) -> None:
+    async def _set_shutdown_taint(self, node: Obj, *, is_shut_down: bool) -> None:
         """Put the taint on or take it off."""
         if _is_tainted(node) == is_shut_down:
             return

@@ -34,15 +34,15 @@ DELAYS = {
 }
 
 
-def allot(in_use: Collection[str], wish: str = "") -> str:
+def allocate_address(in_use: Collection[str], requested: str = "") -> str:
     """An address for a new load balancer: the one wished for, or the lowest that is free. Raises ProviderError."""
     pool = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
-    if wish:
-        if wish not in pool:
-            raise ProviderError(NOT_OURS.format(address=wish))
-        if wish in in_use:
-            raise ProviderError(TAKEN.format(address=wish))
-        return wish
+    if requested:
+        if requested not in pool:
+            raise ProviderError(NOT_OURS.format(address=requested))
+        if requested in in_use:
+            raise ProviderError(TAKEN.format(address=requested))
+        return requested
     for address in pool:
         if address not in in_use:
             return address

@@ -28,12 +28,12 @@ def is_to_be_deleted(volume: Obj) -> bool:
 
 def new_volume(name: str, claim: Obj, storage_class: Obj, source: Obj, topology: Mapping[str, str]) -> Obj:
     """Return a PersistentVolume that is reserved for a claim. Only nodes with the labels `topology` can use it."""
-    meta, wants = claim["metadata"], claim["spec"]
+    meta, claim_spec = claim["metadata"], claim["spec"]
     reference = {part: meta[part] for part in ("namespace", "name", "uid", "resourceVersion")}
     spec = {
-        "capacity": {"storage": wants["resources"]["requests"]["storage"]},
-        "accessModes": wants["accessModes"],
-        "volumeMode": wants.get("volumeMode", "Filesystem"),
+        "capacity": {"storage": claim_spec["resources"]["requests"]["storage"]},
+        "accessModes": claim_spec["accessModes"],
+        "volumeMode": claim_spec.get("volumeMode", "Filesystem"),
         "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy", "Delete"),
         "storageClassName": storage_class["metadata"]["name"],
         "claimRef": {"apiVersion": "v1", "kind": "PersistentVolumeClaim", **reference},

@@ -10,7 +10,7 @@ condition is all that is kept of it, and a route cannot be left over.
 
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.cloud.machines import is_ours
+from core.kubernetes.cloud.machines import is_cloud_node
 from core.lib.kube.conditions import new_condition
 from core.lib.kube.objects import Obj, condition
 from core.lib.kube.requests import PatchType, service_account
@@ -34,22 +34,22 @@ class RouteController(Reconciler):
 
     def on_node(self, event: WatchEvent) -> None:
         """Only of one that has no route yet."""
-        if event.type != "DELETED" and wants_route(event.object):
+        if event.type != "DELETED" and needs_route(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
         """Order the route, and say that the network can be used."""
         node: Obj | None = self.nodes.by_key(key)
-        if node is None or not wants_route(node):
+        if node is None or not needs_route(node):
             return None
-        moment = timestamp(self.now)
-        entry = new_condition(KIND, "False", moment, *CREATED, lastHeartbeatTime=moment)
+        now = timestamp(self.now)
+        entry = new_condition(KIND, "False", now, *CREATED, lastHeartbeatTime=now)
         patch = {"status": {"conditions": [entry]}}
         await self.client.patch("nodes", "", key, patch, subresource="status", patch_type=PatchType.STRATEGIC)
         return Result(note=noted("routed {cidr} to {key}", cidr=node["spec"]["podCIDR"], key=key))
 
 
-def wants_route(node: Obj) -> bool:
+def needs_route(node: Obj) -> bool:
     """Whether a machine of this cloud has a range for pods, but no route to it."""
     found = condition(node, KIND)
-    return is_ours(node) and bool(node["spec"].get("podCIDR")) and (found is None or found["status"] != "False")
+    return is_cloud_node(node) and bool(node["spec"].get("podCIDR")) and (found is None or found["status"] != "False")

@@ -13,7 +13,7 @@ controller that dies while it waits orders anew, as the real one does, because a
 from dataclasses import dataclass
 
 from core.kubernetes.client import Context, Reconciler, Result, again
-from core.kubernetes.cloud.provider import DELAYS, ProviderError, allot
+from core.kubernetes.cloud.provider import DELAYS, ProviderError, allocate_address
 from core.lib.kube.objects import Obj, finalizers_of, is_deleting
 from core.lib.kube.requests import service_account
 from core.lib.language import noted
@@ -29,7 +29,7 @@ FAILED = ("SyncLoadBalancerFailed", "Error syncing load balancer: failed to ensu
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Operation:
     """What the cloud is at work on for one Service; without an address it takes a load balancer down."""
 
     due: float
@@ -45,7 +45,7 @@ class ServiceController(Reconciler):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self.delays = DELAYS[context.profile]
-        self.orders: dict[str, Order] = {}  # by the key of the Service
+        self.operations: dict[str, Operation] = {}  # by the key of the Service
 
     def start(self) -> None:
         """Services alone: the load balancer has every node behind it, so nodes do not matter."""
@@ -55,54 +55,54 @@ class ServiceController(Reconciler):
         """Ensure a load balancer, or take away one that is no longer wanted."""
         service: Obj | None = self.services.by_key(key)
         if service is None:
-            self.orders.pop(key, None)
+            self.operations.pop(key, None)
         elif wants_load_balancer(service):
-            return await self._ensure(key, service)
+            return await self._ensure_load_balancer(key, service)
         elif FINALIZER in finalizers_of(service):
-            return await self._clean_up(key, service)
+            return await self._delete_load_balancer(key, service)
         return None
 
-    async def _ensure(self, key: str, service: Obj) -> Result | None:
+    async def _ensure_load_balancer(self, key: str, service: Obj) -> Result | None:
         has_finalizer = FINALIZER in finalizers_of(service)
         if has_finalizer and addresses_of(service):
             return None
-        order = self.orders.get(key)
-        if order is None or not order.address:
+        operation = self.operations.get(key)
+        if operation is None or not operation.address:
             self.events.normal(service, *ENSURING)
             try:
-                address = allot(self._in_use(), service["spec"].get("loadBalancerIP") or "")
+                address = allocate_address(self._addresses_in_use(), service["spec"].get("loadBalancerIP") or "")
             except ProviderError as error:
                 reason, text = FAILED
                 self.events.warning(service, reason, text.format(why=error))
                 return again(RETRY, noted("the cloud provider rejected the request"))
-            order = self.orders[key] = Order(self.now + self.delays.create, address)
+            operation = self.operations[key] = Operation(self.now + self.delays.create, address)
         if not has_finalizer:
             service = await self._set_finalizers(service, [*finalizers_of(service), FINALIZER])
-        if order.due > self.now:
-            return again(order.due - self.now, noted("waiting for the cloud provider"))
-        await self._set_ingress(service, {"ingress": [{"ip": order.address, "ipMode": "VIP"}]})
-        del self.orders[key]
+        if operation.due > self.now:
+            return again(operation.due - self.now, noted("waiting for the cloud provider"))
+        await self._set_ingress(service, {"ingress": [{"ip": operation.address, "ipMode": "VIP"}]})
+        del self.operations[key]
         self.events.normal(service, *ENSURED)
-        return Result(note=noted("assigned the address {address}", address=order.address))
+        return Result(note=noted("assigned the address {address}", address=operation.address))
 
-    async def _clean_up(self, key: str, service: Obj) -> Result | None:
-        order = self.orders.get(key)
-        if order is None or order.address:
+    async def _delete_load_balancer(self, key: str, service: Obj) -> Result | None:
+        operation = self.operations.get(key)
+        if operation is None or operation.address:
             self.events.normal(service, *DELETING)
-            order = self.orders[key] = Order(self.now + self.delays.delete)
-        if order.due > self.now:
-            return again(order.due - self.now, noted("waiting for the cloud provider"))
+            operation = self.operations[key] = Operation(self.now + self.delays.delete)
+        if operation.due > self.now:
+            return again(operation.due - self.now, noted("waiting for the cloud provider"))
         if addresses_of(service) and not is_deleting(service):
             service = await self._set_ingress(service, {})
         await self._set_finalizers(service, [name for name in finalizers_of(service) if name != FINALIZER])
-        del self.orders[key]
+        del self.operations[key]
         self.events.normal(service, *DELETED)
         return None
 
-    def _in_use(self) -> set[str]:
+    def _addresses_in_use(self) -> set[str]:
         """Addresses that Services have, and those that are ordered for one."""
         given = {address for service in self.services for address in addresses_of(service)}
-        return given | {order.address for order in self.orders.values()}
+        return given | {operation.address for operation in self.operations.values()}
 
     async def _set_finalizers(self, service: Obj, finalizers: list[str]) -> Obj:
         meta = service["metadata"]

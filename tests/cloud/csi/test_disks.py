@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.cloud.csi.provisioner import somewhere, topology_of
+from core.kubernetes.cloud.csi.provisioner import choose_node, topology_of
 from core.lib.kube.objects import condition
 from tests.builders import make_node, make_pod
 from tests.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class, phase
@@ -30,8 +30,8 @@ def test_a_disk_nobody_chose_a_place_for_is_made_where_its_class_allows():
     nodes = [make_node(f"worker-{zone}").zone(zone).obj() for zone in "abc"]
     only_b = [{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]
     for name in ("pvc-1", "pvc-2", "pvc-3"):
-        assert somewhere(nodes, make_class(allowedTopologies=only_b), name) is nodes[1]
-    assert {somewhere(nodes, make_class(), f"pvc-{number}")["metadata"]["name"] for number in range(20)} == {
+        assert choose_node(nodes, make_class(allowedTopologies=only_b), name) is nodes[1]
+    assert {choose_node(nodes, make_class(), f"pvc-{number}")["metadata"]["name"] for number in range(20)} == {
         "worker-a",
         "worker-b",
         "worker-c",

@@ -7,7 +7,7 @@ from cryptography import x509
 
 from core.kubernetes.apiserver.access.authentication import home_of
 from core.kubernetes.apiserver.access.clientcertificates import user_of
-from core.kubernetes.controllers.certificates.cleaner import ends_at
+from core.kubernetes.controllers.certificates.cleaner import expires_at
 from core.lib.kube.errors import Forbidden, NotFound
 from core.lib.kube.objects import condition
 from core.lib.kube.requests import ADMIN, AUTHENTICATED, User, node_user
@@ -132,7 +132,7 @@ def test_each_has_its_time(decisions, certificate, seconds):
     conditions = [{"type": kind, "status": "True", "lastUpdateTime": "1970-01-01T00:00:00Z"} for kind in decisions]
     found = {"metadata": {"creationTimestamp": "1970-01-01T00:00:00Z"}, "status": {"conditions": conditions}}
     found["status"]["certificate"] = certificate
-    assert ends_at(found) == seconds
+    assert expires_at(found) == seconds
 
 
 def test_a_decision_is_dated_by_the_server(world):

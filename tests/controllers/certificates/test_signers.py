@@ -5,7 +5,7 @@ from ipaddress import ip_address
 import pytest
 from cryptography import x509
 
-from core.kubernetes.controllers.certificates.requests import asked_in
+from core.kubernetes.controllers.certificates.requests import parse_csr
 from core.kubernetes.controllers.certificates.signers import SIGNERS
 from core.lib.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
 from tests.controllers.certificates.requests import pem
@@ -54,4 +54,4 @@ ROWS = {
 
 @pytest.mark.parametrize(("signer", "subject", "names", "usages", "refusal"), ROWS.values(), ids=ROWS)
 def test_signer(signer, subject, names, usages, refusal):
-    assert SIGNERS[signer](asked_in(pem(*subject, names=names)), usages) == refusal
+    assert SIGNERS[signer](parse_csr(pem(*subject, names=names)), usages) == refusal

@@ -4,7 +4,7 @@ from math import inf
 
 import pytest
 
-from core.kubernetes.controllers.volumes.holding import held_for
+from core.kubernetes.controllers.volumes.forcedetach import seconds_until_detach
 from core.lib.kube.storage import unique_name
 from tests.volumes import make_volume
 
@@ -35,4 +35,4 @@ def node(ready="True", mounted=True, *taints):
     ],
 )
 def test_a_volume_is_held(volume, on, unwanted_for, seconds):
-    assert held_for(volume, on, unwanted_for) == seconds
+    assert seconds_until_detach(volume, on, unwanted_for) == seconds

@@ -2,8 +2,13 @@
 
 import pytest
 
-from core.kubernetes.controllers.workloads.autoscaler.calculator import Measure, Target, Unknowable, propose
-from core.kubernetes.controllers.workloads.autoscaler.speed import Moment, Past, pace
+from core.kubernetes.controllers.workloads.autoscaler.behavior import History, TimestampedReplicas, normalize_replicas
+from core.kubernetes.controllers.workloads.autoscaler.calculator import (
+    CalculationError,
+    PodMetric,
+    Target,
+    calculate_replicas,
+)
 from core.lib.kube.times import timestamp
 from tests.builders import make_pod
 
@@ -25,9 +30,9 @@ def proposed(target, *cast, current=None):
     """`cast`: (state, thousandths used) of each pod."""
     pods = [pod(f"p{number}", state) for number, (state, _) in enumerate(cast)]
     measured = {
-        f"p{number}": Measure(used, NOW, 15) for number, (state, used) in enumerate(cast) if state != UNMEASURED
+        f"p{number}": PodMetric(used, NOW, 15) for number, (state, used) in enumerate(cast) if state != UNMEASURED
     }
-    return propose(target, current or len(cast), pods, measured, NOW)[0]
+    return calculate_replicas(target, current or len(cast), pods, measured, NOW)[0]
 
 
 @pytest.mark.parametrize(
@@ -57,10 +62,10 @@ def test_a_tolerance_of_its_own():
 
 
 def test_nothing_is_known_of_pods_that_start():
-    with pytest.raises(Unknowable, match="pods might be unready"):
+    with pytest.raises(CalculationError, match="pods might be unready"):
         proposed(HALF, (STARTING, 100))
-    with pytest.raises(Unknowable, match="no pods returned"):
-        propose(HALF, 1, [], {}, NOW)
+    with pytest.raises(CalculationError, match="no pods returned"):
+        calculate_replicas(HALF, 1, [], {}, NOW)
 
 
 SLOW = {"selectPolicy": "Max", "policies": [{"type": "Pods", "value": 1, "periodSeconds": 60}]}
@@ -99,29 +104,29 @@ def behaviour(up=FAST, down=ALL):
 )
 def test_policies_bound_each_step(behavior, current, wanted, replicas, reason):
     spec = {"minReplicas": 2, "maxReplicas": 20} | ({"behavior": behavior} if behavior else {})
-    step = pace(spec, Past(), current, wanted, NOW)
+    step = normalize_replicas(spec, History(), current, wanted, NOW)
     assert (step.replicas, step.limited[0]) == (replicas, reason)
 
 
 def test_a_period_counts_what_was_added_in_it():
-    spec, past = {"maxReplicas": 20, "behavior": behaviour(SLOW)}, Past()
-    past.note_scaling(4, 5, NOW - 30)
-    assert pace(spec, past, 5, 9, NOW).replicas == 5
-    assert pace(spec, past, 5, 9, NOW + 31).replicas == 6
+    spec, past = {"maxReplicas": 20, "behavior": behaviour(SLOW)}, History()
+    past.store_scale_event(4, 5, NOW - 30)
+    assert normalize_replicas(spec, past, 5, 9, NOW).replicas == 5
+    assert normalize_replicas(spec, past, 5, 9, NOW + 31).replicas == 6
 
 
 @pytest.mark.parametrize("behavior", [None, behaviour()], ids=["by-default", "with-a-behaviour"])
 def test_down_it_goes_when_nobody_wanted_more_for_five_minutes(behavior):
     spec = {"maxReplicas": 20} | ({"behavior": behavior} if behavior else {})
-    past = Past(recommended=[Moment(NOW - 400, 9), Moment(NOW - 200, 6)])
-    first = pace(spec, past, 9, 2, NOW)
+    past = History(recommended=[TimestampedReplicas(NOW - 400, 9), TimestampedReplicas(NOW - 200, 6)])
+    first = normalize_replicas(spec, past, 9, 2, NOW)
     assert (first.replicas, first.stabilized[0]) == (6, "ScaleDownStabilized")
-    assert pace(spec, past, 6, 2, NOW + 101).replicas == 2
+    assert normalize_replicas(spec, past, 6, 2, NOW + 101).replicas == 2
 
 
 def test_up_it_goes_when_that_was_wanted_for_the_whole_window():
     rules = behaviour(FAST | {"stabilizationWindowSeconds": 60})
-    past = Past(recommended=[Moment(NOW - 30, 3)])
-    held = pace({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW)
+    past = History(recommended=[TimestampedReplicas(NOW - 30, 3)])
+    held = normalize_replicas({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW)
     assert (held.replicas, held.stabilized[0]) == (3, "ScaleUpStabilized")
-    assert pace({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW + 31).replicas == 6
+    assert normalize_replicas({"maxReplicas": 20, "behavior": rules}, past, 3, 6, NOW + 31).replicas == 6

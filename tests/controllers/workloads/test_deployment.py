@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.controllers.workloads.deployment.newset import HASH_LABEL, find_new
+from core.kubernetes.controllers.workloads.deployment.newset import HASH_LABEL, find_new_replica_set
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM
 from core.lib.kube.objects import annotations_of, labels_of
@@ -206,4 +206,4 @@ def test_a_set_of_another_owner_with_the_same_name_counts_as_a_collision(stage):
 def test_a_stored_template_with_an_outdated_service_account_keeps_its_replica_set():
     old, current = ({"spec": {"serviceAccount": name, "serviceAccountName": "two"}} for name in ("one", "two"))
     replica_set = {"metadata": {"name": "a", "creationTimestamp": ""}, "spec": {"template": current}}
-    assert find_new(old, [replica_set]) is replica_set
+    assert find_new_replica_set(old, [replica_set]) is replica_set

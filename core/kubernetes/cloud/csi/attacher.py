@@ -36,16 +36,16 @@ class DiskAttacher(DriverLoop):
     async def _attach(self, attachment: Obj) -> Result | None:
         if (attachment.get("status") or {}).get("attached"):
             return None
-        if holder := self._holder(attachment):
-            return await self._refuse(attachment, holder)
+        if holder := self._other_attached_node(attachment):
+            return await self._save_attach_error(attachment, holder)
         if FINALIZER not in finalizers_of(attachment):
             attachment = await self._set_finalizers(attachment, [*finalizers_of(attachment), FINALIZER])
-        if left := self.left(attachment["metadata"]["uid"], self.delays.attach):
+        if left := self.poll_operation(attachment["metadata"]["uid"], self.delays.attach):
             return again(left, noted("the cloud provider is attaching the disk"))
         await self.client.update_status(ATTACHMENTS, {**attachment, "status": {"attached": True}})
         return Result(note=noted("attached to {node}", node=attachment["spec"]["nodeName"]))
 
-    def _holder(self, attachment: Obj) -> str:
+    def _other_attached_node(self, attachment: Obj) -> str:
         """The other machine that has the disk, whoever believes that it can be attached here too; '' without one."""
         for other in self.attachments:
             is_same = other["spec"]["source"] == attachment["spec"]["source"]
@@ -57,7 +57,7 @@ class DiskAttacher(DriverLoop):
                 return str(other["spec"]["nodeName"])
         return ""
 
-    async def _refuse(self, attachment: Obj, holder: str) -> Result | None:
+    async def _save_attach_error(self, attachment: Obj, holder: str) -> Result | None:
         """A disk has one plug."""
         known = ((attachment.get("status") or {}).get("attachError") or {}).get("message")
         if known != (why := TAKEN.format(node=holder)):
@@ -70,7 +70,7 @@ class DiskAttacher(DriverLoop):
     async def _detach(self, attachment: Obj) -> Result | None:
         if FINALIZER not in finalizers_of(attachment):
             return None
-        if left := self.left(f"{attachment['metadata']['uid']} off", self.delays.detach):
+        if left := self.poll_operation(f"{attachment['metadata']['uid']} off", self.delays.detach):
             return again(left, noted("the cloud provider is detaching the disk"))
         await self._set_finalizers(attachment, [name for name in finalizers_of(attachment) if name != FINALIZER])
         return Result(note=noted("detached from {node}", node=attachment["spec"]["nodeName"]))

@@ -36,13 +36,13 @@ class DriverLoop(Reconciler):
         self.delays = DELAYS[context.profile]
         self._due: dict[str, float] = {}
 
-    def left(self, order: str, seconds: float) -> float:
+    def poll_operation(self, operation: str, seconds: float) -> float:
         """Seconds until the cloud has done what was ordered: `seconds` the first time this is asked, and then fewer."""
-        left = self._due.setdefault(order, self.now + seconds) - self.now
+        left = self._due.setdefault(operation, self.now + seconds) - self.now
         if left <= 0:
-            del self._due[order]
+            del self._due[operation]
         return max(0.0, left)
 
-    def is_ordered(self, order: str) -> bool:
+    def is_in_progress(self, operation: str) -> bool:
         """Whether the cloud is at work on it."""
-        return order in self._due
+        return operation in self._due

@@ -87,15 +87,15 @@ class DiskProvisioner(DriverLoop):
             text = FAILED.format(name=found["metadata"]["name"], why=why)
             self.events.warning(claim, "ProvisioningFailed", text)
             return None
-        chosen = annotations_of(claim).get(SELECTED_NODE)
-        node = self.nodes.get("", chosen) if chosen else somewhere(self.nodes, found, name)
-        if chosen and node is None:
-            return await select_another_node(self, claim, chosen)
-        if not self.is_ordered(name):
+        selected = annotations_of(claim).get(SELECTED_NODE)
+        node = self.nodes.get("", selected) if selected else choose_node(self.nodes, found, name)
+        if selected and node is None:
+            return await select_another_node(self, claim, selected)
+        if not self.is_in_progress(name):
             self.events.normal(claim, "Provisioning", PROVISIONING.format(claim=key_of(claim)))
             if found["provisioner"] != DISK_DRIVER:
                 self.events.normal(claim, "SimulatedProvisioner", STAND_IN.format(provisioner=found["provisioner"]))
-        if left := self.left(name, self.delays.create):
+        if left := self.poll_operation(name, self.delays.create):
             return again(left, noted("the cloud provider is creating the disk"))
         with suppress(AlreadyExists):
             await self.client.create(VOLUMES, new_disk(name, claim, found, node))
@@ -137,7 +137,7 @@ def new_disk(name: str, claim: Obj, storage_class: Obj, node: Obj | None) -> Obj
     return volume
 
 
-def somewhere(nodes: Iterable[Obj], storage_class: Obj, name: str) -> Obj | None:
+def choose_node(nodes: Iterable[Obj], storage_class: Obj, name: str) -> Obj | None:
     """A node beside which a disk is made that nobody has asked for a place: any that the class allows, by the disk's
     name."""
     allowed = [node for node in nodes if allows(storage_class, labels_of(node))]

@@ -42,29 +42,29 @@ class DiskResizer(DriverLoop):
         volume = self.volumes.get("", claim["spec"]["volumeName"]) if claim is not None and wants_more(claim) else None
         if claim is None or volume is None or driver_of(volume) != DISK_DRIVER:
             return None
-        name, wanted = volume["metadata"]["name"], claim["spec"]["resources"]["requests"]["storage"]
-        if compare(volume["spec"]["capacity"]["storage"], wanted) < 0:
-            if not self.is_ordered(name):
+        name, requested = volume["metadata"]["name"], claim["spec"]["resources"]["requests"]["storage"]
+        if compare(volume["spec"]["capacity"]["storage"], requested) < 0:
+            if not self.is_in_progress(name):
                 self.events.normal(claim, RESIZING, IS_RESIZING.format(volume=name))
-                claim = await self._tell(claim, RESIZING, "ControllerResizeInProgress")
-            if left := self.left(name, self.delays.resize):
+                claim = await self._set_resize_status(claim, RESIZING, "ControllerResizeInProgress")
+            if left := self.poll_operation(name, self.delays.resize):
                 return again(left, noted("the cloud provider is expanding the disk"))
-            await self.client.patch(VOLUMES, "", name, {"spec": {"capacity": {"storage": wanted}}})
+            await self.client.patch(VOLUMES, "", name, {"spec": {"capacity": {"storage": requested}}})
         elif is_true(claim, RESIZE_PENDING):
             return None
-        await self._tell(claim, RESIZE_PENDING, "NodeResizePending", WAITS_FOR_POD)
+        await self._set_resize_status(claim, RESIZE_PENDING, "NodeResizePending", WAITS_FOR_POD)
         self.events.normal(claim, "FileSystemResizeRequired", NEEDS_NODE)
-        return Result(note=noted("expanded {name} to {wanted}", name=name, wanted=wanted))
+        return Result(note=noted("expanded {name} to {wanted}", name=name, wanted=requested))
 
-    async def _tell(self, claim: Obj, condition: str, state: str, message: str = "") -> Obj:
+    async def _set_resize_status(self, claim: Obj, condition: str, state: str, message: str = "") -> Obj:
         """How far it is: one of the two conditions, and the state beside the size that was asked for."""
         status = claim["status"]
         other = RESIZING if condition == RESIZE_PENDING else RESIZE_PENDING
-        told = new_condition(condition, "True", timestamp(self.now), message=message)
-        fresh = {
+        entry = new_condition(condition, "True", timestamp(self.now), message=message)
+        updated = {
             **status,
-            "conditions": with_condition(without_condition(status.get("conditions"), other), told),
+            "conditions": with_condition(without_condition(status.get("conditions"), other), entry),
             "allocatedResources": claim["spec"]["resources"]["requests"],
             "allocatedResourceStatuses": {"storage": state},
         }
-        return await self.client.update_status(CLAIMS, {**claim, "status": fresh})
+        return await self.client.update_status(CLAIMS, {**claim, "status": updated})

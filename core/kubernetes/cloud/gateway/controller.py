@@ -59,15 +59,15 @@ class GatewayController(Reconciler):
             await self.client.create(GATEWAY_CLASSES, OWN_CLASS)
             return None
         requests = [
-            update_request(resource, {**obj, "status": wanted}, "status")
-            for resource, obj, wanted in self._statuses(timestamp(self.now))
-            if obj.get("status") != wanted and self._is_served(resource)
+            update_request(resource, {**obj, "status": desired}, "status")
+            for resource, obj, desired in self._statuses(timestamp(self.now))
+            if obj.get("status") != desired and self._is_served(resource)
         ]
         if not requests:
             return None
-        for answer in await self.client.batch(requests):
-            if isinstance(answer, ApiError):
-                raise answer
+        for response in await self.client.batch(requests):
+            if isinstance(response, ApiError):
+                raise response
         return Result(note=noted("updated the status of Gateway API objects"))
 
     def _statuses(self, now: str) -> Iterator[Change]:

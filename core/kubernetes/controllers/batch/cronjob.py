@@ -51,21 +51,21 @@ class CronJobController(Reconciler):
             return None
         jobs: list[Obj] = self.jobs.by_index("controller_uid", cron["metadata"]["uid"])
         status = dict(cron.get("status") or {})
-        self._follow(cron, status, jobs)
+        self._update_active_jobs(cron, status, jobs)
         wait, failure = 0.0, None
         try:
             if not is_deleting(cron):
-                wait = await self._run(cron, status)
+                wait = await self._sync_cron_job(cron, status)
         except ApiError as error:
             failure = error
-        failure = await self._forget(cron, jobs) or failure
+        failure = await self._cleanup_finished_jobs(cron, jobs) or failure
         if status != (cron.get("status") or {}):
             await self.client.update_status("cronjobs.batch", {**cron, "status": status})
         if failure is not None:
             raise failure
         return again(wait) if wait else None
 
-    def _follow(self, cron: Obj, status: dict[str, Any], jobs: list[Obj]) -> None:
+    def _update_active_jobs(self, cron: Obj, status: dict[str, Any], jobs: list[Obj]) -> None:
         """Which of the Jobs that were active still are."""
         by_uid = {job["metadata"]["uid"]: job for job in jobs}
         listed = {reference.get("uid") for reference in status.get("active", ())}
@@ -89,23 +89,23 @@ class CronJobController(Reconciler):
         if ends:
             status["lastSuccessfulTime"] = max(ends)
 
-    async def _run(self, cron: Obj, status: dict[str, Any]) -> float:
+    async def _sync_cron_job(self, cron: Obj, status: dict[str, Any]) -> float:
         """Make the Job of the latest time that has come; the seconds until the next one (0: there is none)."""
         spec = cron["spec"]
-        schedule = self._schedule(cron)
+        schedule = self._parse_schedule(cron)
         if spec.get("suspend") or schedule is None:
             return 0.0
-        earliest = self._earliest(cron)
-        moment = schedule.latest(earliest, self.now)
-        upcoming = schedule.next(earliest if moment is None else moment)
+        earliest = self._earliest_time(cron)
+        scheduled_time = schedule.latest(earliest, self.now)
+        upcoming = schedule.next(earliest if scheduled_time is None else scheduled_time)
         wait = max(0.0, upcoming - self.now) + LATE if upcoming is not None else 0.0
-        if moment is None:
+        if scheduled_time is None:
             return wait
         if missed_times(schedule, earliest, self.now) > MISSED_MAX:
             self.events.warning(cron, "TooManyMissedTimes", TOO_MANY_MISSED)
         deadline = spec.get("startingDeadlineSeconds")
-        if deadline is not None and moment + deadline < self.now:
-            self.events.warning(cron, "MissSchedule", MISSED.format(time=timestamp(moment)))
+        if deadline is not None and scheduled_time + deadline < self.now:
+            self.events.warning(cron, "MissSchedule", MISSED.format(time=timestamp(scheduled_time)))
             return wait
         policy = spec.get("concurrencyPolicy", "Allow")
         if policy == "Forbid" and status.get("active"):
@@ -113,12 +113,12 @@ class CronJobController(Reconciler):
             return wait
         if policy == "Replace":
             for reference in status.get("active", ()):
-                await self._delete(cron, reference["name"])
+                await self._delete_job(cron, reference["name"])
             status.pop("active", None)
-        await self._create(cron, status, moment)
+        await self._create_job(cron, status, scheduled_time)
         return wait
 
-    def _schedule(self, cron: Obj) -> Schedule | None:
+    def _parse_schedule(self, cron: Obj) -> Schedule | None:
         spec = cron["spec"]
         zone = time_zone(spec.get("timeZone") or "")
         if zone is None:
@@ -131,48 +131,48 @@ class CronJobController(Reconciler):
             self.events.warning(cron, "UnparseableSchedule", text)
             return None
 
-    def _earliest(self, cron: Obj) -> float:
+    def _earliest_time(self, cron: Obj) -> float:
         """Times after this one count."""
         last = (cron.get("status") or {}).get("lastScheduleTime")
         earliest = parse_timestamp(last or cron["metadata"]["creationTimestamp"])
         deadline = cron["spec"].get("startingDeadlineSeconds")
         return earliest if deadline is None else max(earliest, self.now - deadline)
 
-    async def _create(self, cron: Obj, status: dict[str, Any], moment: float) -> None:
-        job = job_for(cron, moment)
+    async def _create_job(self, cron: Obj, status: dict[str, Any], scheduled_time: float) -> None:
+        job = job_from_template(cron, scheduled_time)
         try:
-            made = await self.client.create(JOBS, job)
+            created = await self.client.create(JOBS, job)
         except AlreadyExists:
             # The status write after an earlier attempt failed, or another client took the name.
-            made = await self.client.get(JOBS, job["metadata"]["namespace"], job["metadata"]["name"])
-            listed = any(reference.get("uid") == made["metadata"]["uid"] for reference in status.get("active", ()))
-            if listed or by_controller_uid(made) != [cron["metadata"]["uid"]]:
+            created = await self.client.get(JOBS, job["metadata"]["namespace"], job["metadata"]["name"])
+            listed = any(reference.get("uid") == created["metadata"]["uid"] for reference in status.get("active", ()))
+            if listed or by_controller_uid(created) != [cron["metadata"]["uid"]]:
                 return
         except ApiError as error:
             self.events.warning(cron, "FailedCreate", f"Error creating job: {error.message}")
             raise
         else:
-            self.events.normal(cron, "SuccessfulCreate", CREATED.format(name=made["metadata"]["name"]))
-        meta = made["metadata"]
+            self.events.normal(cron, "SuccessfulCreate", CREATED.format(name=created["metadata"]["name"]))
+        meta = created["metadata"]
         reference = {"apiVersion": "batch/v1", "kind": "Job", "name": meta["name"], "namespace": meta["namespace"]}
         reference |= {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
         status["active"] = [*status.get("active", ()), reference]
-        status["lastScheduleTime"] = timestamp(moment)
+        status["lastScheduleTime"] = timestamp(scheduled_time)
 
-    async def _forget(self, cron: Obj, jobs: list[Obj]) -> ApiError | None:
+    async def _cleanup_finished_jobs(self, cron: Obj, jobs: list[Obj]) -> ApiError | None:
         """Delete the oldest finished Jobs beyond the limits. Returns the first error."""
         for kind, limit in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
-            most = cron["spec"].get(limit)
-            ended = sorted((job for job in jobs if is_true(job, kind) and not is_deleting(job)), key=_started)
-            if most is not None:
-                for job in ended[: max(0, len(ended) - most)]:
+            keep = cron["spec"].get(limit)
+            ended = sorted((job for job in jobs if is_true(job, kind) and not is_deleting(job)), key=_by_start_time)
+            if keep is not None:
+                for job in ended[: max(0, len(ended) - keep)]:
                     try:
-                        await self._delete(cron, job["metadata"]["name"])
+                        await self._delete_job(cron, job["metadata"]["name"])
                     except ApiError as error:
                         return error
         return None
 
-    async def _delete(self, cron: Obj, name: str) -> None:
+    async def _delete_job(self, cron: Obj, name: str) -> None:
         try:
             await self.client.delete(JOBS, cron["metadata"]["namespace"], name, propagationPolicy="Background")
         except NotFound:
@@ -192,20 +192,20 @@ def missed_times(schedule: Schedule, after: float, now: float) -> int:
     return int((now - first) // (second - first)) + 1
 
 
-def job_for(cron: Obj, moment: float) -> Obj:
+def job_from_template(cron: Obj, scheduled_time: float) -> Obj:
     """The Job of one time: its name says which, in minutes."""
     template, meta = cron["spec"]["jobTemplate"], cron["metadata"]
-    wishes = template.get("metadata") or {}
+    template_meta = template.get("metadata") or {}
     metadata = {
-        "name": f"{meta['name']}-{int(moment) // 60}",
+        "name": f"{meta['name']}-{int(scheduled_time) // 60}",
         "namespace": meta["namespace"],
-        "annotations": (wishes.get("annotations") or {}) | {SCHEDULED_FOR: timestamp(moment)},
+        "annotations": (template_meta.get("annotations") or {}) | {SCHEDULED_FOR: timestamp(scheduled_time)},
         "ownerReferences": [owner_reference(cron)],
     }
-    if wishes.get("labels"):
-        metadata["labels"] = wishes["labels"]
+    if template_meta.get("labels"):
+        metadata["labels"] = template_meta["labels"]
     return {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": template["spec"]}
 
 
-def _started(job: Obj) -> tuple[str, str]:
+def _by_start_time(job: Obj) -> tuple[str, str]:
     return (job.get("status") or {}).get("startTime", ""), job["metadata"]["name"]

@@ -36,7 +36,9 @@ class TTLAfterFinishedController(Reconciler):
             return again(left)
         meta = job["metadata"]
         options = {"propagationPolicy": "Foreground", "preconditions": {"uid": meta["uid"]}}
-        (answer,) = await self.client.batch([delete_request("jobs.batch", meta["namespace"], meta["name"], **options)])
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-            raise answer
+        (response,) = await self.client.batch(
+            [delete_request("jobs.batch", meta["namespace"], meta["name"], **options)]
+        )
+        if isinstance(response, ApiError) and not isinstance(response, NotFound):
+            raise response
         return Result(note=noted("its TTL has expired"))

@@ -40,16 +40,16 @@ class BootstrapSignerController(Reconciler):
 
     async def reconcile(self, key: str) -> Result | None:
         """Write the signatures anew if any is missing, wrong, or of a token that is over."""
-        found: Obj | None = self.maps.by_key(key)
-        data = (found or {}).get("data") or {}
-        if found is None or FILE not in data:
+        config_map: Obj | None = self.maps.by_key(key)
+        data = (config_map or {}).get("data") or {}
+        if config_map is None or FILE not in data:
             return None
         tokens = [
             token for secret in self.secrets if (token := token_in(secret)) and token.signs and token.is_good(self.now)
         ]
-        wanted = {name: text for name, text in data.items() if not name.startswith(SIGNATURE)}
-        wanted |= {SIGNATURE + token.id: signature(data[FILE], token) for token in tokens}
-        if wanted != data:
-            await self.client.update("configmaps", found | {"data": wanted})
-        ends = [token.expires for token in tokens if token.expires is not None]
-        return again(min(ends) - self.now) if ends else None
+        desired = {name: text for name, text in data.items() if not name.startswith(SIGNATURE)}
+        desired |= {SIGNATURE + token.id: signature(data[FILE], token) for token in tokens}
+        if desired != data:
+            await self.client.update("configmaps", config_map | {"data": desired})
+        expirations = [token.expires for token in tokens if token.expires is not None]
+        return again(min(expirations) - self.now) if expirations else None

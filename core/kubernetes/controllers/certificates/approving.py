@@ -9,8 +9,8 @@ nodes renew their certificates by themselves. Behaves like the real `pkg/control
 from typing import NamedTuple
 
 from core.kubernetes.client import Reconciler, Result
-from core.kubernetes.controllers.certificates.requests import RESOURCE, Asked, asked_in, is_decided, pem_of
-from core.kubernetes.controllers.certificates.signers import kubelet_client
+from core.kubernetes.controllers.certificates.requests import RESOURCE, Subject, is_decided, parse_csr, pem_of
+from core.kubernetes.controllers.certificates.signers import validate_kubelet_client
 from core.lib.kube.conditions import new_condition
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import service_account
@@ -21,15 +21,15 @@ from core.lib.language import noted
 REASON = "AutoApproved"
 
 
-class Recognized(NamedTuple):
+class Recognizer(NamedTuple):
     """What the author must be allowed to create, and what is said when he is."""
 
     subresource: str
     message: str
 
 
-SELF = Recognized("selfnodeclient", "Auto approving self kubelet client certificate after SubjectAccessReview.")
-OTHER = Recognized("nodeclient", "Auto approving kubelet client certificate after SubjectAccessReview.")
+SELF = Recognizer("selfnodeclient", "Auto approving self kubelet client certificate after SubjectAccessReview.")
+OTHER = Recognizer("nodeclient", "Auto approving kubelet client certificate after SubjectAccessReview.")
 
 
 class ApprovingController(Reconciler):
@@ -47,41 +47,41 @@ class ApprovingController(Reconciler):
         request: Obj | None = self.requests.by_key(key)
         if request is None or is_decided(request):
             return None
-        for found in recognized(request):
-            if await self._is_allowed(request["spec"], found):
-                await self._approve(request, found)
+        for recognizer in recognizers_for(request):
+            if await self._authorize(request["spec"], recognizer):
+                await self._approve(request, recognizer)
                 return Result(note=noted("approved a kubelet's certificate request"))
         return None
 
-    async def _is_allowed(self, spec: Obj, found: Recognized) -> bool:
+    async def _authorize(self, spec: Obj, recognizer: Recognizer) -> bool:
         plural, _, group = RESOURCE.partition(".")
-        about = {"group": group, "resource": plural, "verb": "create", "subresource": found.subresource}
-        author = {"user": spec.get("username", ""), "groups": spec.get("groups") or []}
+        attributes = {"group": group, "resource": plural, "verb": "create", "subresource": recognizer.subresource}
+        requester = {"user": spec.get("username", ""), "groups": spec.get("groups") or []}
         review = {
             "apiVersion": "authorization.k8s.io/v1",
             "kind": "SubjectAccessReview",
             "metadata": {},
-            "spec": {**author, "resourceAttributes": about},
+            "spec": {**requester, "resourceAttributes": attributes},
         }
-        answer = await self.client.create("subjectaccessreviews.authorization.k8s.io", review)
-        return bool(answer["status"]["allowed"])
+        response = await self.client.create("subjectaccessreviews.authorization.k8s.io", review)
+        return bool(response["status"]["allowed"])
 
-    async def _approve(self, request: Obj, found: Recognized) -> None:
-        moment = timestamp(self.now)
-        approved = new_condition("Approved", "True", moment, REASON, found.message, lastUpdateTime=moment)
+    async def _approve(self, request: Obj, recognizer: Recognizer) -> None:
+        now = timestamp(self.now)
+        approved = new_condition("Approved", "True", now, REASON, recognizer.message, lastUpdateTime=now)
         status = (request.get("status") or {}) | {"conditions": [approved]}
         await self.client.update(RESOURCE, {**request, "status": status}, "approval")
 
 
-def recognized(request: Obj) -> list[Recognized]:
+def recognizers_for(request: Obj) -> list[Recognizer]:
     """As what it may be approved: nothing for anything but a kubelet's client certificate."""
     spec = request["spec"]
     if spec["signerName"] != KUBELET_CLIENT:
         return []
     try:
-        asked: Asked = asked_in(pem_of(request))
+        subject: Subject = parse_csr(pem_of(request))
     except ValueError:
         return []
-    if kubelet_client(asked, spec["usages"]):
+    if validate_kubelet_client(subject, spec["usages"]):
         return []
-    return [SELF, OTHER] if spec.get("username") == asked.common_name else [OTHER]
+    return [SELF, OTHER] if spec.get("username") == subject.common_name else [OTHER]

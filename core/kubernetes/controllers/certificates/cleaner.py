@@ -28,7 +28,7 @@ class CleanerController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Delete it if it is time; else come back then."""
         request: Obj | None = self.requests.by_key(key)
-        due = ends_at(request) if request else None
+        due = expires_at(request) if request else None
         if due is None:
             return None
         if due > self.now:
@@ -37,10 +37,10 @@ class CleanerController(Reconciler):
         return Result(note=noted("deleted the old request"))
 
 
-def ends_at(request: Obj) -> float | None:
+def expires_at(request: Obj) -> float | None:
     """When it is to go, in virtual seconds; None while it is approved and waits for its signer."""
     if not (request.get("status") or {}).get("conditions"):
         return parse_timestamp(request["metadata"]["creationTimestamp"]) + PENDING
     kinds = ("Approved", "Denied", "Failed") if is_issued(request) else ("Denied", "Failed")
-    said = [found["lastUpdateTime"] for kind in kinds if (found := condition(request, kind))]
-    return min(map(parse_timestamp, said)) + DECIDED if said else None
+    updated = [found["lastUpdateTime"] for kind in kinds if (found := condition(request, kind))]
+    return min(map(parse_timestamp, updated)) + DECIDED if updated else None

@@ -15,7 +15,7 @@ from core.lib.kube.objects import Obj, condition
 RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 
 
-class Asked(NamedTuple):
+class Subject(NamedTuple):
     """What a certificate is to say of its owner. `names`: each kind of subjectAltName that is asked for."""
 
     common_name: str
@@ -24,19 +24,19 @@ class Asked(NamedTuple):
 
 
 @lru_cache(maxsize=256)
-def asked_in(pem: str) -> Asked:
+def parse_csr(pem: str) -> Subject:
     """Of a request in PEM. Raises ValueError."""
-    found = x509.load_pem_x509_csr(pem.encode())
-    subject = found.subject
+    csr = x509.load_pem_x509_csr(pem.encode())
+    subject = csr.subject
     common, groups = (
         tuple(str(part.value) for part in subject.get_attributes_for_oid(kind))
         for kind in (NameOID.COMMON_NAME, NameOID.ORGANIZATION_NAME)
     )
     try:
-        names = found.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+        names = csr.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
         names = x509.SubjectAlternativeName([])
-    return Asked(common[0] if common else "", groups, frozenset(type(name).__name__ for name in names))
+    return Subject(common[0] if common else "", groups, frozenset(type(name).__name__ for name in names))
 
 
 def pem_of(request: Obj) -> str:

@@ -5,7 +5,7 @@ Reference: kubernetes `pkg/controller/certificates/signer/signer.go`, `pkg/apis/
 
 from collections.abc import Callable, Collection
 
-from core.kubernetes.controllers.certificates.requests import Asked
+from core.kubernetes.controllers.certificates.requests import Subject
 from core.lib.kube.requests import NODE, NODES
 from core.lib.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
 
@@ -30,7 +30,7 @@ Verdict = str
 """Why not; empty when there is nothing to object."""
 
 
-def api_client(asked: Asked, usages: Collection[str]) -> Verdict:
+def validate_api_client(subject: Subject, usages: Collection[str]) -> Verdict:
     """Anybody who talks to the API server; who he is, only the approver can judge."""
     for usage in usages:
         if usage not in BASE | {"client auth"}:
@@ -38,35 +38,35 @@ def api_client(asked: Asked, usages: Collection[str]) -> Verdict:
     return "" if "client auth" in usages else NO_CLIENT + "client auth"
 
 
-def kubelet_client(asked: Asked, usages: Collection[str]) -> Verdict:
+def validate_kubelet_client(subject: Subject, usages: Collection[str]) -> Verdict:
     """A kubelet that talks to the API server: its name is all there is."""
-    return _of_node(asked, usages, "client auth", allowed=())
+    return _validate_node(subject, usages, "client auth", allowed=())
 
 
-def kubelet_serving(asked: Asked, usages: Collection[str]) -> Verdict:
+def validate_kubelet_serving(subject: Subject, usages: Collection[str]) -> Verdict:
     """A kubelet that the API server talks to: it has to be found under its addresses."""
-    if asked.organizations == (NODES,) and not asked.names & {"DNSName", "IPAddress"}:
+    if subject.organizations == (NODES,) and not subject.names & {"DNSName", "IPAddress"}:
         return NAMELESS
-    return _of_node(asked, usages, "server auth", allowed=("DNSName", "IPAddress"))
+    return _validate_node(subject, usages, "server auth", allowed=("DNSName", "IPAddress"))
 
 
-def _of_node(asked: Asked, usages: Collection[str], usage: str, allowed: Collection[str]) -> Verdict:
-    if asked.organizations != (NODES,):
+def _validate_node(subject: Subject, usages: Collection[str], usage: str, allowed: Collection[str]) -> Verdict:
+    if subject.organizations != (NODES,):
         return ORGANIZATION
     for kind, text in NOT_ALLOWED.items():
-        if kind in asked.names and kind not in allowed:
+        if kind in subject.names and kind not in allowed:
             return text
-    if not asked.common_name.startswith(NODE):
+    if not subject.common_name.startswith(NODE):
         return COMMON_NAME
-    wanted = BASE | {usage}
-    if set(usages) not in (wanted, wanted - {"key encipherment"}):
-        return USAGES.format(usages=" ".join(sorted(wanted)))
+    required = BASE | {usage}
+    if set(usages) not in (required, required - {"key encipherment"}):
+        return USAGES.format(usages=" ".join(sorted(required)))
     return ""
 
 
-SIGNERS: dict[str, Callable[[Asked, Collection[str]], Verdict]] = {
-    API_CLIENT: api_client,
-    KUBELET_CLIENT: kubelet_client,
-    KUBELET_SERVING: kubelet_serving,
-    LEGACY_SIGNER: lambda asked, usages: "",
+SIGNERS: dict[str, Callable[[Subject, Collection[str]], Verdict]] = {
+    API_CLIENT: validate_api_client,
+    KUBELET_CLIENT: validate_kubelet_client,
+    KUBELET_SERVING: validate_kubelet_serving,
+    LEGACY_SIGNER: lambda subject, usages: "",
 }

@@ -9,7 +9,7 @@ approved it vouches for the name in it: the API server believes the certificate.
 import base64
 
 from core.kubernetes.client import Reconciler, Result
-from core.kubernetes.controllers.certificates.requests import RESOURCE, asked_in, is_issued, pem_of
+from core.kubernetes.controllers.certificates.requests import RESOURCE, is_issued, parse_csr, pem_of
 from core.kubernetes.controllers.certificates.signers import SIGNERS
 from core.kubernetes.controllers.context import ManagerContext
 from core.lib.kube.conditions import new_condition, with_condition
@@ -48,9 +48,9 @@ class SigningController(Reconciler):
         if spec["signerName"] not in SIGNERS:
             return None  # somebody else's
         try:
-            refusal = SIGNERS[spec["signerName"]](asked_in(pem), spec["usages"])
+            refusal = SIGNERS[spec["signerName"]](parse_csr(pem), spec["usages"])
             if refusal:
-                return await self._refuse(request, refusal)
+                return await self._mark_failed(request, refusal)
             certificate = self.authority.sign(pem, spec["usages"], lifetime(spec.get("expirationSeconds")))
         except ValueError as error:
             raise ApiError(UNREADABLE.format(name=key, why=error)) from None
@@ -58,14 +58,14 @@ class SigningController(Reconciler):
         await self.client.update_status(RESOURCE, {**request, "status": request["status"] | issued})
         return Result(note=noted("signed the certificate"))
 
-    async def _refuse(self, request: Obj, why: str) -> Result:
-        moment = timestamp(self.now)
-        failed = new_condition("Failed", "True", moment, REFUSED, why, lastUpdateTime=moment)
+    async def _mark_failed(self, request: Obj, why: str) -> Result:
+        now = timestamp(self.now)
+        failed = new_condition("Failed", "True", now, REFUSED, why, lastUpdateTime=now)
         conditions = with_condition(request["status"]["conditions"], failed)
         await self.client.update_status(RESOURCE, {**request, "status": {"conditions": conditions}})
         return Result(note=why)
 
 
-def lifetime(asked: int | None) -> int:
+def lifetime(requested: int | None) -> int:
     """Seconds for which the certificate is good: as asked, within limits."""
-    return LONGEST if asked is None else max(SHORTEST, min(LONGEST, asked))
+    return LONGEST if requested is None else max(SHORTEST, min(LONGEST, requested))

@@ -39,7 +39,7 @@ class ClusterRoleAggregationController(Reconciler):
         role: Obj | None = self.roles.by_key(key)
         if role is None or not is_aggregated(role):
             return None
-        rules = summed(role, self.roles)
+        rules = aggregated_rules(role, self.roles)
         if rules == (role.get("rules") or []):
             return None
         await self.client.update(RESOURCE, role | {"rules": rules})
@@ -51,7 +51,7 @@ def is_aggregated(role: Obj) -> list[str]:
     return ["yes"] if role.get("aggregationRule") else []
 
 
-def summed(role: Obj, roles: Iterable[Obj]) -> list[Obj]:
+def aggregated_rules(role: Obj, roles: Iterable[Obj]) -> list[Obj]:
     """Every rule of the roles that are selected, selector by selector and by name."""
     others = sorted((other for other in roles if other is not role), key=lambda other: str(other["metadata"]["name"]))
     rules: list[Obj] = []

@@ -47,7 +47,7 @@ MULTIPLE = 'Pod "{namespace}"/"{name}" matches multiple PodDisruptionBudgets.  C
 NOT_DELETED = "Pod was expected by PDB {namespace}/{name} to be deleted but it wasn't"
 
 
-class Uncountable(Exception):
+class UnknownScale(Exception):
     """It cannot be told how many pods there should be; the message says why."""
 
 
@@ -100,12 +100,12 @@ class DisruptionController(Reconciler):
         if not pods:
             self.events.normal(budget, "NoPods", NO_PODS)
         try:
-            expected, desired = self._numbers(budget, [pod for pod in pods if not is_finished(pod)])
-        except Uncountable as error:
+            expected, desired = self._expected_pod_count(budget, [pod for pod in pods if not is_finished(pod)])
+        except UnknownScale as error:
             self.events.warning(budget, "CalculateExpectedPodCountFailed", NOT_COUNTED.format(why=error))
-            await self._write(budget, self._failed(budget, str(error)))
+            await self._update_status(budget, self._fail_safe(budget, str(error)))
             return None
-        disrupted, wait = self._still_disrupted(budget, pods)
+        disrupted, wait = self._disrupted_pods(budget, pods)
         healthy = sum(
             is_ready(pod) and not is_deleting(pod) and pod["metadata"]["name"] not in disrupted for pod in pods
         )
@@ -121,23 +121,23 @@ class DisruptionController(Reconciler):
             status["disruptedPods"] = disrupted
         reason = SUFFICIENT if allowed else INSUFFICIENT
         status["conditions"] = self._condition(budget, status, "True" if allowed else "False", reason)
-        await self._write(budget, status)
+        await self._update_status(budget, status)
         return again(wait) if wait else None
 
-    def _numbers(self, budget: Obj, pods: list[Obj]) -> tuple[int, int]:
+    def _expected_pod_count(self, budget: Obj, pods: list[Obj]) -> tuple[int, int]:
         """How many pods there should be, and how many of them must be healthy. Raises Uncountable."""
         spec = budget["spec"]
-        most = spec.get("maxUnavailable")
-        if most is not None:
-            expected = self._asked_for(budget, pods)
-            return expected, max(expected - scaled(most, expected, up=True), 0)
-        least = spec.get("minAvailable", 1)
-        if isinstance(least, int):
-            return len(pods), least
-        expected = self._asked_for(budget, pods)
-        return expected, scaled(least, expected, up=True)
+        max_unavailable = spec.get("maxUnavailable")
+        if max_unavailable is not None:
+            expected = self._expected_scale(budget, pods)
+            return expected, max(expected - scaled(max_unavailable, expected, up=True), 0)
+        min_available = spec.get("minAvailable", 1)
+        if isinstance(min_available, int):
+            return len(pods), min_available
+        expected = self._expected_scale(budget, pods)
+        return expected, scaled(min_available, expected, up=True)
 
-    def _asked_for(self, budget: Obj, pods: list[Obj]) -> int:
+    def _expected_scale(self, budget: Obj, pods: list[Obj]) -> int:
         """The replicas of all workloads behind `pods` together. Raises Uncountable."""
         replicas: dict[str, int] = {}
         for pod in pods:
@@ -146,8 +146,8 @@ class DisruptionController(Reconciler):
                 continue
             if owner["kind"] not in SCALED:
                 row = find_by_kind(owner["apiVersion"], owner["kind"])
-                raise Uncountable(NO_SCALE.format(kind=row.name if row else owner["kind"]))
-            workload = self._scaled_by(
+                raise UnknownScale(NO_SCALE.format(kind=row.name if row else owner["kind"]))
+            workload = self._scale_target(
                 self.workloads[SCALED[owner["kind"]]].get(pod["metadata"]["namespace"], owner["name"])
             )
             if workload is not None:
@@ -157,7 +157,7 @@ class DisruptionController(Reconciler):
             self.events.warning(budget, "UnmanagedPods", UNMANAGED.format(selector=selector))
         return sum(replicas.values())
 
-    def _scaled_by(self, workload: Obj | None) -> Obj | None:
+    def _scale_target(self, workload: Obj | None) -> Obj | None:
         """What a user scales: a ReplicaSet's Deployment if it has one."""
         owner = controller_of(workload) if workload is not None else None
         if workload is None or owner is None or owner["kind"] != "Deployment":
@@ -165,25 +165,25 @@ class DisruptionController(Reconciler):
         deployment: Obj | None = self.deployments.get(workload["metadata"]["namespace"], owner["name"])
         return deployment or workload
 
-    def _still_disrupted(self, budget: Obj, pods: list[Obj]) -> tuple[dict[str, str], float]:
+    def _disrupted_pods(self, budget: Obj, pods: list[Obj]) -> tuple[dict[str, str], float]:
         """Evictions whose pods are not seen to go yet; and the seconds until the first of them is doubted."""
         meta = budget["metadata"]
-        there = {pod["metadata"]["name"]: pod for pod in pods if not is_deleting(pod)}
-        left: dict[str, str] = {}
+        existing = {pod["metadata"]["name"]: pod for pod in pods if not is_deleting(pod)}
+        disrupted: dict[str, str] = {}
         waits: list[float] = []
-        for name, moment in ((budget.get("status") or {}).get("disruptedPods") or {}).items():
-            if name not in there:
+        for name, evicted_at in ((budget.get("status") or {}).get("disruptedPods") or {}).items():
+            if name not in existing:
                 continue
-            wait = parse_timestamp(moment) + DELETION_TIMEOUT - self.now
+            wait = parse_timestamp(evicted_at) + DELETION_TIMEOUT - self.now
             if wait <= 0:
-                words = {"namespace": meta["namespace"], "name": meta["name"]}
-                self.events.warning(there[name], "NotDeleted", NOT_DELETED.format(**words))
+                fields = {"namespace": meta["namespace"], "name": meta["name"]}
+                self.events.warning(existing[name], "NotDeleted", NOT_DELETED.format(**fields))
                 continue
-            left[name] = moment
+            disrupted[name] = evicted_at
             waits.append(wait)
-        return left, min(waits, default=0.0)
+        return disrupted, min(waits, default=0.0)
 
-    def _failed(self, budget: Obj, why: str) -> dict[str, Any]:
+    def _fail_safe(self, budget: Obj, why: str) -> dict[str, Any]:
         """Nobody may go while nothing can be told."""
         status: dict[str, Any] = {"currentHealthy": 0, "desiredHealthy": 0}
         status |= {"expectedPods": 0, **(budget.get("status") or {}), "disruptionsAllowed": 0}
@@ -195,7 +195,7 @@ class DisruptionController(Reconciler):
         entry = new_condition(ALLOWED, value, timestamp(self.now), reason, **observed)
         return with_condition((budget.get("status") or {}).get("conditions"), entry | {"message": message})
 
-    async def _write(self, budget: Obj, status: dict[str, Any]) -> None:
+    async def _update_status(self, budget: Obj, status: dict[str, Any]) -> None:
         if status != budget.get("status"):
             await self.client.update_status(BUDGETS, {**budget, "status": status})
 

@@ -89,10 +89,10 @@ class GarbageCollector(Reconciler):
         """Wake the dependents of what is gone, and what changed its owners or waits for others to go."""
         obj, meta = event.object, event.object["metadata"]
         if event.type == "DELETED":
-            self._remember(meta.get("uid", ""))
+            self._cache_absent_owner(meta.get("uid", ""))
             for resource, dependent in self._dependents(meta.get("uid", "")):
                 self._enqueue(resource, dependent, event.revision)
-            self._wake_waiting_owners(obj, event.revision)
+            self._enqueue_waiting_owners(obj, event.revision)
             return
         finalizers = meta.get("finalizers")
         if is_deleting(obj) and finalizers and (ORPHAN in finalizers or FOREGROUND in finalizers):
@@ -101,8 +101,8 @@ class GarbageCollector(Reconciler):
         before = event.old["metadata"].get("ownerReferences") if event.old else None
         if references != before or (references and event.old is obj):
             if event.old and before:
-                self._wake_waiting_owners(event.old, event.revision)
-            if references and any(not self._is_there(obj, reference) for reference in references):
+                self._enqueue_waiting_owners(event.old, event.revision)
+            if references and any(not self._is_solid(obj, reference) for reference in references):
                 self._enqueue(event.resource, obj, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
@@ -121,7 +121,7 @@ class GarbageCollector(Reconciler):
             if FOREGROUND in finalizers:
                 return await self._delete_dependents(resource, obj)
             return None
-        owners = await self._owners(obj)
+        owners = await self._classify_references(obj)
         if owners.solid:
             if owners.gone or owners.waiting:
                 await self._set_owners(resource, obj, owners.solid)
@@ -130,10 +130,10 @@ class GarbageCollector(Reconciler):
             return None
         dependents = self._dependents(obj["metadata"]["uid"])
         if owners.waiting and dependents:
-            if any(is_deleting(dependent) and _waits(dependent) for _, dependent in dependents):
+            if any(is_deleting(dependent) and _is_foreground(dependent) for _, dependent in dependents):
                 # Its owner waits for it, and it would wait for what waits already: a circle, as far as can be seen from
                 # here. Somebody has to go first, so it no longer holds its owners up.
-                await self._stop_blocking(resource, obj)
+                await self._unblock_owner_references(resource, obj)
             policy = "Foreground"
         elif ORPHAN in finalizers:
             policy = "Orphan"
@@ -156,17 +156,17 @@ class GarbageCollector(Reconciler):
         owner = self.graph[resource.name].get(namespace, reference["name"])
         return owner if owner is not None and owner["metadata"]["uid"] == reference["uid"] else None
 
-    def _is_there(self, obj: Obj, reference: Obj) -> bool:
+    def _is_solid(self, obj: Obj, reference: Obj) -> bool:
         owner = self._owner(obj, reference)
-        return owner is not None and not (is_deleting(owner) and _waits(owner))
+        return owner is not None and not (is_deleting(owner) and _is_foreground(owner))
 
-    async def _owners(self, obj: Obj) -> Owners:
+    async def _classify_references(self, obj: Obj) -> Owners:
         found = Owners([], [], [])
         for reference in obj["metadata"].get("ownerReferences") or ():
             owner = self._owner(obj, reference)
             if owner is not None:
-                (found.waiting if is_deleting(owner) and _waits(owner) else found.solid).append(reference)
-            elif self._is_unresolvable(obj, reference) or not await self._is_gone(obj, reference):
+                (found.waiting if is_deleting(owner) and _is_foreground(owner) else found.solid).append(reference)
+            elif self._is_unresolvable(obj, reference) or not await self._is_dangling(obj, reference):
                 found.solid.append(reference)
             else:
                 found.gone.append(reference)
@@ -179,7 +179,7 @@ class GarbageCollector(Reconciler):
             return reference["uid"] not in self.gone  # an owner can go together with its definition
         return resource.namespaced and not obj["metadata"].get("namespace")
 
-    async def _is_gone(self, obj: Obj, reference: Obj) -> bool:
+    async def _is_dangling(self, obj: Obj, reference: Obj) -> bool:
         uid = reference["uid"]
         if uid in self.gone:
             return True
@@ -193,15 +193,15 @@ class GarbageCollector(Reconciler):
             return False
         if owner is None and resource.namespaced:
             self._warn_of_namespace(obj, reference, namespace)
-        self._remember(uid)
+        self._cache_absent_owner(uid)
         return True
 
     def _warn_of_namespace(self, obj: Obj, reference: Obj, namespace: str) -> None:
         """An owner of that uid that lives in another namespace is a mistake worth telling."""
         resource = self.kinds.get((reference["apiVersion"], reference["kind"]))
         objects = self.graph[resource.name].objects if resource and resource.name in self.graph else {}
-        namesakes = (other for key, other in objects.items() if key.name == reference["name"])
-        if any(other["metadata"]["uid"] == reference["uid"] for other in namesakes):
+        same_name = (other for key, other in objects.items() if key.name == reference["name"])
+        if any(other["metadata"]["uid"] == reference["uid"] for other in same_name):
             text = WRONG_NAMESPACE.format(
                 kind=f"{reference['apiVersion']}/{reference['kind']}",
                 namespace=namespace,
@@ -211,18 +211,18 @@ class GarbageCollector(Reconciler):
             )
             self.events.warning(obj, "OwnerRefInvalidNamespace", text)
 
-    def _wake_waiting_owners(self, obj: Obj, revision: int) -> None:
+    def _enqueue_waiting_owners(self, obj: Obj, revision: int) -> None:
         for reference in obj["metadata"].get("ownerReferences") or ():
             resource = self.kinds.get((reference["apiVersion"], reference["kind"]))
             owner = self._owner(obj, reference)
-            if resource is not None and owner is not None and is_deleting(owner) and _waits(owner):
+            if resource is not None and owner is not None and is_deleting(owner) and _is_foreground(owner):
                 self._enqueue(resource.name, owner, revision)
 
     def _enqueue(self, resource: str, obj: Obj, revision: int) -> None:
         meta = obj["metadata"]
         self.enqueue(f"{resource} {Key(meta.get('namespace', ''), meta['name'])}", revision)
 
-    def _remember(self, uid: str) -> None:
+    def _cache_absent_owner(self, uid: str) -> None:
         self.gone[uid] = None
         if len(self.gone) > REMEMBERED_MAX:
             del self.gone[next(iter(self.gone))]
@@ -236,9 +236,9 @@ class GarbageCollector(Reconciler):
         for name, dependent in self._dependents(uid):
             others = [entry for entry in dependent["metadata"]["ownerReferences"] if entry["uid"] != uid]
             requests.append(owners_patch(name, dependent, others))
-        for answer in await self.client.batch(requests) if requests else ():
-            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-                raise answer
+        for response in await self.client.batch(requests) if requests else ():
+            if isinstance(response, ApiError) and not isinstance(response, NotFound):
+                raise response
         await self._remove_finalizer(resource, owner, ORPHAN)
         return Result(note=noted("orphaned {count} dependents", count=len(requests)))
 
@@ -246,7 +246,7 @@ class GarbageCollector(Reconciler):
         """Set all dependents going; let the owner go when none is left that blocks it."""
         uid = owner["metadata"]["uid"]
         dependents = self._dependents(uid)
-        blocking = [pair for pair in dependents if _blocks(pair[1], uid)]
+        blocking = [pair for pair in dependents if _blocks_owner(pair[1], uid)]
         if not blocking:
             await self._remove_finalizer(resource, owner, FOREGROUND)
             return Result(note=noted("its dependents have been deleted"))
@@ -257,31 +257,31 @@ class GarbageCollector(Reconciler):
 
     async def _remove_finalizer(self, resource: str, owner: Obj, finalizer: str) -> None:
         meta = owner["metadata"]
-        left = [entry for entry in meta.get("finalizers") or () if entry != finalizer]
-        patch = {"metadata": {"resourceVersion": meta["resourceVersion"], "finalizers": left or None}}
+        remaining = [entry for entry in meta.get("finalizers") or () if entry != finalizer]
+        patch = {"metadata": {"resourceVersion": meta["resourceVersion"], "finalizers": remaining or None}}
         try:
             await self.client.patch(resource, meta.get("namespace", ""), meta["name"], patch)
         except NotFound:
             return
 
-    async def _stop_blocking(self, resource: str, obj: Obj) -> None:
+    async def _unblock_owner_references(self, resource: str, obj: Obj) -> None:
         owners = [entry | {"blockOwnerDeletion": False} for entry in obj["metadata"]["ownerReferences"]]
         if owners != obj["metadata"]["ownerReferences"]:
             await self._set_owners(resource, obj, owners)
 
     async def _set_owners(self, resource: str, obj: Obj, owners: list[Obj]) -> None:
-        (answer,) = await self.client.batch([owners_patch(resource, obj, owners)])
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-            raise answer
+        (response,) = await self.client.batch([owners_patch(resource, obj, owners)])
+        if isinstance(response, ApiError) and not isinstance(response, NotFound):
+            raise response
 
     async def _delete(self, resource: str, obj: Obj, policy: str) -> None:
         meta = obj["metadata"]
         options: dict[str, Any] = {"propagationPolicy": policy, "preconditions": {"uid": meta["uid"]}}
-        (answer,) = await self.client.batch(
+        (response,) = await self.client.batch(
             [delete_request(resource, meta.get("namespace", ""), meta["name"], **options)]
         )
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound | Conflict):
-            raise answer  # a conflict is a namesake with another uid: not ours to delete
+        if isinstance(response, ApiError) and not isinstance(response, NotFound | Conflict):
+            raise response  # a conflict is a namesake with another uid: not ours to delete
 
 
 def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:
@@ -298,10 +298,10 @@ def by_owner_uid(obj: Obj) -> list[str]:
     return [reference["uid"] for reference in obj["metadata"].get("ownerReferences") or ()]
 
 
-def _waits(owner: Obj) -> bool:
+def _is_foreground(owner: Obj) -> bool:
     return FOREGROUND in (owner["metadata"].get("finalizers") or ())
 
 
-def _blocks(dependent: Obj, uid: str) -> bool:
+def _blocks_owner(dependent: Obj, uid: str) -> bool:
     references = dependent["metadata"].get("ownerReferences") or ()
     return any(entry["uid"] == uid and entry.get("blockOwnerDeletion") for entry in references)

@@ -72,9 +72,9 @@ class NamespaceController(Reconciler):
         self.namespaces = self.watch("namespaces", self.on_namespace)
         self.watched: dict[str, Informer] = {}
         self.api_services = self.informers(API_SERVICES)
-        self._contents()
+        self._sync_informers()
 
-    def _contents(self) -> dict[str, Informer]:
+    def _sync_informers(self) -> dict[str, Informer]:
         """The informers of the namespaced resources that the cluster serves now. Events are listed only when needed."""
         names = [
             name
@@ -111,11 +111,13 @@ class NamespaceController(Reconciler):
             self.queue.add_after(key, grace, int(namespace["metadata"]["resourceVersion"]))
             return None
         left = {
-            name: found for name, informer in self._contents().items() if (found := informer.by_index("namespace", key))
+            name: found
+            for name, informer in self._sync_informers().items()
+            if (found := informer.by_index("namespace", key))
         }
         if left.get(PODS):
             left = {PODS: left[PODS]}
-        elif held := await self._sweep_events(key):
+        elif held := await self._delete_events(key):
             left[EVENTS] = held
         self.compare(key, (noted("remaining objects"), sum(map(len, left.values())), 0))
         errors = await self._delete_contents(key, left)
@@ -127,7 +129,7 @@ class NamespaceController(Reconciler):
         if errors:
             raise errors[0]
         if left:
-            wait = self._estimate(namespace, left) / 2 + 1
+            wait = self._estimate_termination(namespace, left) / 2 + 1
             return again(wait, noted_n("one object remains", "{count} objects remain", sum(map(len, left.values()))))
         if undiscovered:
             return again(FINALIZER_ESTIMATE, noted("an APIService is not available"))
@@ -143,7 +145,7 @@ class NamespaceController(Reconciler):
         stale = stale_versions(self.api_services)
         return UNDISCOVERED.format(count=len(stale), why=discovery_error(stale)) if stale else ""
 
-    async def _sweep_events(self, namespace: str) -> list[Obj]:
+    async def _delete_events(self, namespace: str) -> list[Obj]:
         """Delete the Events of a namespace; answers those that stay, which somebody's finalizers hold."""
         events: list[Obj] = (await self.client.list(EVENTS, namespace))["items"]
         if not events:
@@ -158,10 +160,10 @@ class NamespaceController(Reconciler):
             for name, objects in left.items()
             if not all(map(is_deleting, objects))
         ]
-        answers = await self.client.batch(requests) if requests else []
-        return [answer for answer in answers if isinstance(answer, ApiError)]
+        responses = await self.client.batch(requests) if requests else []
+        return [response for response in responses if isinstance(response, ApiError)]
 
-    def _estimate(self, namespace: Obj, left: dict[str, list[Obj]]) -> float:
+    def _estimate_termination(self, namespace: Obj, left: dict[str, list[Obj]]) -> float:
         """Seconds until what is left may be gone; it is only the safety net, since a removal is heard of."""
         graces = [
             float(pod["spec"].get("terminationGracePeriodSeconds") or 0)
@@ -183,7 +185,7 @@ class NamespaceController(Reconciler):
             "NamespaceDeletionDiscoveryFailure": self._discovery_failure(),
             "NamespaceContentRemaining": REMAINING.format(
                 what=", ".join(
-                    f"{_dotted(name)} has {len(found)} resource instances" for name, found in sorted(left.items())
+                    f"{_with_group(name)} has {len(found)} resource instances" for name, found in sorted(left.items())
                 )
             )
             if left
@@ -198,14 +200,14 @@ class NamespaceController(Reconciler):
             else "",
         }
         conditions = (namespace.get("status") or {}).get("conditions") or []
-        for kind, (reason, text, trouble) in CONDITIONS.items():
+        for kind, (reason, text, failure_reason) in CONDITIONS.items():
             message = messages.get(kind, "")
             status = "True" if message else "False"
-            said = (trouble, message) if message else (reason, text)
-            conditions = with_condition(conditions, new_condition(kind, status, timestamp(self.now), *said))
+            details = (failure_reason, message) if message else (reason, text)
+            conditions = with_condition(conditions, new_condition(kind, status, timestamp(self.now), *details))
         return conditions
 
 
-def _dotted(resource: str) -> str:
+def _with_group(resource: str) -> str:
     """As the real message names it: `pods.`, `deployments.apps`."""
     return resource if "." in resource else f"{resource}."

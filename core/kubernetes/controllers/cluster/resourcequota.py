@@ -32,7 +32,7 @@ class ResourceQuotaController(Reconciler):
         self.quotas = self.watch(QUOTAS, self.on_quota, namespace=by_namespace)
         self.contents: dict[str, Informer] = {}
         for name in sorted(COUNTED - {QUOTAS}):
-            self._count(name)
+            self._informer_for(name)
 
     def on_quota(self, event: WatchEvent) -> None:
         """Not when it was this loop that wrote it."""
@@ -55,14 +55,14 @@ class ResourceQuotaController(Reconciler):
         hard: dict[str, str] = quota["spec"].get("hard") or {}
         namespace = quota["metadata"]["namespace"]
         rows = counted_by(hard, discover(self.informers))
-        objects = {row: self._count(row.name).by_index("namespace", namespace) for row in rows}
+        objects = {row: self._informer_for(row.name).by_index("namespace", namespace) for row in rows}
         used = {name: write_like(value, hard[name]) for name, value in sorted(total(quota, objects).items())}
         status = {"hard": dict(hard), "used": used}
         if status != quota.get("status"):
             await self.client.update_status(QUOTAS, {**quota, "status": status})
         return None
 
-    def _count(self, resource: str) -> Informer:
+    def _informer_for(self, resource: str) -> Informer:
         """The informer of a counted resource; of rare ones (`count/…`) it is made when a quota first asks."""
         if resource == QUOTAS:
             informer: Informer = self.quotas

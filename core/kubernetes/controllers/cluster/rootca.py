@@ -62,8 +62,8 @@ class RootCAPublisher(Reconciler):
         annotations = current["metadata"].get("annotations") or {}
         if current.get("data") == data and annotations.get(DESCRIPTION):
             return None
-        mended = clone(current)
-        mended["data"] = data
-        mended["metadata"]["annotations"] = annotations | {DESCRIPTION: DESCRIBED}
-        await self.client.update("configmaps", mended)
+        updated = clone(current)
+        updated["data"] = data
+        updated["metadata"]["annotations"] = annotations | {DESCRIPTION: DESCRIBED}
+        await self.client.update("configmaps", updated)
         return Result(note=noted("published the CA certificate"))

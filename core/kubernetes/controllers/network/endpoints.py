@@ -14,17 +14,17 @@ from typing import Any
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.network.endpointfacts import (
+from core.kubernetes.controllers.network.endpointutil import (
     HEADLESS,
     TRIGGER_TIME,
-    PortOf,
-    concerned,
+    EndpointPort,
     hostname_of,
     is_headless,
     pods_behind,
     ports_of,
     publishes_unready,
     selector_of,
+    services_to_update,
     target_reference,
 )
 from core.lib.kube.errors import NotFound
@@ -53,7 +53,7 @@ class EndpointsController(Reconciler):
 
     def on_pod(self, event: WatchEvent) -> None:
         """Only what an address tells matters: a new label or address, readiness, an end."""
-        for key in concerned(self.services, event):
+        for key in services_to_update(self.services, event):
             self.enqueue(key, event.revision)
 
     def on_endpoints(self, event: WatchEvent) -> None:
@@ -72,7 +72,7 @@ class EndpointsController(Reconciler):
             return None
         if not selector_of(service) or is_deleting(service):
             return None
-        desired, over = subsets(service, self.pods.by_index("namespace", namespace))
+        desired, is_truncated = subsets(service, self.pods.by_index("namespace", namespace))
         labels = labels_of(service) | MANAGED_BY | ({HEADLESS: ""} if is_headless(service) else {})
         if current is not None and (current.get("subsets") or []) == desired and labels_of(current) == labels:
             return None
@@ -80,17 +80,17 @@ class EndpointsController(Reconciler):
         annotations = annotations | {TRIGGER_TIME: timestamp(self.now)}
         annotations.pop(LAST_APPLIED, None)
         annotations.pop(OVER_CAPACITY, None)
-        if over:
+        if is_truncated:
             annotations[OVER_CAPACITY] = "truncated"
         metadata = {"name": name, "namespace": namespace, "labels": labels, "annotations": annotations}
-        fresh: Obj = {"apiVersion": "v1", "kind": "Endpoints", "metadata": metadata}
+        endpoints: Obj = {"apiVersion": "v1", "kind": "Endpoints", "metadata": metadata}
         if desired:
-            fresh["subsets"] = desired
+            endpoints["subsets"] = desired
         if current is None:
-            await self.client.create("endpoints", fresh)
+            await self.client.create("endpoints", endpoints)
         else:
             metadata["resourceVersion"] = current["metadata"]["resourceVersion"]
-            await self.client.update("endpoints", fresh)
+            await self.client.update("endpoints", endpoints)
         return None
 
     async def _delete(self, namespace: str, name: str) -> None:
@@ -100,7 +100,7 @@ class EndpointsController(Reconciler):
 
 def subsets(service: Obj, pods: list[Obj]) -> tuple[list[dict[str, Any]], bool]:
     """The subsets, one for each set of ports that some pods share; and whether addresses had to be left out."""
-    groups: dict[tuple[PortOf, ...], tuple[list[Obj], list[Obj]]] = {}
+    groups: dict[tuple[EndpointPort, ...], tuple[list[Obj], list[Obj]]] = {}
     behind = [pod for pod in pods_behind(service, pods) if publishes_unready(service) or not is_deleting(pod)]
     for pod in behind[:ADDRESSES_MAX]:
         ready, unready = groups.setdefault(ports_of(service, pod), ([], []))
@@ -129,7 +129,7 @@ def _address(service: Obj, pod: Obj) -> dict[str, Any]:
     return address | {"targetRef": target_reference(pod)}
 
 
-def _port(port: PortOf) -> dict[str, Any]:
+def _port(port: EndpointPort) -> dict[str, Any]:
     """Here, unlike in a slice, a port without a name has no `name` at all."""
     entry = port.to_json()
     if not port.name:

@@ -14,17 +14,17 @@ from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.network.endpointfacts import (
+from core.kubernetes.controllers.network.endpointutil import (
     HEADLESS,
     TRIGGER_TIME,
-    PortOf,
-    concerned,
+    EndpointPort,
     hostname_of,
     is_headless,
     pods_behind,
     ports_of,
     publishes_unready,
     selector_of,
+    services_to_update,
     target_reference,
 )
 from core.lib.kube.errors import ApiError, NotFound
@@ -68,7 +68,7 @@ class EndpointSliceController(Reconciler):
 
     def on_pod(self, event: WatchEvent) -> None:
         """Only what an endpoint tells matters: a new label or address, readiness, an end."""
-        for key in concerned(self.services, event):
+        for key in services_to_update(self.services, event):
             self.enqueue(key, event.revision)
 
     def on_slice(self, event: WatchEvent) -> None:
@@ -91,12 +91,12 @@ class EndpointSliceController(Reconciler):
             return None  # a deleted Service's slices are the garbage collector's
         existing = [entry for entry in self.slices.by_index("managed_service", key) if not is_deleting(entry)]
         requests = self._requests(service, existing)
-        for answer in await self.client.batch(requests) if requests else ():
-            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
+        for response in await self.client.batch(requests) if requests else ():
+            if isinstance(response, ApiError) and not isinstance(response, NotFound):
                 meta = service["metadata"]
-                text = FAILED.format(namespace=meta["namespace"], name=meta["name"], why=answer.message)
+                text = FAILED.format(namespace=meta["namespace"], name=meta["name"], why=response.message)
                 self.events.warning(service, "FailedToUpdateEndpointSlices", text)
-                raise answer
+                raise response
         return (
             Result(note=noted_n("wrote {count} EndpointSlice", "wrote {count} EndpointSlices", len(requests)))
             if requests
@@ -105,15 +105,15 @@ class EndpointSliceController(Reconciler):
 
     def _requests(self, service: Obj, existing: list[Obj]) -> list[Request]:
         labels = slice_labels(service)
-        by_ports: dict[tuple[PortOf, ...], list[Endpoint]] = {}
+        by_ports: dict[tuple[EndpointPort, ...], list[Endpoint]] = {}
         for pod in pods_behind(service, self.pods.by_index("namespace", service["metadata"]["namespace"])):
             by_ports.setdefault(ports_of(service, pod), []).append(self._endpoint(service, pod))
-        there = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
-        wanted = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
-        ready, ready_wanted = (sum(each["conditions"].get("ready", True) for each in of) for of in (there, wanted))
-        counted = (noted("endpoints"), len(there), len(wanted)), (noted("ready endpoints"), ready, ready_wanted)
+        current = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
+        desired = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
+        ready, desired_ready = (sum(each["conditions"].get("ready", True) for each in of) for of in (current, desired))
+        counted = (noted("endpoints"), len(current), len(desired)), (noted("ready endpoints"), ready, desired_ready)
         self.compare(str(key_of(service)), *counted)
-        slices: dict[tuple[PortOf, ...], list[Obj]] = {}
+        slices: dict[tuple[EndpointPort, ...], list[Obj]] = {}
         for entry in existing:
             slices.setdefault(ports_in(entry), []).append(entry)
         if not by_ports:
@@ -147,7 +147,7 @@ class EndpointSliceController(Reconciler):
         return requests
 
     def _new_slice(
-        self, service: Obj, labels: dict[str, str], ports: tuple[PortOf, ...], endpoints: list[Endpoint]
+        self, service: Obj, labels: dict[str, str], ports: tuple[EndpointPort, ...], endpoints: list[Endpoint]
     ) -> Obj:
         name = service["metadata"]["name"]
         return {
@@ -187,21 +187,21 @@ class EndpointSliceController(Reconciler):
 
 def plan_slices(existing: list[Obj], desired: list[Endpoint]) -> Plan:
     """Fit `desired` into the slices of one set of ports with as few writes as can be."""
-    left = {endpoint["targetRef"]["uid"]: endpoint for endpoint in desired}
+    unplaced = {endpoint["targetRef"]["uid"]: endpoint for endpoint in desired}
     changed: list[tuple[Obj, list[Endpoint]]] = []
     unchanged: list[Obj] = []
     for entry in existing:
-        there = entry["endpoints"] or []
-        kept = [left.pop(uid) for uid in map(_uid, there) if uid in left]
-        if kept == there and kept:
+        current = entry["endpoints"] or []
+        kept = [unplaced.pop(uid) for uid in map(_uid, current) if uid in unplaced]
+        if kept == current and kept:
             unchanged.append(entry)
         else:
             changed.append((entry, kept))
-    rest = list(left.values())
+    rest = list(unplaced.values())
     for _, endpoints in changed:
-        room = ENDPOINTS_MAX - len(endpoints)
-        endpoints += rest[:room]
-        rest = rest[room:]
+        capacity = ENDPOINTS_MAX - len(endpoints)
+        endpoints += rest[:capacity]
+        rest = rest[capacity:]
     new: list[list[Endpoint]] = []
     while rest:
         fitting = [entry for entry in unchanged if len(entry["endpoints"]) + len(rest) <= ENDPOINTS_MAX]
@@ -221,10 +221,10 @@ def slice_labels(service: Obj) -> dict[str, str]:
     return labels_of(service) | own | ({HEADLESS: ""} if is_headless(service) else {})
 
 
-def ports_in(entry: Obj) -> tuple[PortOf, ...]:
+def ports_in(entry: Obj) -> tuple[EndpointPort, ...]:
     """Of a slice; slices hold endpoints of equal ports only."""
     return tuple(
-        PortOf(port.get("name") or "", port["port"], port.get("protocol") or "TCP", port.get("appProtocol") or "")
+        EndpointPort(port.get("name") or "", port["port"], port.get("protocol") or "TCP", port.get("appProtocol") or "")
         for port in entry.get("ports") or ()
     )
 

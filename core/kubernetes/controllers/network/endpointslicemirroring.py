@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.network.endpointfacts import TRIGGER_TIME, selector_of
+from core.kubernetes.controllers.network.endpointutil import TRIGGER_TIME, selector_of
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.lib.kube.requests import Request, service_account
@@ -28,7 +28,7 @@ TOO_MANY = (
     "TooManyAddressesToMirror",
     "A max of {most} addresses can be mirrored to EndpointSlices per Endpoints subset. {skipped} addresses were skipped",
 )
-MEANT = ("addressType", "endpoints", "ports")
+MIRRORED_FIELDS = ("addressType", "endpoints", "ports")
 
 
 class EndpointSliceMirroringController(Reconciler):
@@ -53,36 +53,36 @@ class EndpointSliceMirroringController(Reconciler):
         """Write the slices that say something else than the Endpoints do."""
         endpoints: Obj | None = self.endpoints.by_key(key)
         service: Obj | None = self.services.by_key(key)
-        wanted: list[Obj] = []
-        if endpoints and service and is_mirrored(endpoints, service):
-            wanted = list(mirrors(endpoints))
-            self._tell_skipped(endpoints)
-        there = [entry for entry in self.slices.by_index("mirrored", key) if not is_deleting(entry)]
-        requests = list(changes(there, wanted))
-        for answer in await self.client.batch(requests) if requests else ():
-            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-                raise answer
+        desired: list[Obj] = []
+        if endpoints and service and should_mirror(endpoints, service):
+            desired = list(desired_slices(endpoints))
+            self._warn_of_skipped_addresses(endpoints)
+        existing = [entry for entry in self.slices.by_index("mirrored", key) if not is_deleting(entry)]
+        requests = list(changes(existing, desired))
+        for response in await self.client.batch(requests) if requests else ():
+            if isinstance(response, ApiError) and not isinstance(response, NotFound):
+                raise response
         return (
-            Result(note=noted_n("mirrored {count} subset", "mirrored {count} subsets", len(wanted)))
+            Result(note=noted_n("mirrored {count} subset", "mirrored {count} subsets", len(desired)))
             if requests
             else None
         )
 
-    def _tell_skipped(self, endpoints: Obj) -> None:
+    def _warn_of_skipped_addresses(self, endpoints: Obj) -> None:
         sizes = [len(_addresses(subset)) for subset in endpoints.get("subsets") or ()]
         if skipped := sum(max(0, size - MIRRORED_MAX) for size in sizes):
             reason, text = TOO_MANY
             self.events.warning(endpoints, reason, text.format(most=MIRRORED_MAX, skipped=skipped))
 
 
-def is_mirrored(endpoints: Obj, service: Obj) -> bool:
+def should_mirror(endpoints: Obj, service: Obj) -> bool:
     """Whether these Endpoints are a person's own word on who stands behind the Service."""
     if labels_of(endpoints).get(SKIP_MIRROR) == "true" or LEADER in annotations_of(endpoints):
         return False
     return not selector_of(service) and not is_deleting(endpoints)
 
 
-def mirrors(endpoints: Obj) -> Iterator[Obj]:
+def desired_slices(endpoints: Obj) -> Iterator[Obj]:
     """The slices that say what the Endpoints say: one a subset and kind of address."""
     meta = endpoints["metadata"]
     annotations = {
@@ -109,17 +109,17 @@ def mirrors(endpoints: Obj) -> Iterator[Obj]:
                 }
 
 
-def changes(there: list[Obj], wanted: list[Obj]) -> Iterator[Request]:
+def changes(existing: list[Obj], desired: list[Obj]) -> Iterator[Request]:
     """The requests that make `wanted` of `there`. A slice keeps its kind of address and its ports for life."""
-    left = {_group(entry): entry for entry in wanted}
-    for entry in there:
-        meta, mirror = entry["metadata"], left.pop(_group(entry), None)
+    unmatched = {_group(entry): entry for entry in desired}
+    for entry in existing:
+        meta, mirror = entry["metadata"], unmatched.pop(_group(entry), None)
         if mirror is None:
             yield delete_request(RESOURCE, meta["namespace"], meta["name"])
-        elif _meaning(entry) != _meaning(mirror):
-            told = {name: mirror["metadata"][name] for name in ("labels", "annotations")}
-            yield update_request(RESOURCE, {**mirror, "metadata": meta | told})
-    for mirror in left.values():
+        elif _mirrored_content(entry) != _mirrored_content(mirror):
+            copied = {name: mirror["metadata"][name] for name in ("labels", "annotations")}
+            yield update_request(RESOURCE, {**mirror, "metadata": meta | copied})
+    for mirror in unmatched.values():
         yield create_request(RESOURCE, mirror)
 
 
@@ -146,5 +146,5 @@ def _group(entry: Obj) -> tuple[str, str]:
     return entry["addressType"], str([sorted(port.items()) for port in entry.get("ports") or ()])
 
 
-def _meaning(entry: Obj) -> list[object]:
-    return [labels_of(entry), annotations_of(entry), *map(entry.get, MEANT)]
+def _mirrored_content(entry: Obj) -> list[object]:
+    return [labels_of(entry), annotations_of(entry), *map(entry.get, MIRRORED_FIELDS)]

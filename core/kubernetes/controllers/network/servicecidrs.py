@@ -44,64 +44,66 @@ class ServiceCIDRsController(Reconciler):
     def on_address(self, event: WatchEvent) -> None:
         """Only while a range waits to go."""
         if event.type == "DELETED":
-            self._look_at_those_that_go(event.revision)
+            self._enqueue_terminating(event.revision)
 
     def on_range(self, event: WatchEvent) -> None:
         """A new range may hold the addresses of one that waits to go."""
         self.enqueue(event.key, event.revision)
-        self._look_at_those_that_go(event.revision)
+        self._enqueue_terminating(event.revision)
 
-    def _look_at_those_that_go(self, cause: int) -> None:
-        for found in self.ranges:
-            if is_deleting(found):
-                self.enqueue(found["metadata"]["name"], cause)
+    def _enqueue_terminating(self, cause: int) -> None:
+        for service_cidr in self.ranges:
+            if is_deleting(service_cidr):
+                self.enqueue(service_cidr["metadata"]["name"], cause)
 
     async def reconcile(self, key: str) -> Result | None:
         """Say that it can be used, or let it go."""
-        found: Obj | None = self.ranges.by_key(key)
-        if found is None:
+        service_cidr: Obj | None = self.ranges.by_key(key)
+        if service_cidr is None:
             return None
-        finalizers = found["metadata"].get("finalizers") or []
-        if not is_deleting(found):
+        finalizers = service_cidr["metadata"].get("finalizers") or []
+        if not is_deleting(service_cidr):
             if FINALIZER not in finalizers:
-                found = await self._set_finalizers(found, [*finalizers, FINALIZER])
-            await self._say(found, READY)
+                service_cidr = await self._set_finalizers(service_cidr, [*finalizers, FINALIZER])
+            await self._set_ready_condition(service_cidr, READY)
             return None
-        if self._is_needed(found):
-            await self._say(found, IN_USE)
+        if self._is_needed(service_cidr):
+            await self._set_ready_condition(service_cidr, IN_USE)
             return None
-        left = parse_timestamp(found["metadata"]["deletionTimestamp"]) + GRACE - self.now
+        left = parse_timestamp(service_cidr["metadata"]["deletionTimestamp"]) + GRACE - self.now
         if left > 0:
             return again(left)
-        await self._set_finalizers(found, [name for name in finalizers if name != FINALIZER])
+        await self._set_finalizers(service_cidr, [name for name in finalizers if name != FINALIZER])
         return Result(note=noted("no Service uses an address in this range"))
 
-    def _is_needed(self, going: Obj) -> bool:
+    def _is_needed(self, terminating: Obj) -> bool:
         """Whether a Service has an address that no other range holds."""
-        others = [network for one in self.ranges if one is not going for network in networks_of(one)]
-        mine = [network for network in networks_of(going) if not _is_within(network, others)]
+        others = [network for one in self.ranges if one is not terminating for network in networks_of(one)]
+        mine = [network for network in networks_of(terminating) if not _is_within(network, others)]
         in_use = [ip_address(entry["metadata"]["name"]) for entry in self.addresses] if mine else ()
         return any(
             any(address in network for network in mine) and not any(address in other for other in others)
             for address in in_use
         )
 
-    async def _set_finalizers(self, found: Obj, finalizers: list[str]) -> Obj:
-        meta = found["metadata"]
+    async def _set_finalizers(self, service_cidr: Obj, finalizers: list[str]) -> Obj:
+        meta = service_cidr["metadata"]
         patch = {"metadata": {"resourceVersion": meta["resourceVersion"], "finalizers": finalizers or None}}
         return await self.client.patch(SERVICE_CIDRS, "", meta["name"], patch)
 
-    async def _say(self, found: Obj, what: tuple[str, str, str]) -> None:
-        status = found.get("status") or {}
-        said = new_condition("Ready", what[0], timestamp(self.now), what[1], what[2]) | {"reason": what[1]}
-        conditions = with_condition(status.get("conditions"), said)
+    async def _set_ready_condition(self, service_cidr: Obj, state: tuple[str, str, str]) -> None:
+        status = service_cidr.get("status") or {}
+        ready = new_condition("Ready", state[0], timestamp(self.now), state[1], state[2]) | {"reason": state[1]}
+        conditions = with_condition(status.get("conditions"), ready)
         if conditions != status.get("conditions"):
-            await self.client.update_status(SERVICE_CIDRS, {**found, "status": status | {"conditions": conditions}})
+            await self.client.update_status(
+                SERVICE_CIDRS, {**service_cidr, "status": status | {"conditions": conditions}}
+            )
 
 
-def networks_of(found: Obj) -> list[Network]:
+def networks_of(service_cidr: Obj) -> list[Network]:
     """The ranges of one ServiceCIDR: at most one of each IP family."""
-    return [ip_network(cidr) for cidr in found["spec"]["cidrs"]]
+    return [ip_network(cidr) for cidr in service_cidr["spec"]["cidrs"]]
 
 
 def _is_within(network: Network, others: Iterable[Network]) -> bool:

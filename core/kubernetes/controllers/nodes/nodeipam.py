@@ -30,47 +30,47 @@ class NodeIPAMController(Reconciler):
 
     def start(self) -> None:
         """Only Nodes without a range matter, and those that leave one behind."""
-        self.promised: set[str] = set()
+        self.reserved: set[str] = set()
         self.lowest = FIRST
-        self.nodes = self.watch("nodes", self.on_node, pod_range=by_range)
+        self.nodes = self.watch("nodes", self.on_node, pod_range=by_pod_cidr)
 
     def on_node(self, event: WatchEvent) -> None:
         """What is given is never taken away while the Node is there."""
         if event.type == "DELETED":
             self.lowest = FIRST
-        elif not by_range(event.object):
+        elif not by_pod_cidr(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
         """Give it the lowest range that nobody has."""
         node: Obj | None = self.nodes.by_key(key)
-        if node is None or by_range(node):
+        if node is None or by_pod_cidr(node):
             return None
-        found = self._free()
-        if not found:
+        cidr = self._next_free_cidr()
+        if not cidr:
             reason, text = NONE_LEFT
             self.events.normal(node, reason, text.format(name=key))
             return again(RETRY, noted("no Pod CIDR is available"))
-        self.promised.add(found)
+        self.reserved.add(cidr)
         try:
-            await self.client.patch("nodes", "", key, {"spec": {"podCIDR": found, "podCIDRs": [found]}})
+            await self.client.patch("nodes", "", key, {"spec": {"podCIDR": cidr, "podCIDRs": [cidr]}})
         finally:
-            self.promised.discard(found)
-        return Result(note=noted("assigned the Pod CIDR {found}", found=found))
+            self.reserved.discard(cidr)
+        return Result(note=noted("assigned the Pod CIDR {found}", found=cidr))
 
-    def _free(self) -> str:
+    def _next_free_cidr(self) -> str:
         for number in chain(range(self.lowest, RANGES), range(FIRST)):
-            found = pod_range(number)
-            if not self.nodes.by_index("pod_range", found) and found not in self.promised:
+            cidr = pod_range(number)
+            if not self.nodes.by_index("pod_range", cidr) and cidr not in self.reserved:
                 self.lowest = number
-                return found
+                return cidr
         return ""
 
 
-def by_range(node: Obj) -> list[str]:
+def by_pod_cidr(node: Obj) -> list[str]:
     """Index function: the Node's range, if it has one."""
-    given = (node.get("spec") or {}).get("podCIDR")
-    return [given] if given else []
+    cidr = (node.get("spec") or {}).get("podCIDR")
+    return [cidr] if cidr else []
 
 
 def pod_range(number: int) -> str:

@@ -47,7 +47,7 @@ EVICTION_RATE = 0.1  # nodes a second in one zone; --node-eviction-rate
 SECONDARY_RATE = 0.01  # --secondary-node-eviction-rate, in a zone that is mostly unhealthy
 UNHEALTHY_SHARE = 0.55  # --unhealthy-zone-threshold
 LARGE_ZONE = 50  # nodes; --large-cluster-size-threshold
-LOOK_AGAIN = 5.0  # seconds; --node-monitor-period
+MONITOR_PERIOD = 5.0  # seconds; --node-monitor-period
 
 PRESSURE = {
     # condition → the NoSchedule taint while it is True
@@ -56,9 +56,9 @@ PRESSURE = {
     "PIDPressure": PID_PRESSURE,
     "NetworkUnavailable": NETWORK_UNAVAILABLE,
 }
-HEARD_OF = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
+KUBELET_CONDITIONS = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
 
-SILENT = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
+STALE = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
 NEVER = ("NodeStatusNeverUpdated", "Kubelet never posted node status.")
 REGISTERED = "Node {name} event: Registered Node {name} in Controller"
 REMOVING = "Node {name} event: Removing Node {name} from Controller"
@@ -89,7 +89,7 @@ class NodeLifecycleController(Reconciler):
 
     def start(self) -> None:
         """Leases tell of life: they are renewed every ten seconds, the Node is written only when it changes."""
-        self.heard: dict[str, float] = {}  # node → virtual time
+        self.last_heartbeat: dict[str, float] = {}  # node → virtual time
         self.zones: dict[str, dict[str, bool]] = {}  # zone → node → whether it is ready
         self.slots: dict[str, float] = {}  # zone → when the next node of it may be tainted NoExecute
         self.all_disrupted = True  # whether no zone has a ready node
@@ -103,18 +103,18 @@ class NodeLifecycleController(Reconciler):
             return
         renewed = event.object["spec"].get("renewTime")
         if event.old is None or event.old["spec"].get("renewTime") != renewed:
-            self.heard[event.key.name] = event.time or self._told(renewed)
+            self.last_heartbeat[event.key.name] = event.time or self._initial_heartbeat(renewed)
 
-    def _told(self, stamp: str | None) -> float:
+    def _initial_heartbeat(self, renew_time: str | None) -> float:
         """When a Lease from the initial list counts as heard: never before this controller manager became the leader."""
-        if not stamp or not self._goes_on:
+        if not renew_time or not self._is_resuming:
             return self.now
         own = self.leases.get(LEADER_NAMESPACE, ControllerManagerLease.lease_name)
-        acquired = (own["spec"].get("acquireTime") if own else None) or stamp
-        return min(self.now, max(parse_timestamp(stamp), parse_timestamp(acquired)))
+        acquired = (own["spec"].get("acquireTime") if own else None) or renew_time
+        return min(self.now, max(parse_timestamp(renew_time), parse_timestamp(acquired)))
 
     @property
-    def _goes_on(self) -> bool:
+    def _is_resuming(self) -> bool:
         """Whether this is no start: another of our processes drives the controller on, and is told what is there."""
         return self.context.is_driven and self.phase is Phase.DECLARING
 
@@ -122,19 +122,19 @@ class NodeLifecycleController(Reconciler):
         """A heartbeat of the old kind counts as well: a status that was written anew."""
         name, node, old = event.key.name, event.object, event.old
         if event.type == "DELETED":
-            self.heard.pop(name, None)
+            self.last_heartbeat.pop(name, None)
             for nodes in self.zones.values():
                 nodes.pop(name, None)
             self._handle_disruption()
             self.events.normal(node, "RemovingNode", REMOVING.format(name=name))
             return
         if event.type == "ADDED":
-            if not self._goes_on:
+            if not self._is_resuming:
                 self.events.normal(node, "RegisteredNode", REGISTERED.format(name=name))
-            if not self._goes_on or name not in self.heard:
-                self.heard[name] = event.time or self.now
+            if not self._is_resuming or name not in self.last_heartbeat:
+                self.last_heartbeat[name] = event.time or self.now
         elif old is not None and _heartbeat(old) != _heartbeat(node):
-            self.heard[name] = event.time or self.now
+            self.last_heartbeat[name] = event.time or self.now
         if old is not None and zone_of(old) != zone_of(node):
             self.zones.get(zone_of(old), {}).pop(name, None)
         ready = readiness(node) == "True"
@@ -149,11 +149,11 @@ class NodeLifecycleController(Reconciler):
         NoExecute taint when that begins, and gets a new grace period when it ends."""
         all_disrupted = not any(any(nodes.values()) for nodes in self.zones.values())
         if all_disrupted != self.all_disrupted and self.phase is Phase.RUNNING:
-            for name in self.heard:
+            for name in self.last_heartbeat:
                 if all_disrupted:
                     self.enqueue(name)
                 else:
-                    self.heard[name] = max(self.heard[name], self.now)
+                    self.last_heartbeat[name] = max(self.last_heartbeat[name], self.now)
         self.all_disrupted = all_disrupted
 
     async def reconcile(self, key: str) -> Result | None:
@@ -162,14 +162,14 @@ class NodeLifecycleController(Reconciler):
         if node is None:
             return None
         grace = GRACE if condition(node, "Ready") else STARTUP_GRACE
-        left = self.heard.setdefault(key, self.now) + grace - self.now
+        left = self.last_heartbeat.setdefault(key, self.now) + grace - self.now
         if left <= 0 and readiness(node) != "Unknown":
-            node = await self.client.update_status("nodes", silenced(node, self.now))
+            node = await self.client.update_status("nodes", with_unknown_conditions(node, self.now))
             self.zones.setdefault(zone_of(node), {})[key] = False
             self._handle_disruption()
-        wait = await self._taint(node)
+        wait = await self._sync_taints(node)
         if readiness(node) in ("False", "Unknown"):
-            await self._mark_pods(node)
+            await self._mark_pods_not_ready(node)
         waits = [wait] if wait else []
         if left > 0:
             waits.append(left)
@@ -177,26 +177,26 @@ class NodeLifecycleController(Reconciler):
 
     # Taints.
 
-    async def _taint(self, node: Obj) -> float:
+    async def _sync_taints(self, node: Obj) -> float:
         """Bring the taints in line with the conditions; seconds until the NoExecute one may be put on, 0: no wait."""
         current: list[Obj] = (node.get("spec") or {}).get("taints") or []
-        wanted = wanted_taints(node)
-        executing = next((taint for taint in wanted if taint.effect == "NoExecute"), None)
+        desired = desired_taints(node)
+        no_execute = next((taint for taint in desired if taint.effect == "NoExecute"), None)
         wait = 0.0
-        if executing is not None:
+        if no_execute is not None:
             if self.all_disrupted:
-                wanted.remove(executing)
-                wait = LOOK_AGAIN
-            elif not any((entry["key"], entry["effect"]) == executing for entry in current):
-                wait = self._take_slot(zone_of(node))
+                desired.remove(no_execute)
+                wait = MONITOR_PERIOD
+            elif not any((entry["key"], entry["effect"]) == no_execute for entry in current):
+                wait = self._rate_limit(zone_of(node))
                 if wait:
-                    wanted.remove(executing)
-        kept = [entry for entry in current if not is_managed(entry) or Taint(entry["key"], entry["effect"]) in wanted]
-        there = {Taint(entry["key"], entry["effect"]) for entry in kept}
+                    desired.remove(no_execute)
+        kept = [entry for entry in current if not is_managed(entry) or Taint(entry["key"], entry["effect"]) in desired]
+        existing = {Taint(entry["key"], entry["effect"]) for entry in kept}
         added = [
             {"key": taint.key, "effect": taint.effect, "timeAdded": timestamp(self.now)}
-            for taint in wanted
-            if taint not in there
+            for taint in desired
+            if taint not in existing
         ]
         if kept != current or added:
             patch = {
@@ -206,12 +206,12 @@ class NodeLifecycleController(Reconciler):
             await self.client.patch("nodes", "", node["metadata"]["name"], patch)
         return wait
 
-    def _take_slot(self, zone: str) -> float:
+    def _rate_limit(self, zone: str) -> float:
         """Take the zone's next turn if it has come (0), or tell how long it is until then."""
         nodes = self.zones.get(zone, {})
         rate = eviction_rate(zone_state(nodes), len(nodes))
         if not rate:
-            return LOOK_AGAIN
+            return MONITOR_PERIOD
         free_at = self.slots.get(zone, 0.0)
         if self.now < free_at:
             return free_at - self.now
@@ -220,7 +220,7 @@ class NodeLifecycleController(Reconciler):
 
     # Pods.
 
-    async def _mark_pods(self, node: Obj) -> None:
+    async def _mark_pods_not_ready(self, node: Obj) -> None:
         """Pods that were ready when the node was last well are not ready now; the kubelet cannot say so itself."""
         found = condition(node, "Ready")
         assert found is not None
@@ -234,11 +234,11 @@ class NodeLifecycleController(Reconciler):
                 continue  # said by the kubelet since: it lives, though the node is not well
             marked.append(pod)
             requests.append(update_request("pods", _unready(pod, self.now), "status"))
-        for pod, answer in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
-            if isinstance(answer, NotFound | Conflict):
+        for pod, response in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
+            if isinstance(response, NotFound | Conflict):
                 continue
-            if isinstance(answer, ApiError):
-                raise answer
+            if isinstance(response, ApiError):
+                raise response
             self.events.warning(pod, "NodeNotReady", POD_NOT_READY)
 
 
@@ -250,10 +250,10 @@ def zone_of(node: Obj) -> str:
 def zone_state(nodes: dict[str, bool]) -> ZoneState:
     """`nodes`: whether each is ready. When most are silent, the network is a likelier cause than they are."""
     ready = sum(nodes.values())
-    silent = len(nodes) - ready
-    if silent and not ready:
+    not_ready = len(nodes) - ready
+    if not_ready and not ready:
         return ZoneState.FULL
-    if silent > 2 and silent / len(nodes) >= UNHEALTHY_SHARE:
+    if not_ready > 2 and not_ready / len(nodes) >= UNHEALTHY_SHARE:
         return ZoneState.PARTIAL
     return ZoneState.NORMAL
 
@@ -265,18 +265,18 @@ def eviction_rate(state: ZoneState, size: int) -> float:
     return EVICTION_RATE
 
 
-def wanted_taints(node: Obj) -> list[Taint]:
+def desired_taints(node: Obj) -> list[Taint]:
     """The taints that a node's conditions and its spec ask for."""
-    wanted = []
+    desired = []
     by_readiness = {"False": NOT_READY, "Unknown": UNREACHABLE}.get(readiness(node))
     if by_readiness:
-        wanted += [Taint(by_readiness, "NoSchedule"), Taint(by_readiness, "NoExecute")]
+        desired += [Taint(by_readiness, "NoSchedule"), Taint(by_readiness, "NoExecute")]
     for kind, key in PRESSURE.items():
         if is_true(node, kind):
-            wanted.append(Taint(key, "NoSchedule"))
+            desired.append(Taint(key, "NoSchedule"))
     if (node.get("spec") or {}).get("unschedulable"):
-        wanted.append(Taint(UNSCHEDULABLE, "NoSchedule"))
-    return wanted
+        desired.append(Taint(UNSCHEDULABLE, "NoSchedule"))
+    return desired
 
 
 def is_managed(taint: Obj) -> bool:
@@ -286,14 +286,14 @@ def is_managed(taint: Obj) -> bool:
     return taint["effect"] == "NoSchedule" and (taint["key"] == UNSCHEDULABLE or taint["key"] in PRESSURE.values())
 
 
-def silenced(node: Obj, now: float) -> Obj:
+def with_unknown_conditions(node: Obj, now: float) -> Obj:
     """The node with every condition that its kubelet answers for Unknown."""
     status = node.get("status") or {}
     conditions = status.get("conditions")
-    for kind in HEARD_OF:
+    for kind in KUBELET_CONDITIONS:
         old = condition(node, kind) or {"lastHeartbeatTime": node["metadata"]["creationTimestamp"]}
         if old.get("status") != "Unknown":
-            entry = new_condition(kind, "Unknown", timestamp(now), *(SILENT if "status" in old else NEVER))
+            entry = new_condition(kind, "Unknown", timestamp(now), *(STALE if "status" in old else NEVER))
             conditions = with_condition(conditions, old | entry)
     return {**node, "status": status | {"conditions": conditions}}
 

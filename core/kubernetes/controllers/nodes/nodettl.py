@@ -18,7 +18,7 @@ from core.lib.kube.requests import PatchType, service_account
 ANNOTATION = "node.alpha.kubernetes.io/ttl"
 
 
-class Step(NamedTuple):
+class TTLBoundary(NamedTuple):
     """The TTL of a cluster with at least `fewest` nodes, once it has come here, and at most `most`."""
 
     fewest: int
@@ -27,11 +27,11 @@ class Step(NamedTuple):
 
 
 STEPS = (
-    Step(0, 100, 0),
-    Step(90, 500, 15),
-    Step(450, 1000, 30),
-    Step(900, 2000, 60),
-    Step(1800, 2**31, 300),
+    TTLBoundary(0, 100, 0),
+    TTLBoundary(90, 500, 15),
+    TTLBoundary(450, 1000, 30),
+    TTLBoundary(900, 2000, 60),
+    TTLBoundary(1800, 2**31, 300),
 )
 
 

@@ -69,15 +69,15 @@ class TaintEvictionController(Reconciler):
         if pod is None or is_deleting(pod) or is_finished(pod):
             return None
         node = self.nodes.get("", node_of(pod)) if node_of(pod) else None
-        stays = stay_seconds(pod, no_execute(node) if node else [], self.now)
-        if stays is None:
+        remaining = seconds_until_eviction(pod, no_execute(node) if node else [], self.now)
+        if remaining is None:
             if key in self.waiting:
                 self.waiting.discard(key)
                 self.events.normal(pod, "TaintManagerEviction", CANCELLED.format(key=key))
             return None
-        if stays > 0:
+        if remaining > 0:
             self.waiting.add(key)
-            return again(stays)
+            return again(remaining)
         self.waiting.discard(key)
         self.events.normal(pod, "TaintManagerEviction", EVICTING.format(key=key))
         await self._evict(pod)
@@ -92,9 +92,9 @@ class TaintEvictionController(Reconciler):
                 await self.client.update_status("pods", {**pod, "status": pod["status"] | {"conditions": conditions}})
         except NotFound:
             return
-        (answer,) = await self.client.batch([pod_deletion(pod)])
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-            raise answer
+        (response,) = await self.client.batch([pod_deletion(pod)])
+        if isinstance(response, ApiError) and not isinstance(response, NotFound):
+            raise response
 
 
 def no_execute(node: Obj) -> list[Obj]:
@@ -104,24 +104,24 @@ def no_execute(node: Obj) -> list[Obj]:
     return [taint | {"timeAdded": added[name]} if (name := taint_name(taint)) in added else taint for taint in taints]
 
 
-def stay_seconds(pod: Obj, taints: list[Obj], now: float) -> float | None:
+def seconds_until_eviction(pod: Obj, taints: list[Obj], now: float) -> float | None:
     """Seconds the pod may stay on a node with these NoExecute taints; None: for ever.
 
     As in Kubernetes, only the first toleration that matches a taint counts.
     """
     tolerations = pod["spec"].get("tolerations") or ()
-    ends: list[float] = []
+    deadlines: list[float] = []
     for taint in taints:
         toleration = next((entry for entry in tolerations if tolerates(entry, taint)), None)
         if toleration is None:
             return 0.0
         if (seconds := toleration.get("tolerationSeconds")) is not None:
-            ends.append(_since(pod, taint) + max(0, seconds))
-    return max(0.0, min(ends) - now) if ends else None
+            deadlines.append(_toleration_start(pod, taint) + max(0, seconds))
+    return max(0.0, min(deadlines) - now) if deadlines else None
 
 
-def _since(pod: Obj, taint: Obj) -> float:
+def _toleration_start(pod: Obj, taint: Obj) -> float:
     """When the pod's time on the tainted node began: when the taint was put on, or when the pod came."""
     scheduled = condition(pod, "PodScheduled")
-    came = (scheduled or {}).get("lastTransitionTime") or pod["metadata"]["creationTimestamp"]
-    return max(parse_timestamp(came), parse_timestamp(taint.get("timeAdded") or came))
+    scheduled_at = (scheduled or {}).get("lastTransitionTime") or pod["metadata"]["creationTimestamp"]
+    return max(parse_timestamp(scheduled_at), parse_timestamp(taint.get("timeAdded") or scheduled_at))

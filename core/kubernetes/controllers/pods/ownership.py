@@ -17,7 +17,7 @@ from core.lib.kube.requests import PatchType, Request
 Matches = Callable[[Mapping[str, str]], bool]
 
 
-class Claim(NamedTuple):
+class ClaimResult(NamedTuple):
     """What is owned now, what there is to adopt and what to release."""
 
     kept: list[Obj]
@@ -30,10 +30,10 @@ class Claim(NamedTuple):
         return not self.adopt and not self.release
 
 
-def claim(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: Sequence[Obj]) -> Claim:
+def claim_objects(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: Sequence[Obj]) -> ClaimResult:
     """Sort `owned` (controlled by `owner`) and `orphans` (controlled by nobody) by whether the selector matches."""
     if is_deleting(owner):
-        return Claim([child for child in owned if matches(labels_of(child))], [], [])
+        return ClaimResult([child for child in owned if matches(labels_of(child))], [], [])
     kept: list[Obj] = []
     release: list[Obj] = []
     for child in owned:
@@ -42,27 +42,29 @@ def claim(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: Sequence[
         elif not is_deleting(child):
             release.append(child)
     adopt = [child for child in orphans if not is_deleting(child) and matches(labels_of(child))]
-    return Claim(kept, adopt, release)
+    return ClaimResult(kept, adopt, release)
 
 
-async def settle(client: Client, resource: str, owner: Obj, found: Claim, finalizer: str = "") -> None:
+async def adopt_and_release(
+    client: Client, resource: str, owner: Obj, claimed: ClaimResult, finalizer: str = ""
+) -> None:
     """Write what `found` asks for, and add `finalizer` to each adopted object.
 
     Raises the first error; an object that is gone needs nothing.
     """
     requests = []
-    for child in found.adopt:
-        request = _set_owners(resource, child, [*_others(child, owner), owner_reference(owner)])
+    for child in claimed.adopt:
+        request = _set_owners(resource, child, [*_other_owners(child, owner), owner_reference(owner)])
         if finalizer and finalizer not in finalizers_of(child):
             request.body["metadata"]["finalizers"] = [*finalizers_of(child), finalizer]
         requests.append(request)
-    requests += [_set_owners(resource, child, _others(child, owner)) for child in found.release]
-    for answer in await client.batch(requests):
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-            raise answer
+    requests += [_set_owners(resource, child, _other_owners(child, owner)) for child in claimed.release]
+    for response in await client.batch(requests):
+        if isinstance(response, ApiError) and not isinstance(response, NotFound):
+            raise response
 
 
-def _others(child: Obj, owner: Obj) -> list[Obj]:
+def _other_owners(child: Obj, owner: Obj) -> list[Obj]:
     references = child["metadata"].get("ownerReferences") or ()
     return [entry for entry in references if entry["uid"] != owner["metadata"]["uid"]]
 

@@ -31,14 +31,14 @@ async def create_pods(controller: Reconciler, owner: Obj, pods: Sequence[Obj]) -
     error, size = None, 1
     while error is None and len(created) < len(pods):
         batch = pods[len(created) : len(created) + size]
-        for answer in await controller.client.batch([create_request("pods", pod) for pod in batch]):
-            if not isinstance(answer, ApiError):
-                created.append(answer)
-                controller.events.normal(owner, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))
+        for response in await controller.client.batch([create_request("pods", pod) for pod in batch]):
+            if not isinstance(response, ApiError):
+                created.append(response)
+                controller.events.normal(owner, "SuccessfulCreate", CREATED.format(name=response["metadata"]["name"]))
                 continue
-            error = error or answer
-            if not answer.has_cause(NAMESPACE_TERMINATING):
-                controller.events.warning(owner, "FailedCreate", NOT_CREATED.format(why=answer.message))
+            error = error or response
+            if not response.has_cause(NAMESPACE_TERMINATING):
+                controller.events.warning(owner, "FailedCreate", NOT_CREATED.format(why=response.message))
         size *= 2
     return Outcome(created, error)
 
@@ -47,13 +47,13 @@ async def delete_pods(controller: Reconciler, owner: Obj, pods: Sequence[Obj]) -
     """Delete pods in one batch. A pod that is already gone counts as deleted."""
     deleted: list[Obj] = []
     error = None
-    answers = await controller.client.batch([pod_deletion(pod) for pod in pods]) if pods else ()
-    for pod, answer in zip(pods, answers, strict=True):
-        if not isinstance(answer, ApiError):
+    responses = await controller.client.batch([pod_deletion(pod) for pod in pods]) if pods else ()
+    for pod, response in zip(pods, responses, strict=True):
+        if not isinstance(response, ApiError):
             controller.events.normal(owner, "SuccessfulDelete", DELETED.format(name=pod["metadata"]["name"]))
-        elif not isinstance(answer, NotFound):
-            error = error or answer
-            controller.events.warning(owner, "FailedDelete", NOT_DELETED.format(why=answer.message))
+        elif not isinstance(response, NotFound):
+            error = error or response
+            controller.events.warning(owner, "FailedDelete", NOT_DELETED.format(why=response.message))
             continue
         deleted.append(pod)
     return Outcome(deleted, error)

@@ -50,28 +50,28 @@ class PodGCController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Delete ended pods beyond the limit, and those that no kubelet will ever end."""
         pods: list[Obj] = list(self.pods)
-        doomed = {id(pod): pod for pod in [*self._surplus(pods), *self._orphaned(pods), *self._abandoned(pods)]}
-        for pod in doomed.values():
-            await self._remove(pod)
+        garbage = {id(pod): pod for pod in [*self._excess(pods), *self._orphaned(pods), *self._stuck(pods)]}
+        for pod in garbage.values():
+            await self._mark_failed_and_delete(pod)
         self.runs = bool(pods)
-        did = noted_n("removed one Pod", "removed {count} Pods", len(doomed)) if doomed else ""
-        return again(PERIOD, did) if pods else None
+        note = noted_n("removed one Pod", "removed {count} Pods", len(garbage)) if garbage else ""
+        return again(PERIOD, note) if pods else None
 
-    def _surplus(self, pods: list[Obj]) -> list[Obj]:
-        ended = [pod for pod in pods if is_finished(pod)]
-        if len(ended) <= ENDED_MAX:
+    def _excess(self, pods: list[Obj]) -> list[Obj]:
+        terminated = [pod for pod in pods if is_finished(pod)]
+        if len(terminated) <= ENDED_MAX:
             return []
-        ended.sort(key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
-        return ended[: len(ended) - ENDED_MAX]
+        terminated.sort(key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
+        return terminated[: len(terminated) - ENDED_MAX]
 
     def _orphaned(self, pods: list[Obj]) -> list[Obj]:
         """Pods of nodes that have been gone for a while: a node may only be registering anew."""
-        homeless = [pod for pod in pods if node_of(pod) and self.nodes.get("", node_of(pod)) is None]
-        names = dict.fromkeys(map(node_of, homeless))
+        orphans = [pod for pod in pods if node_of(pod) and self.nodes.get("", node_of(pod)) is None]
+        names = dict.fromkeys(map(node_of, orphans))
         self.missing = {name: self.missing.get(name, self.now) for name in names}
-        return [pod for pod in homeless if self.now - self.missing[node_of(pod)] >= QUARANTINE]
+        return [pod for pod in orphans if self.now - self.missing[node_of(pod)] >= QUARANTINE]
 
-    def _abandoned(self, pods: list[Obj]) -> list[Obj]:
+    def _stuck(self, pods: list[Obj]) -> list[Obj]:
         """Pods being deleted that no kubelet will ever finish."""
         found = []
         for pod in pods:
@@ -82,13 +82,13 @@ class PodGCController(Reconciler):
                 found.append(pod)
         return found
 
-    async def _remove(self, pod: Obj) -> None:
+    async def _mark_failed_and_delete(self, pod: Obj) -> None:
         """Mark a pod that had not ended as failed, so that a Job counts it, and remove it."""
         request = pod_deletion(pod, gracePeriodSeconds=0)
         requests = [request] if is_finished(pod) else [update_request("pods", self._failed(pod), "status"), request]
-        answer = (await self.client.batch(requests))[-1]
-        if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-            raise answer
+        response = (await self.client.batch(requests))[-1]
+        if isinstance(response, ApiError) and not isinstance(response, NotFound):
+            raise response
 
     def _failed(self, pod: Obj) -> Obj:
         status = (pod.get("status") or {}) | {"phase": "Failed"}

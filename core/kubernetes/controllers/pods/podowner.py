@@ -6,7 +6,7 @@ from typing import ClassVar
 from core.kubernetes.client import Reconciler
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import Claim, Matches, by_orphan_namespace, claim
+from core.kubernetes.controllers.pods.ownership import ClaimResult, Matches, by_orphan_namespace, claim_objects
 from core.lib.kube.objects import Obj, controller_of, labels_of
 from core.lib.kube.selectors import object_selector
 
@@ -48,10 +48,10 @@ class PodOwner(Reconciler):
         """Whether an orphan that matches the selector qualifies."""
         return True
 
-    def claimed(self, owner: Obj) -> Claim:
+    def claim_pods(self, owner: Obj) -> ClaimResult:
         """The pods it owns, those it should adopt and those it should release."""
         meta = owner["metadata"]
-        return claim(
+        return claim_objects(
             owner,
             self.selector(owner),
             self.pods.by_index("controller_uid", meta["uid"]),

@@ -16,7 +16,7 @@ from math import inf
 
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.volumes.holding import held_for
+from core.kubernetes.controllers.volumes.forcedetach import seconds_until_detach
 from core.lib.kube.errors import AlreadyExists, NotFound
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_finished, node_of
@@ -54,12 +54,12 @@ def volume_of(attachment: Obj) -> str:
     return str(attachment["spec"]["source"].get("persistentVolumeName") or "")
 
 
-def node_named(attachment: Obj) -> str:
+def node_name_of(attachment: Obj) -> str:
     """The node it is for."""
     return str(attachment["spec"]["nodeName"])
 
 
-def own(attachments: list[Obj]) -> list[Obj]:
+def managed(attachments: list[Obj]) -> list[Obj]:
     """The attachments that this controller created. It leaves alone those that a client created under another name."""
     return [each for each in attachments if OWN_NAME.fullmatch(each["metadata"]["name"])]
 
@@ -72,7 +72,7 @@ class AttachDetachController(Reconciler):
 
     def start(self) -> None:
         """Everything leads to the volumes concerned."""
-        self.unwanted: dict[str, float] = {}  # attachment → since when no pod wants it
+        self.detach_requested: dict[str, float] = {}  # attachment → since when no pod wants it
         self.refused: set[tuple[str, str]] = set()  # volume and node that were told to wait for another node
         self.drivers, self.volumes = self.informers(CSI_DRIVERS), self.informers(VOLUMES)
         self.claims = self.watch(CLAIMS, self.on_claim)
@@ -81,7 +81,7 @@ class AttachDetachController(Reconciler):
             ATTACHMENTS,
             self.on_attachment,
             volume=lambda attachment: [volume_of(attachment)],
-            node=lambda attachment: [node_named(attachment)],
+            node=lambda attachment: [node_name_of(attachment)],
         )
         self.nodes = self.watch("nodes", self.on_node)
 
@@ -100,7 +100,7 @@ class AttachDetachController(Reconciler):
     def on_attachment(self, event: WatchEvent) -> None:
         """The volume is there, or free for another node; the node's status says so."""
         self.enqueue(volume_of(event.object), event.revision)
-        self.enqueue(NODE + node_named(event.object), event.revision)
+        self.enqueue(NODE + node_name_of(event.object), event.revision)
 
     def on_node(self, event: WatchEvent) -> None:
         """What it has mounted, whether it is heard and its taints decide on what is attached there, if anything is."""
@@ -111,25 +111,25 @@ class AttachDetachController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Detach where nobody needs the volume, then attach where somebody does."""
         if key.startswith(NODE):
-            return await self._report(key.removeprefix(NODE))
+            return await self._update_node_status(key.removeprefix(NODE))
         volume = self.volumes.get("", key)
-        users = self._users(volume) if volume is not None else {}
-        there = {node_named(each): each for each in own(self.attachments.by_index("volume", key))}
-        waits = [await self._detach(each, volume) for node, each in there.items() if node not in users]
-        is_taken = bool(there)
+        users = self._pods_by_node(volume) if volume is not None else {}
+        existing = {node_name_of(each): each for each in managed(self.attachments.by_index("volume", key))}
+        waits = [await self._detach(each, volume) for node, each in existing.items() if node not in users]
+        is_taken = bool(existing)
         for node, pods in users.items():
             assert volume is not None
-            if node in there:
-                waits.append(self._watch_over(there[node], volume, pods))
+            if node in existing:
+                waits.append(self._verify_attached(existing[node], volume, pods))
             elif is_taken and not MANY_NODES & set(volume["spec"].get("accessModes") or ()):
-                self._refuse(volume, node, pods)
+                self._report_multi_attach_error(volume, node, pods)
             else:
                 await self._attach(volume, node)
                 is_taken = True
         due = [wait for wait in waits if wait]
         return again(min(due)) if due else None
 
-    def _users(self, volume: Obj) -> dict[str, list[Obj]]:
+    def _pods_by_node(self, volume: Obj) -> dict[str, list[Obj]]:
         """By node, the pods there that need the volume attached."""
         claim = self.claims.by_key(claimed_by(volume))
         if claim is None or claim["spec"].get("volumeName") != volume["metadata"]["name"]:
@@ -162,18 +162,18 @@ class AttachDetachController(Reconciler):
         name = attachment["metadata"]["name"]
         if is_deleting(attachment):
             return None
-        since = self.unwanted.setdefault(name, self.now)
-        held = held_for(volume, self.nodes.get("", node_named(attachment)), self.now - since)
+        since = self.detach_requested.setdefault(name, self.now)
+        held = seconds_until_detach(volume, self.nodes.get("", node_name_of(attachment)), self.now - since)
         if held:
             return held if held < inf else None
-        del self.unwanted[name]
+        del self.detach_requested[name]
         with suppress(NotFound):
             await self.client.delete(ATTACHMENTS, "", name)
         return None
 
-    def _watch_over(self, attachment: Obj, volume: Obj, pods: list[Obj]) -> float | None:
+    def _verify_attached(self, attachment: Obj, volume: Obj, pods: list[Obj]) -> float | None:
         """Say what keeps a volume that is wanted from being attached; the seconds until it is time to look again."""
-        self.unwanted.pop(attachment["metadata"]["name"], None)
+        self.detach_requested.pop(attachment["metadata"]["name"], None)
         status = attachment.get("status") or {}
         if status.get("attached") or is_deleting(attachment):
             return None
@@ -189,37 +189,42 @@ class AttachDetachController(Reconciler):
             )
         return ATTACH_WAIT
 
-    def _refuse(self, volume: Obj, node: str, pods: list[Obj]) -> None:
+    def _report_multi_attach_error(self, volume: Obj, node: str, pods: list[Obj]) -> None:
         """Another node has it: say so once, and to whom it belongs."""
         name = volume["metadata"]["name"]
         if (name, node) in self.refused:
             return
         self.refused.add((name, node))
         others = [
-            pod["metadata"]["name"] for other, found in self._users(volume).items() if other != node for pod in found
+            pod["metadata"]["name"]
+            for other, found in self._pods_by_node(volume).items()
+            if other != node
+            for pod in found
         ]
         why = USED_BY.format(pods=", ".join(others)) if others else EXCLUSIVE
         for pod in pods:
             self.events.warning(pod, "FailedAttachVolume", MULTI_ATTACH.format(volume=name, why=why))
 
-    async def _report(self, name: str) -> Result | None:
+    async def _update_node_status(self, name: str) -> Result | None:
         """Write into the Node's status what is attached to it: before that its kubelet mounts nothing."""
         node: Obj | None = self.nodes.get("", name)
         if node is None:
             return None
         volumes = {
             unique_name(volume): volume
-            for attachment in own(self.attachments.by_index("node", name))
+            for attachment in managed(self.attachments.by_index("node", name))
             if (attachment.get("status") or {}).get("attached") and not is_deleting(attachment)
             if (volume := self.volumes.get("", volume_of(attachment))) is not None and driver_of(volume)
         }
         known = attached_to(node)
         if sorted(volumes) == known:
             return None
-        told = [{"name": each, "devicePath": ""} for each in sorted(volumes)]
-        await self.client.patch("nodes", "", name, {"status": {"volumesAttached": told or None}}, subresource="status")
-        for fresh in sorted(volumes.keys() - set(known)):
-            text = ATTACHED.format(volume=volumes[fresh]["metadata"]["name"])
-            for pod in self._users(volumes[fresh]).get(name, ()):
+        entries = [{"name": each, "devicePath": ""} for each in sorted(volumes)]
+        await self.client.patch(
+            "nodes", "", name, {"status": {"volumesAttached": entries or None}}, subresource="status"
+        )
+        for added in sorted(volumes.keys() - set(known)):
+            text = ATTACHED.format(volume=volumes[added]["metadata"]["name"])
+            for pod in self._pods_by_node(volumes[added]).get(name, ()):
                 self.events.normal(pod, "SuccessfulAttachVolume", text)
         return Result(note=noted("{count} attached to {name}", count=len(volumes), name=name))

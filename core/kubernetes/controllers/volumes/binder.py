@@ -85,7 +85,7 @@ class PersistentVolumeController(Reconciler):
         """What is new on one side may be what somebody waits for on the other."""
         self.claims = self.watch(CLAIMS, self.on_claim, unbound=by_binding)
         self.volumes = self.watch(VOLUMES, self.on_volume)
-        self.classes = self.watch(CLASSES, self.on_supply)
+        self.classes = self.watch(CLASSES, self.enqueue_unbound_claims)
         self.pods = self.watch("pods", self.on_pod, claims=by_claim)
 
     def on_claim(self, event: WatchEvent) -> None:
@@ -100,9 +100,9 @@ class PersistentVolumeController(Reconciler):
         if claim := claimed_by(event.object):
             self.enqueue(claim, event.revision)
         else:
-            self.on_supply(event)
+            self.enqueue_unbound_claims(event)
 
-    def on_supply(self, event: WatchEvent) -> None:
+    def enqueue_unbound_claims(self, event: WatchEvent) -> None:
         """Another volume or class: every claim that waits may have something to wait for."""
         for claim in self.claims.by_index(UNBOUND, UNBOUND):
             self.enqueue(key_of(claim), event.revision)
@@ -117,35 +117,36 @@ class PersistentVolumeController(Reconciler):
         """Bind, or say why not."""
         if "/" not in key:
             volume: Obj | None = self.volumes.get("", key)
-            return await self._settle_volume(volume) if volume is not None else None
+            return await self._sync_volume(volume) if volume is not None else None
         claim: Obj | None = self.claims.by_key(key)
         if claim is None:
             return None
         if BIND_COMPLETED in annotations_of(claim):
-            return await self._keep(claim)
+            return await self._sync_bound_claim(claim)
         if is_deleting(claim):
             return None
-        return await (self._take_named(claim) if claim["spec"].get("volumeName") else self._find(claim))
+        sync = self._sync_prebound_claim if claim["spec"].get("volumeName") else self._sync_unbound_claim
+        return await sync(claim)
 
     # Claims.
 
-    async def _find(self, claim: Obj) -> Result | None:
+    async def _sync_unbound_claim(self, claim: Obj) -> Result | None:
         """Any volume that does, or a new one."""
         if names_no_class(claim) and (default := default_class(self.classes)):
             await self.client.update(CLAIMS, {**claim, "spec": {**claim["spec"], "storageClassName": default}})
             return Result(note=noted("StorageClass {name}", name=default))  # it came after the claim
         name = class_of(claim)
-        found = self.classes.get("", name) if name else None
-        waits = found is not None and found.get("volumeBindingMode") == WAITS_FOR_CONSUMER
+        storage_class = self.classes.get("", name) if name else None
+        delays_binding = storage_class is not None and storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
         is_placed = SELECTED_NODE in annotations_of(claim)
-        volume = best_match(self.volumes, claim, reserved_only=waits)
+        volume = best_match(self.volumes, claim, reserved_only=delays_binding)
         if volume is not None:
             await bind(self.client, volume, claim)
             return Result(note=noted("bound to {name}", name=volume["metadata"]["name"]))
-        if waits and not is_placed:
-            self.events.normal(claim, *self._consumers(claim))
-        elif found is not None:
-            await self._order(claim, found["provisioner"])
+        if delays_binding and not is_placed:
+            self.events.normal(claim, *self._delayed_binding_event(claim))
+        elif storage_class is not None:
+            await self._provision_claim(claim, storage_class["provisioner"])
         elif name:
             self.events.warning(claim, "ProvisioningFailed", UNKNOWN_CLASS.format(name=name))
         else:
@@ -153,7 +154,7 @@ class PersistentVolumeController(Reconciler):
         await set_claim_phase(self.client, claim, PENDING)
         return None
 
-    def _consumers(self, claim: Obj) -> tuple[str, str]:
+    def _delayed_binding_event(self, claim: Obj) -> tuple[str, str]:
         """Reason and message: a pod that has no node yet, or that there is none."""
         pods = self.pods.by_index("claims", str(key_of(claim)))
         names = [pod["metadata"]["name"] for pod in pods if not node_of(pod)]
@@ -163,15 +164,15 @@ class PersistentVolumeController(Reconciler):
             pods=",".join(names)
         )
 
-    async def _order(self, claim: Obj, provisioner: str) -> None:
+    async def _provision_claim(self, claim: Obj, provisioner: str) -> None:
         """Ask the provisioner, which reads its name off the claim."""
-        wanted = dict.fromkeys(PROVISIONERS, provisioner)
-        if not wanted.items() <= annotations_of(claim).items():
+        desired = dict.fromkeys(PROVISIONERS, provisioner)
+        if not desired.items() <= annotations_of(claim).items():
             meta = claim["metadata"]
-            await self.client.patch(CLAIMS, meta["namespace"], meta["name"], {"metadata": {"annotations": wanted}})
+            await self.client.patch(CLAIMS, meta["namespace"], meta["name"], {"metadata": {"annotations": desired}})
         self.events.normal(claim, "ExternalProvisioning", EXTERNAL.format(provisioner=provisioner))
 
-    async def _take_named(self, claim: Obj) -> Result | None:
+    async def _sync_prebound_claim(self, claim: Obj) -> Result | None:
         """The claim names its volume: that one or none."""
         name = claim["spec"]["volumeName"]
         volume = self.volumes.get("", name)
@@ -187,7 +188,7 @@ class PersistentVolumeController(Reconciler):
         await set_claim_phase(self.client, claim, PENDING)
         return None
 
-    async def _keep(self, claim: Obj) -> Result | None:
+    async def _sync_bound_claim(self, claim: Obj) -> Result | None:
         """A bound claim keeps its volume, or has lost it for ever: there is nothing else that has its data."""
         name = claim["spec"].get("volumeName")
         volume = self.volumes.get("", name) if name else None
@@ -203,7 +204,7 @@ class PersistentVolumeController(Reconciler):
 
     # Volumes.
 
-    async def _settle_volume(self, volume: Obj) -> Result | None:
+    async def _sync_volume(self, volume: Obj) -> Result | None:
         """The phase that follows from the claim it names, if that is there."""
         reference = volume["spec"].get("claimRef")
         if not reference or not reference.get("uid"):
@@ -211,15 +212,15 @@ class PersistentVolumeController(Reconciler):
             return None
         claim = self.claims.by_key(claimed_by(volume))
         if claim is None or claim["metadata"]["uid"] != reference["uid"]:
-            return await self._reclaim(volume)
-        has = claim["spec"].get("volumeName")
-        if has == volume["metadata"]["name"]:
+            return await self._reclaim_volume(volume)
+        bound_to = claim["spec"].get("volumeName")
+        if bound_to == volume["metadata"]["name"]:
             await set_volume_phase(self.client, volume, BOUND)
-        elif has:
+        elif bound_to:
             await unbind(self.client, volume)
         return None
 
-    async def _reclaim(self, volume: Obj) -> Result | None:
+    async def _reclaim_volume(self, volume: Obj) -> Result | None:
         """Its claim is gone: keep the data for a person to look at, or get rid of it."""
         if (volume.get("status") or {}).get("phase") not in (RELEASED, FAILED):
             volume = await set_volume_phase(self.client, volume, RELEASED)

@@ -15,7 +15,7 @@ PENDING, LOST = "Pending", "Lost"
 
 async def bind(client: Client, volume: Obj, claim: Obj) -> None:
     """Let each name the other, and say so in both phases: the volume first, which others may want. Raises ApiError."""
-    volume = await _point_at(client, volume, claim)
+    volume = await _bind_volume_to_claim(client, volume, claim)
     volume = await set_volume_phase(client, volume, BOUND)
     name = volume["metadata"]["name"]
     if not is_bound(claim):
@@ -29,7 +29,7 @@ async def bind(client: Client, volume: Obj, claim: Obj) -> None:
         await client.update_status(CLAIMS, {**claim, "status": {**status, "phase": BOUND, **got}})
 
 
-async def _point_at(client: Client, volume: Obj, claim: Obj) -> Obj:
+async def _bind_volume_to_claim(client: Client, volume: Obj, claim: Obj) -> Obj:
     """`claimRef` with the claim's uid: from now on a namesake is another claim."""
     known, meta = volume["spec"].get("claimRef"), claim["metadata"]
     if known and known.get("uid") == meta["uid"]:
@@ -75,5 +75,5 @@ async def unbind(client: Client, volume: Obj) -> None:
 
 def _changed(obj: Obj, annotations: dict[str, str], **spec: Any) -> Obj:
     """A copy with these annotations and fields of the spec; None takes a field away."""
-    fresh = {name: value for name, value in {**obj["spec"], **spec}.items() if value is not None}
-    return {**obj, "metadata": {**obj["metadata"], "annotations": annotations}, "spec": fresh}
+    updated = {name: value for name, value in {**obj["spec"], **spec}.items() if value is not None}
+    return {**obj, "metadata": {**obj["metadata"], "annotations": annotations}, "spec": updated}

@@ -29,12 +29,12 @@ class Protection(Reconciler):
         if is_deleting(obj):
             if not has or self.is_used(obj):
                 return None
-            wanted = [name for name in finalizers if name != self.finalizer]
+            desired = [name for name in finalizers if name != self.finalizer]
         elif has:
             return None
         else:
-            wanted = [*finalizers, self.finalizer]
-        await self.client.update(self.resource, {**obj, "metadata": {**obj["metadata"], "finalizers": wanted}})
+            desired = [*finalizers, self.finalizer]
+        await self.client.update(self.resource, {**obj, "metadata": {**obj["metadata"], "finalizers": desired}})
         return Result(
             note=noted("removed the protection finalizer") if has else noted("added the protection finalizer")
         )

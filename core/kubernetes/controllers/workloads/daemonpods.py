@@ -61,22 +61,22 @@ class Plan:
     ended: list[Obj] = field(default_factory=list)
 
 
-def place(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> list[Placement]:
+def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> list[Placement]:
     """Every node with its pods; pods whose node is gone come last, under its name, and may not stay."""
     by_node: dict[str, list[Obj]] = {}
     for pod in sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"])):
-        by_node.setdefault(node_of(pod), []).append(pod)
+        by_node.setdefault(target_node_name(pod), []).append(pod)
     spec = owner["spec"]["template"]["spec"]
-    tolerations = [*(spec.get("tolerations") or ()), *own_tolerations(spec)]
+    tolerations = [*(spec.get("tolerations") or ()), *daemon_tolerations(spec)]
     placements = []
     for node in sorted(nodes, key=lambda node: str(node["metadata"]["name"])):
         name = node["metadata"]["name"]
-        should_run, may_stay = verdict(spec, tolerations, node)
+        should_run, may_stay = node_should_run_daemon_pod(spec, tolerations, node)
         placements.append(Placement(name, should_run, may_stay, by_node.pop(name, [])))
     return placements + [Placement(name, False, False, gone) for name, gone in by_node.items()]
 
 
-def verdict(spec: Obj, tolerations: list[Obj], node: Obj) -> tuple[bool, bool]:
+def node_should_run_daemon_pod(spec: Obj, tolerations: list[Obj], node: Obj) -> tuple[bool, bool]:
     """Whether a pod should run on the node, and whether one that does may stay."""
     if spec.get("nodeName", node["metadata"]["name"]) != node["metadata"]["name"] or not is_wanted_node(spec, node):
         return False, False
@@ -89,20 +89,20 @@ def verdict(spec: Obj, tolerations: list[Obj], node: Obj) -> tuple[bool, bool]:
 def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsAvailable) -> Plan:
     """The next step towards one pod of the current template on every node that should have one."""
     result = Plan()
-    surge, unavailable = budgets(owner, sum(each.should_run for each in placements))
+    surge, unavailable = rolling_update_limits(owner, sum(each.should_run for each in placements))
     for each in placements:
-        going_or_ended = [pod for pod in each.pods if is_deleting(pod) or is_finished(pod)]
-        running = [pod for pod in each.pods if pod not in going_or_ended]
+        inactive = [pod for pod in each.pods if is_deleting(pod) or is_finished(pod)]
+        running = [pod for pod in each.pods if pod not in inactive]
         if not each.may_stay:
             result.delete += [pod for pod in each.pods if not is_deleting(pod)]
             continue
-        result.ended += [pod for pod in going_or_ended if not is_deleting(pod)]
+        result.ended += [pod for pod in inactive if not is_deleting(pod)]
         if each.should_run and not each.pods:
             result.create.append(each.node)
-        fresh = [pod for pod in running if hash_of(pod) == digest]
+        new = [pod for pod in running if hash_of(pod) == digest]
         old = [pod for pod in running if hash_of(pod) != digest]
-        if surge and fresh and old:
-            result.delete += fresh[1:] + (old if is_available(fresh[0]) else old[1:])
+        if surge and new and old:
+            result.delete += new[1:] + (old if is_available(new[0]) else old[1:])
         else:
             result.delete += running[1:]
     if (owner["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate":
@@ -110,7 +110,7 @@ def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsA
     return result
 
 
-def budgets(owner: Obj, desired: int) -> tuple[int, int]:
+def rolling_update_limits(owner: Obj, desired: int) -> tuple[int, int]:
     """maxSurge and maxUnavailable in pods, both rounded up; one of them is at least 1."""
     rolling = (owner["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}
     surge = scaled(rolling.get("maxSurge", 0), desired, up=True)
@@ -136,32 +136,32 @@ def _replace(
 
 def _surge(result: Plan, placements: list[Placement], digest: str, is_available: IsAvailable, surge: int) -> None:
     """Create new pods beside old ones: at once beside one that is not available, else as many as `surge` allows."""
-    begun, candidates = 0, []
+    surging, candidates = 0, []
     for each in placements:
         if not each.should_run or not each.pods or all(map(is_finished, each.pods)):
             continue
-        fresh = [pod for pod in each.pods if hash_of(pod) == digest]
-        if fresh:
-            begun += len(each.pods) > len(fresh)
+        new = [pod for pod in each.pods if hash_of(pod) == digest]
+        if new:
+            surging += len(each.pods) > len(new)
         elif any(map(is_available, each.pods)):
             candidates.append(each.node)
         else:
             result.create.append(each.node)
-            begun += 1
-    result.create += candidates[: max(0, surge - begun)]
+            surging += 1
+    result.create += candidates[: max(0, surge - surging)]
 
 
 def pod_for(owner: Obj, node: str, digest: str) -> Obj:
     """The pod that the template describes, made for one node."""
     template, meta = owner["spec"]["template"], owner["metadata"]
-    wishes, spec = template.get("metadata") or {}, clone(template["spec"])
+    template_meta, spec = template.get("metadata") or {}, clone(template["spec"])
     affinity = spec.setdefault("affinity", {}).setdefault("nodeAffinity", {})
     # The template's own terms were asked when the node was chosen; the name says more.
     fields = [{"key": "metadata.name", "operator": "In", "values": [node]}]
     affinity[REQUIRED] = {"nodeSelectorTerms": [{"matchFields": fields}]}
     tolerations = spec.setdefault("tolerations", [])
-    tolerations += [each for each in own_tolerations(spec) if each not in tolerations]
-    metadata = {name: wishes[name] for name in ("annotations", "finalizers") if wishes.get(name)}
+    tolerations += [each for each in daemon_tolerations(spec) if each not in tolerations]
+    metadata = {name: template_meta[name] for name in ("annotations", "finalizers") if template_meta.get(name)}
     metadata |= {
         "generateName": f"{meta['name']}-",
         "namespace": meta["namespace"],
@@ -171,13 +171,13 @@ def pod_for(owner: Obj, node: str, digest: str) -> Obj:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
 
 
-def own_tolerations(spec: Obj) -> list[Obj]:
+def daemon_tolerations(spec: Obj) -> list[Obj]:
     """What every daemon pod tolerates."""
     rows = (*TOLERATED, OF_HOST_NETWORK) if spec.get("hostNetwork") else TOLERATED
     return [{"key": key, "operator": "Exists", "effect": effect} for key, effect in rows]
 
 
-def node_of(pod: Obj) -> str:
+def target_node_name(pod: Obj) -> str:
     """The node a pod runs on or was made for."""
     spec = pod["spec"]
     if spec.get("nodeName"):

@@ -12,7 +12,7 @@ from typing import Any
 from core.kubernetes.client import Context, Result, again
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import by_orphan_namespace, settle
+from core.kubernetes.controllers.pods.ownership import adopt_and_release, by_orphan_namespace
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.pods.podstate import available_in
@@ -55,7 +55,7 @@ class DaemonSetController(PodOwner):
 
     def on_node(self, event: WatchEvent) -> None:
         """A node that came, went, or was labelled or tainted is every DaemonSet's business; a heartbeat is nobody's."""
-        if event.type == "MODIFIED" and event.old is not None and _marks(event.old) == _marks(event.object):
+        if event.type == "MODIFIED" and event.old is not None and _constraints(event.old) == _constraints(event.object):
             return
         for key in self.sets.objects:
             self.enqueue(key, event.revision)
@@ -64,31 +64,31 @@ class DaemonSetController(PodOwner):
         """Match nodes with pods, then write and delete what that leaves over."""
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
-            self.backoff = {known: pause for known, pause in self.backoff.items() if known[0] != key}
+            self.backoff = {known: delay for known, delay in self.backoff.items() if known[0] != key}
             return None
-        found = self.claimed(owner)
-        if not found.is_settled:
-            await settle(self.client, "pods", owner, found)
+        claimed = self.claim_pods(owner)
+        if not claimed.is_settled:
+            await adopt_and_release(self.client, "pods", owner, claimed)
             return None  # the pods wake this loop again
         if is_deleting(owner):
             return None
-        owned = history.claimed(self.revisions, owner)
+        owned = history.claim_revisions(self.revisions, owner)
         if not owned.is_settled:
-            await settle(self.client, history.RESOURCE, owner, owned)
+            await adopt_and_release(self.client, history.RESOURCE, owner, owned)
             return None  # the revisions wake this loop again
         revisions = owned.kept
         collisions = (owner.get("status") or {}).get("collisionCount", 0)
         revision, collisions = await history.ensure_revision(self.client, owner, revisions, collisions)
         digest = history.hash_of(revision)
-        placements = daemonpods.place(owner, self.nodes, found.kept)
-        wanted = [bool(placement.pods) for placement in placements if placement.should_run]
-        self.compare(key, (noted("nodes that run its Pod"), sum(wanted), len(wanted)))
+        placements = daemonpods.placements_for(owner, self.nodes, claimed.kept)
+        has_pod = [bool(placement.pods) for placement in placements if placement.should_run]
+        self.compare(key, (noted("nodes that run its Pod"), sum(has_pod), len(has_pod)))
         plan = daemonpods.plan(owner, placements, digest, self._availability(owner))
-        wait, error = await self._carry_out(key, owner, plan, digest)
-        live = {digest, *map(history.hash_of, found.kept)}
+        wait, error = await self._sync_nodes(key, owner, plan, digest)
+        live = {digest, *map(history.hash_of, claimed.kept)}
         named = {each["metadata"]["name"] for each in revisions if history.hash_of(each) in live}
-        await history.forget_history(self.client, owner, revisions, named)
-        status, until_available = self._status(owner, placements, digest, collisions)
+        await history.truncate_history(self.client, owner, revisions, named)
+        status, until_available = self._calculate_status(owner, placements, digest, collisions)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
         if error is not None:
@@ -96,44 +96,44 @@ class DaemonSetController(PodOwner):
         waits = [each for each in (wait, until_available) if each]
         return again(min(waits)) if waits else None
 
-    async def _carry_out(self, key: str, owner: Obj, plan: Plan, digest: str) -> tuple[float, ApiError | None]:
+    async def _sync_nodes(self, key: str, owner: Obj, plan: Plan, digest: str) -> tuple[float, ApiError | None]:
         """Delete and create the planned pods. Returns the seconds until a node's back-off ends, and the first error."""
-        waits = [self._pause(key, owner, pod) for pod in plan.ended]
+        waits = [self._check_backoff(key, owner, pod) for pod in plan.ended]
         ended = [pod for pod, wait in zip(plan.ended, waits, strict=True) if not wait]
         deleted = await delete_pods(self, owner, [*ended, *plan.delete][:BURST])
         pods = [daemonpods.pod_for(owner, node, digest) for node in plan.create[:BURST]]
         created = await create_pods(self, owner, pods)
         return min((wait for wait in waits if wait), default=0.0), deleted.error or created.error
 
-    def _pause(self, key: str, owner: Obj, pod: Obj) -> float:
+    def _check_backoff(self, key: str, owner: Obj, pod: Obj) -> float:
         """Seconds until a pod that ended may be replaced; 0: now, and then the next one waits twice as long."""
-        node, meta = daemonpods.node_of(pod), pod["metadata"]
-        pause, until = self.backoff.get((key, node), (0.0, 0.0))
+        node, meta = daemonpods.target_node_name(pod), pod["metadata"]
+        delay, until = self.backoff.get((key, node), (0.0, 0.0))
         if until > self.now:
             return until - self.now
-        pause = BACKOFF if self.now - until > 2 * BACKOFF_MAX else min(pause * 2 or BACKOFF, BACKOFF_MAX)
-        self.backoff[key, node] = pause, self.now + pause
-        words = {"namespace": meta["namespace"], "name": meta["name"], "node": node}
+        delay = BACKOFF if self.now - until > 2 * BACKOFF_MAX else min(delay * 2 or BACKOFF, BACKOFF_MAX)
+        self.backoff[key, node] = delay, self.now + delay
+        fields = {"namespace": meta["namespace"], "name": meta["name"], "node": node}
         if phase_of(pod) == "Failed":
-            self.events.warning(owner, "FailedDaemonPod", FAILED_POD.format(**words))
+            self.events.warning(owner, "FailedDaemonPod", FAILED_POD.format(**fields))
         else:
-            self.events.normal(owner, "SucceededDaemonPod", SUCCEEDED_POD.format(**words))
+            self.events.normal(owner, "SucceededDaemonPod", SUCCEEDED_POD.format(**fields))
         return 0.0
 
     def _availability(self, owner: Obj) -> daemonpods.IsAvailable:
         seconds = owner["spec"].get("minReadySeconds") or 0
         return lambda pod: available_in(pod, seconds, self.now) == 0 and not is_deleting(pod)
 
-    def _status(
+    def _calculate_status(
         self, owner: Obj, placements: list[Placement], digest: str, collisions: int
     ) -> tuple[dict[str, Any], float]:
         """The status, and the seconds until another pod becomes available (0: none waits)."""
         seconds = owner["spec"].get("minReadySeconds") or 0
-        desired = current = misplaced = ready = available = updated = 0
+        desired = current = misscheduled = ready = available = updated = 0
         waits: list[float] = []
         for placement in placements:
             if not placement.should_run:
-                misplaced += bool(placement.pods)
+                misscheduled += bool(placement.pods)
                 continue
             desired += 1
             if not placement.pods:
@@ -148,7 +148,7 @@ class DaemonSetController(PodOwner):
                 waits.append(wait)
         status: dict[str, Any] = {
             "currentNumberScheduled": current,
-            "numberMisscheduled": misplaced,
+            "numberMisscheduled": misscheduled,
             "desiredNumberScheduled": desired,
             "numberReady": ready,
             "observedGeneration": owner["metadata"].get("generation", 0),
@@ -162,6 +162,6 @@ class DaemonSetController(PodOwner):
         return status | {name: number for name, number in numbers.items() if number}, min(waits, default=0.0)
 
 
-def _marks(node: Obj) -> tuple[Any, Any]:
+def _constraints(node: Obj) -> tuple[Any, Any]:
     """What of a node decides on its daemon pods."""
     return labels_of(node), node["spec"].get("taints")

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from core.kubernetes.client import Client, Informer
 from core.kubernetes.client.calls import delete_request
-from core.kubernetes.controllers.pods.ownership import Claim, claim
+from core.kubernetes.controllers.pods.ownership import ClaimResult, claim_objects
 from core.lib.kube.errors import AlreadyExists
 from core.lib.kube.names import template_hash
 from core.lib.kube.numbers import following, saturated
@@ -23,22 +23,22 @@ STATEFUL_SET_HASH_LABEL = "controller.kubernetes.io/hash"
 LIMIT = 10  # revisions kept if the owner does not say
 
 
-class Found(NamedTuple):
+class UpdateRevision(NamedTuple):
     """The revision of the owner's current template, and how many hashes collided on the way to it."""
 
     revision: Obj
     collisions: int
 
 
-def claimed(revisions: Informer, owner: Obj) -> Claim:
+def claim_revisions(revisions: Informer, owner: Obj) -> ClaimResult:
     """The revisions that the owner controls, and those that it has to adopt or release."""
     meta = owner["metadata"]
     owned = revisions.by_index("controller_uid", meta["uid"])
     orphans = revisions.by_index("orphan_namespace", meta["namespace"])
-    return claim(owner, object_selector(owner["spec"]["selector"]), owned, orphans)
+    return claim_objects(owner, object_selector(owner["spec"]["selector"]), owned, orphans)
 
 
-async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> Found:
+async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> UpdateRevision:
     """The revision that says what the owner's template is now, written down if it was not."""
     revisions = sorted(known, key=number_of)
     data = {"spec": {"template": {**owner["spec"]["template"], "$patch": "replace"}}}
@@ -46,21 +46,21 @@ async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], coll
     same = next((each for each in reversed(revisions) if _has_data(each, data)), None)
     if same is not None:
         if number_of(same) == last:
-            return Found(same, collisions)
-        return Found(await client.update(RESOURCE, {**same, "revision": saturated(last + 1)}), collisions)
+            return UpdateRevision(same, collisions)
+        return UpdateRevision(await client.update(RESOURCE, {**same, "revision": saturated(last + 1)}), collisions)
     while True:
-        revision = _revision(owner, data, saturated(last + 1), collisions)
+        revision = _new_revision(owner, data, saturated(last + 1), collisions)
         try:
-            return Found(await client.create(RESOURCE, revision), collisions)
+            return UpdateRevision(await client.create(RESOURCE, revision), collisions)
         except AlreadyExists:
             meta = revision["metadata"]
             taken = await client.get(RESOURCE, meta["namespace"], meta["name"])
             if taken.get("data") == data:
-                return Found(taken, collisions)
+                return UpdateRevision(taken, collisions)
             collisions = following(collisions)
 
 
-async def forget_history(client: Client, owner: Obj, known: Iterable[Obj], live: Collection[str]) -> None:
+async def truncate_history(client: Client, owner: Obj, known: Iterable[Obj], live: Collection[str]) -> None:
     """Delete the oldest revisions beyond `revisionHistoryLimit`; those named in `live` are in use and do not count."""
     limit = owner["spec"].get("revisionHistoryLimit")
     spare = sorted((each for each in known if each["metadata"]["name"] not in live), key=number_of)
@@ -97,7 +97,7 @@ def _has_data(revision: Obj, data: Obj) -> bool:
     return False
 
 
-def _revision(owner: Obj, data: Obj, number: int, collisions: int) -> Obj:
+def _new_revision(owner: Obj, data: Obj, number: int, collisions: int) -> Obj:
     """The revision takes the owner's annotations: `kubectl rollout history` reads the change cause there."""
     meta: dict[str, Any] = owner["metadata"]
     digest = template_hash(data, collisions)

@@ -21,15 +21,15 @@ def ordinal_of(owner: Obj, pod: Obj) -> int | None:
 
 def pod_for(owner: Obj, ordinal: int, template: Obj, revision: str) -> Obj:
     """The pod of `ordinal` as `template` describes it, controlled by the set."""
-    meta, wishes = owner["metadata"], template.get("metadata") or {}
+    meta, template_meta = owner["metadata"], template.get("metadata") or {}
     name = f"{meta['name']}-{ordinal}"
-    metadata = {key: wishes[key] for key in ("annotations", "finalizers") if wishes.get(key)}
+    metadata = {key: template_meta[key] for key in ("annotations", "finalizers") if template_meta.get(key)}
     identity = {HASH_LABEL: revision, POD_NAME_LABEL: name, POD_INDEX_LABEL: str(ordinal)}
     metadata |= {
         "name": name,
         "generateName": f"{meta['name']}-",
         "namespace": meta["namespace"],
-        "labels": (wishes.get("labels") or {}) | identity,
+        "labels": (template_meta.get("labels") or {}) | identity,
         "ownerReferences": [owner_reference(owner)],
     }
     spec = template["spec"] | {"hostname": name}

@@ -22,15 +22,15 @@ COST_MAX = 2**31 - 1
 PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 
 
-def victims(pods: list[Obj], count: int, neighbours: Iterable[Obj], now: float) -> list[Obj]:
+def pods_to_delete(pods: list[Obj], count: int, related: Iterable[Obj], now: float) -> list[Obj]:
     """The `count` pods to delete first. `neighbours` are all pods that make a node crowded for this workload."""
     if count >= len(pods):
         return list(pods)
-    crowd = Counter(node_of(pod) for pod in neighbours)
-    return sorted(pods, key=lambda pod: rank(pod, crowd[node_of(pod)], now))[:count]
+    colocated = Counter(node_of(pod) for pod in related)
+    return sorted(pods, key=lambda pod: rank(pod, colocated[node_of(pod)], now))[:count]
 
 
-def rank(pod: Obj, crowd: int, now: float) -> tuple[Any, ...]:
+def rank(pod: Obj, colocated: int, now: float) -> tuple[Any, ...]:
     """The smaller, the earlier it goes."""
     ready = is_ready(pod)
     ready_for: float = 0.0
@@ -44,7 +44,7 @@ def rank(pod: Obj, crowd: int, now: float) -> tuple[Any, ...]:
         PHASES.get(phase_of(pod), 2),
         ready,
         deletion_cost(pod),
-        -crowd,
+        -colocated,
         magnitude(ready_for),
         [-restarts for restarts in restarts_of(pod)],
         magnitude(age),

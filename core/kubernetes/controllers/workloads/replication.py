@@ -12,11 +12,11 @@ reconcile never starts before the informers have caught up with what the loop wr
 from typing import Any, ClassVar, NamedTuple
 
 from core.kubernetes.client import Result, again
-from core.kubernetes.controllers.pods.ownership import settle
+from core.kubernetes.controllers.pods.ownership import adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.pods.podstate import available_in, is_active
-from core.kubernetes.controllers.workloads.ranking import victims
+from core.kubernetes.controllers.workloads.ranking import pods_to_delete
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.conditions import new_condition, without_condition
 from core.lib.kube.errors import NAMESPACE_TERMINATING, ApiError
@@ -54,9 +54,9 @@ class Replication(PodOwner):
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
             return None
-        found = self.claimed(owner)
+        found = self.claim_pods(owner)
         if not found.is_settled:
-            await settle(self.client, "pods", owner, found)
+            await adopt_and_release(self.client, "pods", owner, found)
             return Result(
                 note=noted(
                     "adopted {adopted:d}, released {released:d}", adopted=len(found.adopt), released=len(found.release)
@@ -66,30 +66,30 @@ class Replication(PodOwner):
         changed, failure = 0, None
         if not is_deleting(owner):
             self.compare(key, (noted("pods"), len(active), replicas_of(owner)))
-            changed, failure = await self._manage(owner, active)
+            changed, failure = await self._manage_replicas(owner, active)
         if changed and failure is None:
             # The pods just written wake this loop again, and only then the numbers are worth a write.
-            return Result(note=_made(changed))
-        status, wait = self._status(owner, active, found.kept, failure)
+            return Result(note=_describe_change(changed))
+        status, wait = self._calculate_status(owner, active, found.kept, failure)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
         if failure is not None and not failure.error.has_cause(NAMESPACE_TERMINATING):
             raise failure.error
         return again(wait) if wait else None
 
-    async def _manage(self, owner: Obj, active: list[Obj]) -> tuple[int, Failure | None]:
+    async def _manage_replicas(self, owner: Obj, active: list[Obj]) -> tuple[int, Failure | None]:
         """Create (positive) or delete (negative) the difference; how many, and what failed."""
         difference = replicas_of(owner) - len(active)
         if difference > 0:
             created, error = await create_pods(self, owner, [pod_from_template(owner)] * min(difference, BURST))
             return len(created), Failure("FailedCreate", error) if error else None
         if difference < 0:
-            chosen = victims(active, min(-difference, BURST), self.neighbours(owner, active), self.now)
+            chosen = pods_to_delete(active, min(-difference, BURST), self.neighbours(owner, active), self.now)
             deleted, error = await delete_pods(self, owner, chosen)
             return -len(deleted), Failure("FailedDelete", error) if error else None
         return 0, None
 
-    def _status(
+    def _calculate_status(
         self, owner: Obj, active: list[Obj], kept: list[Obj], failure: Failure | None
     ) -> tuple[dict[str, Any], float]:
         """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
@@ -135,8 +135,10 @@ class Replication(PodOwner):
 def pod_from_template(owner: Obj) -> Obj:
     """The pod that `owner`'s template describes, controlled by it; the API server gives it its name."""
     template, meta = owner["spec"]["template"], owner["metadata"]
-    wishes = template.get("metadata") or {}
-    metadata = {name: wishes[name] for name in ("labels", "annotations", "finalizers") if wishes.get(name)}
+    template_meta = template.get("metadata") or {}
+    metadata = {
+        name: template_meta[name] for name in ("labels", "annotations", "finalizers") if template_meta.get(name)
+    }
     metadata |= {
         "generateName": f"{meta['name']}-",
         "namespace": meta["namespace"],
@@ -145,7 +147,7 @@ def pod_from_template(owner: Obj) -> Obj:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
 
 
-def _made(changed: int) -> str:
+def _describe_change(changed: int) -> str:
     if changed > 0:
         return noted_n("created {count} Pod", "created {count} Pods", changed)
     return noted_n("deleted {count} Pod", "deleted {count} Pods", -changed)

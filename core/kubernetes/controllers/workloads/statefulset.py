@@ -18,7 +18,7 @@ from typing import Any
 
 from core.kubernetes.client import Result, again
 from core.kubernetes.client.reconciler import by_controller_uid
-from core.kubernetes.controllers.pods.ownership import by_orphan_namespace, settle
+from core.kubernetes.controllers.pods.ownership import adopt_and_release, by_orphan_namespace
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.pods.podstate import available_in
@@ -67,16 +67,16 @@ class StatefulSetController(PodOwner):
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
             return None
-        found = self.claimed(owner)
-        if not found.is_settled:
-            await settle(self.client, "pods", owner, found)
+        claimed = self.claim_pods(owner)
+        if not claimed.is_settled:
+            await adopt_and_release(self.client, "pods", owner, claimed)
             return None  # the pods wake this loop again
         if is_deleting(owner):
             return None
         status = owner.get("status") or {}
-        owned = history.claimed(self.revisions, owner)
+        owned = history.claim_revisions(self.revisions, owner)
         if not owned.is_settled:
-            await settle(self.client, history.RESOURCE, owner, owned)
+            await adopt_and_release(self.client, history.RESOURCE, owner, owned)
             return None  # the revisions wake this loop again
         revisions = owned.kept
         update, collisions = await history.ensure_revision(
@@ -84,25 +84,25 @@ class StatefulSetController(PodOwner):
         )
         by_name = {each["metadata"]["name"]: each for each in revisions}
         current = by_name.get(status.get("currentRevision", ""), update)
-        pods = {ordinal: pod for pod in found.kept if (ordinal := ordinals.ordinal_of(owner, pod)) is not None}
+        pods = {ordinal: pod for pod in claimed.kept if (ordinal := ordinals.ordinal_of(owner, pod)) is not None}
         view = StatefulSetView(owner, pods, current, update)
-        self.compare(key, *view.aims)
+        self.compare(key, *view.comparisons)
         failure = None
         try:
-            await self._hand_over_claims(view)
-            await self._step(view)
+            await self._update_claim_owners(view)
+            await self._update_stateful_set(view)
         except ApiError as error:
             failure = error
-        live = {history.hash_of(pod) for pod in found.kept} | {_name(current), _name(update)}
-        await history.forget_history(self.client, owner, revisions, live)
-        fresh, wait = self._status(view, collisions)
-        if fresh != status:
-            await self.client.update_status(self.resource, {**owner, "status": fresh})
+        live = {history.hash_of(pod) for pod in claimed.kept} | {_name(current), _name(update)}
+        await history.truncate_history(self.client, owner, revisions, live)
+        new_status, wait = self._calculate_status(view, collisions)
+        if new_status != status:
+            await self.client.update_status(self.resource, {**owner, "status": new_status})
         if failure is not None:
             raise failure
         return again(wait) if wait else None
 
-    async def _hand_over_claims(self, view: StatefulSetView) -> None:
+    async def _update_claim_owners(self, view: StatefulSetView) -> None:
         """Let whoever takes a claim along own it: a pod, before it is deleted for good, or the set."""
         for ordinal, pod in view.pods.items():
             for template in view.spec.get("volumeClaimTemplates") or ():
@@ -114,77 +114,77 @@ class StatefulSetController(PodOwner):
                         CLAIMS, {**claim, "metadata": {**claim["metadata"], "ownerReferences": owners}}
                     )
 
-    async def _step(self, view: StatefulSetView) -> None:
+    async def _update_stateful_set(self, view: StatefulSetView) -> None:
         """As far towards the desired pods as may be gone now; the pods' answer wakes this loop for the next step."""
         for ordinal in view.ordinals:
             pod = view.pods.get(ordinal)
             if pod is not None and is_finished(pod) and not is_deleting(pod):
-                words = {"namespace": view.owner["metadata"]["namespace"], "name": _name(view.owner), "pod": _name(pod)}
-                self.events.warning(view.owner, "RecreatingFailedPod", RECREATING.format(**words))
-                await self._delete(view.owner, pod)
+                names = {"namespace": view.owner["metadata"]["namespace"], "name": _name(view.owner), "pod": _name(pod)}
+                self.events.warning(view.owner, "RecreatingFailedPod", RECREATING.format(**names))
+                await self._delete_pod(view.owner, pod)
             elif pod is None:
-                await self._create(view, ordinal)
-            elif not view.is_ordered or self._is_well(view.owner, pod):
+                await self._create_pod(view, ordinal)
+            elif not view.is_ordered or self._is_available(view.owner, pod):
                 continue
             if view.is_ordered:
                 return
         condemned = [view.pods[ordinal] for ordinal in sorted(view.pods, reverse=True) if ordinal not in view.ordinals]
-        unwell = [pod for _, pod in sorted(view.pods.items()) if not self._is_well(view.owner, pod)]
+        unavailable = [pod for _, pod in sorted(view.pods.items()) if not self._is_available(view.owner, pod)]
         for pod in condemned:
-            if view.is_ordered and (is_deleting(pod) or (unwell and pod is not unwell[0])):
+            if view.is_ordered and (is_deleting(pod) or (unavailable and pod is not unavailable[0])):
                 return
             if not is_deleting(pod):
-                await self._delete(view.owner, pod)
+                await self._delete_pod(view.owner, pod)
                 if view.is_ordered:
                     return
         if view.is_rolling:
-            for pod in view.to_replace(partial(self._is_well, view.owner)):
-                await self._delete(view.owner, pod)
+            for pod in view.to_replace(partial(self._is_available, view.owner)):
+                await self._delete_pod(view.owner, pod)
 
-    async def _create(self, view: StatefulSetView, ordinal: int) -> None:
+    async def _create_pod(self, view: StatefulSetView, ordinal: int) -> None:
         """The pod of one ordinal, its claims first. Raises ApiError."""
         owner, revision = view.owner, view.revision_for(ordinal)
         pod = ordinals.pod_for(owner, ordinal, history.template_of(revision), _name(revision))
-        words = {"pod": _name(pod), "name": _name(owner)}
+        names = {"pod": _name(pod), "name": _name(owner)}
         for claim in ordinals.claims_for(owner, ordinal):
             if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
-                await self._create_claim(owner, claim, words | {"claim": _name(claim)})
+                await self._create_claim(owner, claim, names | {"claim": _name(claim)})
         try:
             await self.client.create("pods", pod)
         except ApiError as error:
             if not isinstance(error, AlreadyExists):  # Kubernetes retries a taken name without an Event
-                self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=error.message))
+                self.events.warning(owner, "FailedCreate", POD_FAILED.format(**names, why=error.message))
             raise
-        self.events.normal(owner, "SuccessfulCreate", POD_CREATED.format(**words))
+        self.events.normal(owner, "SuccessfulCreate", POD_CREATED.format(**names))
 
-    async def _create_claim(self, owner: Obj, claim: Obj, words: dict[str, str]) -> None:
+    async def _create_claim(self, owner: Obj, claim: Obj, names: dict[str, str]) -> None:
         try:
             await self.client.create(CLAIMS, claim)
         except ApiError as error:
             if not isinstance(error, AlreadyExists):
-                self.events.warning(owner, "FailedCreate", CLAIM_FAILED.format(**words, why=error.message))
+                self.events.warning(owner, "FailedCreate", CLAIM_FAILED.format(**names, why=error.message))
             why = f"failed to create PVC {_name(claim)}: {error.message}"
-            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=why))
+            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**names, why=why))
             raise
-        self.events.normal(owner, "SuccessfulCreate", CLAIM_CREATED.format(**words))
+        self.events.normal(owner, "SuccessfulCreate", CLAIM_CREATED.format(**names))
 
-    async def _delete(self, owner: Obj, pod: Obj) -> None:
-        words = {"pod": _name(pod), "name": _name(owner)}
+    async def _delete_pod(self, owner: Obj, pod: Obj) -> None:
+        names = {"pod": _name(pod), "name": _name(owner)}
         try:
             await self.client.request(pod_deletion(pod))
         except NotFound:
             return
         except ApiError as error:
-            self.events.warning(owner, "FailedDelete", POD_NOT_DELETED.format(**words, why=error.message))
+            self.events.warning(owner, "FailedDelete", POD_NOT_DELETED.format(**names, why=error.message))
             raise
-        self.events.normal(owner, "SuccessfulDelete", POD_DELETED.format(**words))
+        self.events.normal(owner, "SuccessfulDelete", POD_DELETED.format(**names))
 
-    def _is_well(self, owner: Obj, pod: Obj) -> bool:
+    def _is_available(self, owner: Obj, pod: Obj) -> bool:
         """Whether the next step may be taken: it runs, is ready, has been so long enough, and stays."""
         seconds = owner["spec"].get("minReadySeconds") or 0
         return not is_deleting(pod) and not is_finished(pod) and available_in(pod, seconds, self.now) == 0
 
-    def _status(self, view: StatefulSetView, collisions: int) -> tuple[dict[str, Any], float]:
+    def _calculate_status(self, view: StatefulSetView, collisions: int) -> tuple[dict[str, Any], float]:
         """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
         seconds = view.spec.get("minReadySeconds") or 0
         ready = available = current = updated = 0
@@ -197,14 +197,14 @@ class StatefulSetController(PodOwner):
             if not is_deleting(pod):
                 current += history.hash_of(pod) == _name(view.current)
                 updated += history.hash_of(pod) == _name(view.update)
-        settled, size = _name(view.current), len(view.pods)
+        current_revision, size = _name(view.current), len(view.pods)
         if view.is_rolling and updated == size == ready and all(ordinal in view.pods for ordinal in view.ordinals):
-            settled, current = _name(view.update), updated
+            current_revision, current = _name(view.update), updated
         status: dict[str, Any] = {
             "observedGeneration": view.owner["metadata"].get("generation", 0),
             "replicas": size,
             "availableReplicas": available,
-            "currentRevision": settled,
+            "currentRevision": current_revision,
             "updateRevision": _name(view.update),
             "collisionCount": collisions,
         }

@@ -55,14 +55,16 @@ class StatefulSetView:
         return self.first + int((strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
     @property
-    def aims(self) -> list[tuple[str, int, int]]:
+    def comparisons(self) -> list[tuple[str, int, int]]:
         """How many pods there are and should be, and while they are replaced, how many of them with the newest template."""
-        wanted, newest = replicas_of(self.owner), self.update["metadata"]["name"]
-        found = [(noted("pods"), len(self.pods), wanted)]
+        desired, newest = replicas_of(self.owner), self.update["metadata"]["name"]
+        found = [(noted("pods"), len(self.pods), desired)]
         if self.is_rolling:
             new = sum(history.hash_of(pod) == newest for pod in self.pods.values())
-            kept = 0 if self.current["metadata"]["name"] == newest else min(wanted, max(0, self.partition - self.first))
-            found.append((noted("up-to-date Pods"), new, wanted - kept))
+            kept = (
+                0 if self.current["metadata"]["name"] == newest else min(desired, max(0, self.partition - self.first))
+            )
+            found.append((noted("up-to-date Pods"), new, desired - kept))
         return found
 
     def revision_for(self, ordinal: int) -> Obj:

@@ -4,7 +4,7 @@ from collections.abc import Hashable, Mapping
 
 from core.kubernetes.client import Informers
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.network.endpointfacts import HEADLESS
+from core.kubernetes.controllers.network.endpointutil import HEADLESS
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Portals, Rules
 from core.lib.kube import aliases, gateways

@@ -19,7 +19,7 @@ Simplified: the failures of an index are counted from its Pods, so deleting thos
 Reference: `pkg/controller/job/job_controller.go` in Kubernetes. Start with: `controller.py`.
 """
 
+from core.kubernetes.controllers.batch.job.conditions import finished_at, is_finished
 from core.kubernetes.controllers.batch.job.controller import JobController
-from core.kubernetes.controllers.batch.job.ends import finished_at, is_finished
 
 __all__ = ["JobController", "finished_at", "is_finished"]

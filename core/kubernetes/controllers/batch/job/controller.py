@@ -4,11 +4,17 @@ from contextlib import suppress
 
 from core.kubernetes.client import Result, again
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.batch.job.books import Books
-from core.kubernetes.controllers.batch.job.ends import ENDS, Status, deadline_in, end_of, is_finished
-from core.kubernetes.controllers.batch.job.indexes import pending_indexes, pod_of_index
-from core.kubernetes.controllers.batch.job.tracking import TRACKING, is_tracked, untracked
-from core.kubernetes.controllers.pods.ownership import settle
+from core.kubernetes.controllers.batch.job.conditions import (
+    TERMINAL_CONDITIONS,
+    Status,
+    deadline_in,
+    interim_condition,
+    is_finished,
+)
+from core.kubernetes.controllers.batch.job.indexes import pending_indexes, with_completion_index
+from core.kubernetes.controllers.batch.job.jobpods import JobPods
+from core.kubernetes.controllers.batch.job.tracking import TRACKING, is_tracked, remove_finalizer_patch
+from core.kubernetes.controllers.pods.ownership import adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.workloads.replication import pod_from_template
@@ -22,7 +28,7 @@ from core.lib.language import noted
 
 JOBS = "jobs.batch"
 BURST = 500  # pods created or deleted in one go
-OURS = ("", "kubernetes.io/job-controller")  # `managedBy`
+MANAGED_BY = ("", "kubernetes.io/job-controller")  # `managedBy`
 ORPHAN = "orphan "  # before the key of a pod that no Job controls any longer
 
 COMPLETED = "Job completed"
@@ -52,97 +58,97 @@ class JobController(PodOwner):
     async def reconcile(self, key: str) -> Result | None:
         """Count what ended, see whether that ends the Job, else create or delete pods."""
         if key.startswith(ORPHAN):
-            await self._untrack_orphan(self.pods.by_key(key.removeprefix(ORPHAN)))
+            await self._sync_orphan_pod(self.pods.by_key(key.removeprefix(ORPHAN)))
             return None
         job: Obj | None = self.sets.by_key(key)
         uid = job["metadata"]["uid"] if job is not None else ""
-        await self._release(key, uid)
-        if job is None or is_finished(job) or job["spec"].get("managedBy", "") not in OURS:
+        await self._untrack_stale_pods(key, uid)
+        if job is None or is_finished(job) or job["spec"].get("managedBy", "") not in MANAGED_BY:
             return None
-        if not (found := self.claimed(job)).is_settled:
-            await settle(self.client, "pods", job, found, TRACKING)
+        if not (found := self.claim_pods(job)).is_settled:
+            await adopt_and_release(self.client, "pods", job, found, TRACKING)
             return None  # the pods wake this loop again
-        books = Books(job, self.pods.by_index("controller_uid", uid))
+        job_pods = JobPods(job, self.pods.by_index("controller_uid", uid))
         if is_deleting(job):
-            await self._untrack(books.tracked)
+            await self._remove_finalizers(job_pods.tracked)
             return None
-        status = self._counts(books)
-        end = end_of(books, status, self.now)
+        status = self._new_status(job_pods)
+        end = interim_condition(job_pods, status, self.now)
         wait, failure = 0.0, None
         try:
             if end is None:
-                wait = await self._work(books, status)
+                wait = await self._manage_job(job_pods, status)
             else:
                 self._set_condition(status, *end)
-                await self._delete(job, status, books.active)
+                await self._delete_pods(job, status, job_pods.active)
         except ApiError as error:
             failure = error
-        await self._account(books, status, end[0] if end else "")
+        await self._track_job_status(job_pods, status, end[0] if end else "")
         if failure is not None:
             raise failure
         return again(wait) if wait else None
 
-    async def _untrack_orphan(self, pod: Obj | None) -> None:
+    async def _sync_orphan_pod(self, pod: Obj | None) -> None:
         """The patch fails if a Job has adopted the pod in the meantime, because that Job needs the finalizer."""
         if pod is None or controller_of(pod) is not None or not is_tracked(pod):
             return
-        request = untracked(pod)
+        request = remove_finalizer_patch(pod)
         request.body["metadata"]["resourceVersion"] = pod["metadata"]["resourceVersion"]
         with suppress(NotFound, Conflict):  # after a conflict, the pod's change enqueues it again
             await self.client.request(request)
 
     # Pods.
 
-    async def _work(self, books: Books, status: Status) -> float:
+    async def _manage_job(self, job_pods: JobPods, status: Status) -> float:
         """Create or delete pods; seconds after which there is something to look at again."""
-        job = books.job
-        if books.spec.get("suspend"):
-            self._note_suspension(job, status, suspended=True)
-            await self._dismiss(books, status, books.active)
+        job = job_pods.job
+        if job_pods.spec.get("suspend"):
+            self._set_suspended(job, status, suspended=True)
+            await self._delete_excess_pods(job_pods, status, job_pods.active)
             return 0.0
-        self._note_suspension(job, status, suspended=False)
+        self._set_suspended(job, status, suspended=False)
         deadline = deadline_in(job, status, self.now)
         waits = [deadline] if deadline is not None else []
-        missing = books.wanted() - len(books.active)
-        self.compare(str(key_of(job)), (noted("active Pods"), len(books.active), books.wanted()))
+        missing = job_pods.desired_active() - len(job_pods.active)
+        self.compare(str(key_of(job)), (noted("active Pods"), len(job_pods.active), job_pods.desired_active()))
         if missing < 0:
-            await self._dismiss(books, status, books.active[missing:][:BURST])
+            await self._delete_excess_pods(job_pods, status, job_pods.active[missing:][:BURST])
             return min(waits, default=0.0)
-        if books.replaces_failed_only:
-            missing -= len(books.terminating)
-        if missing > 0 and books.limit_per_index is None and (backoff := books.backoff(self.now)) > 0:
+        if job_pods.replaces_failed_only:
+            missing -= len(job_pods.terminating)
+        if missing > 0 and job_pods.limit_per_index is None and (backoff := job_pods.backoff(self.now)) > 0:
             waits.append(backoff)
         elif missing > 0:
-            pods, backoff = self._new_pods(books, min(missing, BURST))
+            pods, backoff = self._new_pods(job_pods, min(missing, BURST))
             waits += [backoff] if backoff else []
-            await self._create(job, status, pods)
+            await self._create_pods(job, status, pods)
         return min(waits, default=0.0)
 
-    def _new_pods(self, books: Books, count: int) -> tuple[list[Obj], float]:
+    def _new_pods(self, job_pods: JobPods, count: int) -> tuple[list[Obj], float]:
         """The pods to create, at most `count`; and the seconds until an index that failed may have its next."""
-        pod = pod_from_template(books.job)
+        pod = pod_from_template(job_pods.job)
         pod["metadata"]["finalizers"] = [*pod["metadata"].get("finalizers", ()), TRACKING]
-        if not books.is_indexed:
+        if not job_pods.is_indexed:
             return [pod] * count, 0.0
-        at_work = [*books.active, *(books.terminating if books.replaces_failed_only else ())]
-        busy = {index for each in at_work if (index := books.index_of(each)) is not None}
-        settled = books.done | books.failed_indexes | busy
+        running = [*job_pods.active, *(job_pods.terminating if job_pods.replaces_failed_only else ())]
+        busy = {index for each in running if (index := job_pods.index_of(each)) is not None}
+        settled = job_pods.succeeded_indexes | job_pods.failed_indexes | busy
         pods: list[Obj] = []
         waits: list[float] = []
-        for index in pending_indexes(books.completions or 0, settled):
-            failures = books.failures_at(index) if books.limit_per_index is not None else None
-            if failures and (backoff := books.backoff(self.now, index)) > 0:
+        for index in pending_indexes(job_pods.completions or 0, settled):
+            failures = job_pods.failures_at(index) if job_pods.limit_per_index is not None else None
+            if failures and (backoff := job_pods.backoff(self.now, index)) > 0:
                 waits.append(backoff)
             elif len(pods) < count:
-                pods.append(pod_of_index(books.job, pod, index, failures))
+                pods.append(with_completion_index(job_pods.job, pod, index, failures))
         return pods, min(waits, default=0.0)
 
-    async def _dismiss(self, books: Books, status: Status, pods: list[Obj]) -> None:
+    async def _delete_excess_pods(self, job_pods: JobPods, status: Status, pods: list[Obj]) -> None:
         """Delete pods that have done nothing wrong: they are not counted as failed."""
-        await self._untrack(pods)
-        await self._delete(books.job, status, pods)
+        await self._remove_finalizers(pods)
+        await self._delete_pods(job_pods.job, status, pods)
 
-    async def _create(self, job: Obj, status: Status, pods: list[Obj]) -> None:
+    async def _create_pods(self, job: Obj, status: Status, pods: list[Obj]) -> None:
         """Count the pods that were created as active, then raise the first error."""
         created, error = await create_pods(self, job, pods)
         if created:
@@ -150,7 +156,7 @@ class JobController(PodOwner):
         if error is not None:
             raise error
 
-    async def _delete(self, job: Obj, status: Status, pods: list[Obj]) -> None:
+    async def _delete_pods(self, job: Obj, status: Status, pods: list[Obj]) -> None:
         """Count the pods that were deleted as terminating, then raise the first error."""
         deleted, error = await delete_pods(self, job, pods)
         status["terminating"] += len(deleted)
@@ -160,18 +166,18 @@ class JobController(PodOwner):
         if error is not None:
             raise error
 
-    async def _untrack(self, pods: list[Obj]) -> None:
+    async def _remove_finalizers(self, pods: list[Obj]) -> None:
         """Take the finalizer off. Raises the first error; a pod that is gone needs nothing."""
-        requests = [untracked(pod) for pod in pods if is_tracked(pod)]
-        for answer in await self.client.batch(requests) if requests else ():
-            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
-                raise answer
+        requests = [remove_finalizer_patch(pod) for pod in pods if is_tracked(pod)]
+        for response in await self.client.batch(requests) if requests else ():
+            if isinstance(response, ApiError) and not isinstance(response, NotFound):
+                raise response
 
-    async def _release(self, key: str, uid: str) -> None:
+    async def _untrack_stale_pods(self, key: str, uid: str) -> None:
         """Let go the pods of a Job that is gone, or of an earlier one of this name: nobody counts them any more."""
-        left = [pod for pod in self.pods.by_index("job", key) if is_tracked(pod)]
-        left = [pod for pod in left if (controller_of(pod) or {}).get("uid") != uid]
-        if not left:
+        stale = [pod for pod in self.pods.by_index("job", key) if is_tracked(pod)]
+        stale = [pod for pod in stale if (controller_of(pod) or {}).get("uid") != uid]
+        if not stale:
             return
         if not uid:
             try:  # the informer may only be listing anew
@@ -179,47 +185,47 @@ class JobController(PodOwner):
                 uid = (await self.client.get(JOBS, namespace, name))["metadata"]["uid"]
             except NotFound:
                 pass
-        await self._untrack([pod for pod in left if (controller_of(pod) or {}).get("uid") != uid])
+        await self._remove_finalizers([pod for pod in stale if (controller_of(pod) or {}).get("uid") != uid])
 
     # What is written.
 
-    async def _account(self, books: Books, status: Status, end: str) -> None:
+    async def _track_job_status(self, job_pods: JobPods, status: Status, end: str) -> None:
         """Count the pods that ended, and end the Job when it is to and the last of them has."""
-        job = books.job
-        ended = books.ended(is_over=bool(end))
-        books.note(status, has_failed=end == "FailureTarget")
+        job = job_pods.job
+        ended = job_pods.to_untrack(is_finishing=bool(end))
+        job_pods.record_uncounted(status, has_failed=end == "FailureTarget")
         if status != job.get("status") and (ended or status["uncountedTerminatedPods"] or end):
             job = await self.client.update_status(JOBS, {**job, "status": dict(status)})
-        await self._untrack(ended)
-        books.count(status)
+        await self._remove_finalizers(ended)
+        job_pods.flush_uncounted(status)
         if end and not status["terminating"] and "active" not in status:
             self._finish(job, status, end)
         if status != job.get("status"):
             await self.client.update_status(JOBS, {**job, "status": status})
 
     def _finish(self, job: Obj, status: Status, end: str) -> None:
-        foretold = condition({"status": status}, end)
-        assert foretold is not None
-        reason, message = foretold["reason"], foretold["message"]
-        self._set_condition(status, ENDS[end], reason, message)
+        interim = condition({"status": status}, end)
+        assert interim is not None
+        reason, message = interim["reason"], interim["message"]
+        self._set_condition(status, TERMINAL_CONDITIONS[end], reason, message)
         if end == "SuccessCriteriaMet":
             status["completionTime"] = timestamp(self.now)
             self.events.normal(job, "Completed", COMPLETED)
         else:
             self.events.warning(job, reason, message)
 
-    def _counts(self, books: Books) -> Status:
+    def _new_status(self, job_pods: JobPods) -> Status:
         """The numbers of the status; `active` and the like are left out while they are zero, as the real one does."""
-        status = {name: value for name, value in books.status.items() if name != "active"}
-        if "startTime" not in status and not books.spec.get("suspend"):
+        status = {name: value for name, value in job_pods.status.items() if name != "active"}
+        if "startTime" not in status and not job_pods.spec.get("suspend"):
             status["startTime"] = timestamp(self.now)
-        if books.active:
-            status["active"] = len(books.active)
-        status["ready"] = sum(map(is_ready, books.active))
-        status["terminating"] = len(books.terminating)
+        if job_pods.active:
+            status["active"] = len(job_pods.active)
+        status["ready"] = sum(map(is_ready, job_pods.active))
+        status["terminating"] = len(job_pods.terminating)
         return status
 
-    def _note_suspension(self, job: Obj, status: Status, *, suspended: bool) -> None:
+    def _set_suspended(self, job: Obj, status: Status, *, suspended: bool) -> None:
         was = is_true({"status": status}, "Suspended")
         if suspended == was:
             return

@@ -39,7 +39,7 @@ def pending_indexes(completions: int, settled: Collection[int]) -> list[int]:
     return [index for index in range(completions) if index not in settled]
 
 
-def pod_of_index(job: Obj, pod: Obj, index: int, failures: int | None) -> Obj:
+def with_completion_index(job: Obj, pod: Obj, index: int, failures: int | None) -> Obj:
     """`pod` as the one of an index: it finds its number in a label, its environment and its host name."""
     meta, number = pod["metadata"], str(index)
     annotations = meta.get("annotations", {}) | {INDEX: number}

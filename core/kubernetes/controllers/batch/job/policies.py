@@ -22,7 +22,7 @@ class Match:
     message: str
 
 
-def matched_rule(spec: dict[str, Any], pod: Obj) -> Match | None:
+def match_pod_failure_policy(spec: dict[str, Any], pod: Obj) -> Match | None:
     """The first rule of the Job's `podFailurePolicy` that the pod's end meets."""
     meta, status = pod["metadata"], pod.get("status") or {}
     name = f"{meta['namespace']}/{meta['name']}"
@@ -31,30 +31,30 @@ def matched_rule(spec: dict[str, Any], pod: Obj) -> Match | None:
         if (codes := rule.get("onExitCodes")) is not None:
             for entry in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
                 ended = (entry.get("state") or {}).get("terminated")
-                if ended and codes.get("containerName", entry["name"]) == entry["name"] and _meets(codes, ended):
-                    words = {"container": entry["name"], "pod": name, "code": ended["exitCode"]}
-                    return Match(action, EXIT_CODE.format(**words, action=action, rule=number))
+                if ended and codes.get("containerName", entry["name"]) == entry["name"] and _matches(codes, ended):
+                    fields = {"container": entry["name"], "pod": name, "code": ended["exitCode"]}
+                    return Match(action, EXIT_CODE.format(**fields, action=action, rule=number))
         for pattern in rule.get("onPodConditions") or ():
             for entry in status.get("conditions") or ():
                 if entry["type"] == pattern["type"] and entry["status"] == pattern.get("status", "True"):
-                    words = {"pod": name, "condition": entry["type"]}
-                    return Match(action, CONDITION.format(**words, action=action, rule=number))
+                    fields = {"pod": name, "condition": entry["type"]}
+                    return Match(action, CONDITION.format(**fields, action=action, rule=number))
     return None
 
 
-def _meets(codes: dict[str, Any], ended: dict[str, Any]) -> bool:
+def _matches(codes: dict[str, Any], ended: dict[str, Any]) -> bool:
     code = ended["exitCode"]
     return bool(code != 0 and (code in codes["values"]) == (codes["operator"] == "In"))
 
 
-def met_policy(spec: dict[str, Any], done: set[int]) -> tuple[str, str] | None:
+def match_success_policy(spec: dict[str, Any], succeeded: set[int]) -> tuple[str, str] | None:
     """Reason and message of the first rule of `successPolicy` that is met."""
     for number, rule in enumerate((spec.get("successPolicy") or {}).get("rules") or ()):
-        wanted = rule.get("succeededIndexes")
-        counting = done if wanted is None else done & parse_indexes(wanted, spec["completions"])
+        required = rule.get("succeededIndexes")
+        counting = succeeded if required is None else succeeded & parse_indexes(required, spec["completions"])
         enough = rule.get("succeededCount")
         if enough is None:
-            enough = len(parse_indexes(wanted or "", spec["completions"]))
+            enough = len(parse_indexes(required or "", spec["completions"]))
         if len(counting) >= enough:
             reason, message = SUCCESS_POLICY
             return reason, message.format(rule=number)

@@ -11,7 +11,7 @@ def is_tracked(pod: Obj) -> bool:
     return TRACKING in (pod["metadata"].get("finalizers") or ())
 
 
-def untracked(pod: Obj) -> Request:
+def remove_finalizer_patch(pod: Obj) -> Request:
     """The patch that takes the finalizer off, whatever else has happened to the pod meanwhile."""
     meta = pod["metadata"]
     patch = {"metadata": {"uid": meta["uid"], "$deleteFromPrimitiveList/finalizers": [TRACKING]}}

@@ -28,12 +28,12 @@ NO_POD_REQUEST = "missing pod-level request for {resource} in Pod {pod}"
 NO_CONTAINER = "container {container} not found in Pod {pod}"
 
 
-class Unknowable(Exception):
+class CalculationError(Exception):
     """No number can be proposed; the message says why, in the words of the real one."""
 
 
 @dataclass(frozen=True, slots=True)
-class Measure:
+class PodMetric:
     """What a pod, or one container of it, uses: thousandths, measured at `at` over `window` seconds."""
 
     value: int
@@ -61,7 +61,7 @@ class Target:
 
 
 @dataclass(frozen=True, slots=True)
-class Use:
+class Usage:
     """Of the pods that count: their average, in percent of their requests if that is the target, and its `ratio` to it."""
 
     average: int
@@ -69,29 +69,29 @@ class Use:
     ratio: float
 
 
-def propose(
-    target: Target, current: int, pods: list[Obj], measured: Mapping[str, Measure], now: float
-) -> tuple[int, Use]:
+def calculate_replicas(
+    target: Target, current: int, pods: list[Obj], measured: Mapping[str, PodMetric], now: float
+) -> tuple[int, Usage]:
     """How many pods there should be for the target to be met, and what they use now. Raises Unknowable."""
     if not pods:
-        raise Unknowable(NO_PODS)
-    ready, unready, missing = _grouped(target, pods, measured, now)
+        raise CalculationError(NO_PODS)
+    ready, unready, missing = _group_pods(target, pods, measured, now)
     if not ready:
-        raise Unknowable(NO_METRICS)
-    requests = dict(_requests(target, pods)) if target.utilization is not None else {}
+        raise CalculationError(NO_METRICS)
+    requests = dict(_calculate_requests(target, pods)) if target.utilization is not None else {}
     known = {name: measured[name].value for name in ready}
-    use = _use(target, known, requests)
-    counted = _with_the_uncertain(target, use.ratio, known, unready, missing, requests)
+    usage = _usage(target, known, requests)
+    counted = _with_assumed_usage(target, usage.ratio, known, unready, missing, requests)
     if len(counted) == len(known):
-        return (current if target.is_met(use.ratio) else ceil(use.ratio * len(known))), use
-    ratio = _use(target, counted, requests).ratio
+        return (current if target.is_met(usage.ratio) else ceil(usage.ratio * len(known))), usage
+    ratio = _usage(target, counted, requests).ratio
     proposed = ceil(ratio * len(counted))
-    turns = (use.ratio < 1 < ratio) or (ratio < 1 < use.ratio)
+    reverses = (usage.ratio < 1 < ratio) or (ratio < 1 < usage.ratio)
     overshoots = (ratio < 1 and proposed > current) or (ratio > 1 and proposed < current)
-    return (current if target.is_met(ratio) or turns or overshoots else proposed), use
+    return (current if target.is_met(ratio) or reverses or overshoots else proposed), usage
 
 
-def _with_the_uncertain(
+def _with_assumed_usage(
     target: Target,
     ratio: float,
     known: dict[str, int],
@@ -110,19 +110,19 @@ def _with_the_uncertain(
     return known | {name: requests[name] * busy // 100 for name in missing}
 
 
-def _use(target: Target, known: Mapping[str, int], requests: Mapping[str, int]) -> Use:
+def _usage(target: Target, known: Mapping[str, int], requests: Mapping[str, int]) -> Usage:
     average = sum(known.values()) // len(known)
     if target.utilization is None:
-        return Use(average, None, average / target.average)
+        return Usage(average, None, average / target.average)
     requested = sum(requests[name] for name in known)
     if not requested:
-        raise Unknowable(NO_MATCH)
+        raise CalculationError(NO_MATCH)
     utilization = sum(known.values()) * 100 // requested
-    return Use(average, utilization, utilization / target.utilization)
+    return Usage(average, utilization, utilization / target.utilization)
 
 
-def _grouped(
-    target: Target, pods: Iterable[Obj], measured: Mapping[str, Measure], now: float
+def _group_pods(
+    target: Target, pods: Iterable[Obj], measured: Mapping[str, PodMetric], now: float
 ) -> tuple[list[str], list[str], list[str]]:
     """The names of the pods that count, of those that are not ready for it, and of those without metrics. Pods that have
     ended or are about to are none of them."""
@@ -144,36 +144,36 @@ def _grouped(
     return ready, unready, missing
 
 
-def _is_warming_up(pod: Obj, measure: Measure, now: float) -> bool:
+def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
     """Whether its processor time tells nothing yet: a program that starts is busier than one that works."""
     found, started = condition(pod, "Ready"), pod["status"].get("startTime")
     if found is None or not started:
         return True
-    is_unready, turned, began = (
+    is_unready, transitioned, began = (
         found["status"] == "False",
         parse_timestamp(found["lastTransitionTime"]),
         parse_timestamp(started),
     )
     if began + CPU_INITIALIZATION > now:
-        return is_unready or measure.at < turned + measure.window
-    return is_unready and began + INITIAL_READINESS > turned
+        return is_unready or metric.at < transitioned + metric.window
+    return is_unready and began + INITIAL_READINESS > transitioned
 
 
-def _requests(target: Target, pods: Iterable[Obj]) -> Iterator[tuple[str, int]]:
+def _calculate_requests(target: Target, pods: Iterable[Obj]) -> Iterator[tuple[str, int]]:
     """What each pod, or its container, requests. Raises Unknowable where one says nothing."""
     resource = target.resource
     for pod in pods:
         name, of_pod = pod["metadata"]["name"], (pod["spec"].get("resources") or {}).get("requests")
         if of_pod and not target.container:
             if resource not in of_pod:
-                raise Unknowable(NO_POD_REQUEST.format(resource=resource, pod=name))
+                raise CalculationError(NO_POD_REQUEST.format(resource=resource, pod=name))
             yield name, milli(resources_of(pod["spec"])[resource])
             continue
-        wanted = [each for each, _ in lasting_containers(pod) if target.container in ("", each["name"])]
-        if not wanted:
-            raise Unknowable(NO_CONTAINER.format(container=target.container, pod=name))
-        asked = [(each["name"], ((each.get("resources") or {}).get("requests") or {}).get(resource)) for each in wanted]
+        chosen = [each for each, _ in lasting_containers(pod) if target.container in ("", each["name"])]
+        if not chosen:
+            raise CalculationError(NO_CONTAINER.format(container=target.container, pod=name))
+        asked = [(each["name"], ((each.get("resources") or {}).get("requests") or {}).get(resource)) for each in chosen]
         for container, amount in asked:
             if amount is None:
-                raise Unknowable(NO_REQUEST.format(resource=resource, container=container, pod=name))
+                raise CalculationError(NO_REQUEST.format(resource=resource, container=container, pod=name))
         yield name, sum(milli(amount) for _, amount in asked if amount is not None)

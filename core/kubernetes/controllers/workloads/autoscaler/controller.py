@@ -13,8 +13,13 @@ from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.workloads.autoscaler.proposals import Answer, Failed, Proposal, proposal
-from core.kubernetes.controllers.workloads.autoscaler.speed import Moment, Past, pace
+from core.kubernetes.controllers.workloads.autoscaler.behavior import History, TimestampedReplicas, normalize_replicas
+from core.kubernetes.controllers.workloads.autoscaler.proposals import (
+    MetricError,
+    MetricsResponse,
+    Proposal,
+    proposal_for,
+)
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.consumption import METRICS
 from core.lib.kube.errors import ApiError, Conflict
@@ -25,7 +30,7 @@ from core.lib.language import noted
 
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 PERIOD = 15.0  # seconds; --horizontal-pod-autoscaler-sync-period
-REMEMBERED = 3600.0  # seconds; the longest window that a behaviour may have
+HISTORY_SECONDS = 3600.0  # seconds; the longest window that a behaviour may have
 UPDATE_TRIES = 5
 
 GOT_SCALE = ("SucceededGetScale", "the HPA controller was able to get the target's current scale")
@@ -48,7 +53,7 @@ ABOVE_MAX, BELOW_MIN = (
 ALL_BELOW, ABOVE = "All metrics below target", "{metric} above target"
 
 
-class GivenUp(Exception):
+class SyncError(Exception):
     """Nothing can be decided now; what is wrong is in the conditions and Events already."""
 
 
@@ -66,7 +71,7 @@ class Sync:
         """Its own, and that of what it scales."""
         return key_of(self.hpa).namespace
 
-    def count(self, replicas: int) -> None:
+    def set_current_replicas(self, replicas: int) -> None:
         """How many there are; none is not written, as in Go."""
         self.status.pop("currentReplicas", None)
         if replicas:
@@ -91,20 +96,20 @@ class AutoscalerController(Reconciler):
 
     def start(self) -> None:
         """A new autoscaler waits for the next round like all others; its own writes are no news."""
-        self.past: dict[str, Past] = {}
-        self.chosen: dict[str, frozenset[str]] = {}  # key → names of the pods by its selector
+        self.histories: dict[str, History] = {}
+        self.selected_pods: dict[str, frozenset[str]] = {}  # key → names of the pods by its selector
         self.autoscalers = self.watch(AUTOSCALERS, self.on_autoscaler)
 
     def on_autoscaler(self, event: WatchEvent) -> None:
         """All are looked at on full quarters of a minute."""
         key = str(event.key)
         if event.type == "DELETED":
-            self.past.pop(key, None)
-            self.chosen.pop(key, None)
+            self.histories.pop(key, None)
+            self.selected_pods.pop(key, None)
         else:
-            self.queue.add_after(key, self._until_next(), event.revision)
+            self.queue.add_after(key, self._until_next_sync(), event.revision)
 
-    def _until_next(self) -> float:
+    def _until_next_sync(self) -> float:
         return PERIOD - self.now % PERIOD
 
     async def reconcile(self, key: str) -> Result | None:
@@ -116,45 +121,45 @@ class AutoscalerController(Reconciler):
         sync.status.setdefault("desiredReplicas", 0)
         note = ""
         try:
-            note = await self._scale(sync, self.past.setdefault(key, Past()))
-        except GivenUp as error:
+            note = await self._scale(sync, self.histories.setdefault(key, History()))
+        except SyncError as error:
             note = str(error)
         if sync.status != hpa.get("status"):
             await self.client.update_status(AUTOSCALERS, {**hpa, "status": sync.status})
-        return again(self._until_next(), note)
+        return again(self._until_next_sync(), note)
 
-    async def _scale(self, sync: Sync, past: Past) -> str:
+    async def _scale(self, sync: Sync, history: History) -> str:
         """Decide, and do it; what was done, for the journal. Raises GivenUp."""
-        scale, spec = await self._current(sync), sync.hpa["spec"]
-        current, least, most = scale["spec"].get("replicas", 0), spec.get("minReplicas", 1), spec["maxReplicas"]
-        past.forget(sync.now - REMEMBERED)
-        if not past.recommended:
-            past.recommended.append(Moment(sync.now, current))
-        sync.count(current)
-        wanted, reason, metrics = current, "", None
+        scale, spec = await self._get_scale(sync), sync.hpa["spec"]
+        current, minimum, maximum = scale["spec"].get("replicas", 0), spec.get("minReplicas", 1), spec["maxReplicas"]
+        history.prune(sync.now - HISTORY_SECONDS)
+        if not history.recommended:
+            history.recommended.append(TimestampedReplicas(sync.now, current))
+        sync.set_current_replicas(current)
+        desired, reason, metrics = current, "", None
         if current == 0:
             sync.set("ScalingActive", False, *DISABLED)
-        elif current > most:
-            wanted, reason = most, ABOVE_MAX
-        elif current < least:
-            wanted, reason = least, BELOW_MIN
+        elif current > maximum:
+            desired, reason = maximum, ABOVE_MAX
+        elif current < minimum:
+            desired, reason = minimum, BELOW_MIN
         else:
-            best, metrics = await self._proposed(sync, scale, current)
+            best, metrics = await self._compute_replicas(sync, scale, current)
             reason = ABOVE.format(metric=best.name) if best.replicas > current else ALL_BELOW
-            step = pace(spec, past, current, best.replicas, sync.now)
+            step = normalize_replicas(spec, history, current, best.replicas, sync.now)
             sync.set("AbleToScale", True, *step.stabilized)
             sync.set("ScalingLimited", step.is_limited, *step.limited)
-            wanted = step.replicas
-        sync.status |= {"currentMetrics": metrics, "desiredReplicas": wanted}
-        self.compare(str(key_of(sync.hpa)), (noted("replicas"), current, wanted))
-        if wanted == current:
+            desired = step.replicas
+        sync.status |= {"currentMetrics": metrics, "desiredReplicas": desired}
+        self.compare(str(key_of(sync.hpa)), (noted("replicas"), current, desired))
+        if desired == current:
             return ""
-        await self._update(sync, scale, wanted, reason)
-        past.note_scaling(current, wanted, sync.now)
+        await self._update_scale(sync, scale, desired, reason)
+        history.store_scale_event(current, desired, sync.now)
         sync.status["lastScaleTime"] = timestamp(sync.now)
-        return NEW_SIZE.format(replicas=wanted, reason=reason)
+        return NEW_SIZE.format(replicas=desired, reason=reason)
 
-    async def _current(self, sync: Sync) -> Obj:
+    async def _get_scale(self, sync: Sync) -> Obj:
         """The target's Scale. Raises GivenUp."""
         reference = sync.hpa["spec"]["scaleTargetRef"]
         group, kind = reference.get("apiVersion", "").rpartition("/")[0], reference["kind"]
@@ -166,41 +171,44 @@ class AutoscalerController(Reconciler):
         except ApiError as error:
             self.events.warning(sync.hpa, "FailedGetScale", error.message)
             sync.set("AbleToScale", False, "FailedGetScale", NO_SCALE.format(why=error.message))
-            raise GivenUp(error.message) from None
+            raise SyncError(error.message) from None
         sync.resource = row.name
         sync.set("AbleToScale", True, *GOT_SCALE)
         return scale
 
-    async def _proposed(self, sync: Sync, scale: Obj, current: int) -> tuple[Proposal, list[Obj]]:
+    async def _compute_replicas(self, sync: Sync, scale: Obj, current: int) -> tuple[Proposal, list[Obj]]:
         """The largest proposal of all metrics, and what each says. Raises GivenUp."""
-        answer, specs = await self._read(sync, scale["status"].get("selector", "")), sync.hpa["spec"]["metrics"]
+        response, specs = (
+            await self._get_metrics(sync, scale["status"].get("selector", "")),
+            sync.hpa["spec"]["metrics"],
+        )
         proposals: list[Proposal] = []
-        failures: list[Failed] = []
+        failures: list[MetricError] = []
         statuses: list[Obj] = []
         for metric in specs:
             try:
-                proposals.append(proposal(metric, sync.hpa["spec"], current, answer, sync.namespace, sync.now))
+                proposals.append(proposal_for(metric, sync.hpa["spec"], current, response, sync.namespace, sync.now))
                 statuses.append(proposals[-1].status)
-            except Failed as failed:
+            except MetricError as failed:
                 self.events.warning(sync.hpa, failed.reason, str(failed))
                 failures.append(failed)
                 statuses.append({"type": ""})
         best = max(proposals, key=lambda one: one.replicas, default=None)
         if best is None or (failures and best.replicas < current):
-            words = ALL_INVALID.format(invalid=len(failures), all=len(specs), first=failures[0].inside)
+            message = ALL_INVALID.format(invalid=len(failures), all=len(specs), first=failures[0].inside)
             sync.set("ScalingActive", False, failures[0].reason, UNABLE.format(why=failures[0]))
             sync.status["currentMetrics"] = statuses
-            self.events.warning(sync.hpa, "FailedComputeMetricsReplicas", words)
-            raise GivenUp(words)
+            self.events.warning(sync.hpa, "FailedComputeMetricsReplicas", message)
+            raise SyncError(message)
         sync.set("ScalingActive", True, "ValidMetricFound", FOUND.format(metric=best.name))
         return best, statuses
 
-    async def _read(self, sync: Sync, selector: str) -> Answer:
+    async def _get_metrics(self, sync: Sync, selector: str) -> MetricsResponse:
         """The pods and their metrics. Raises GivenUp for a selector that cannot be used."""
         if not selector:
             self.events.warning(sync.hpa, "SelectorRequired", SELECTOR_REQUIRED)
             sync.set("ScalingActive", False, *NO_SELECTOR)
-            raise GivenUp(SELECTOR_REQUIRED)
+            raise SyncError(SELECTOR_REQUIRED)
         options: dict[str, Any] = {"labelSelector": selector}
         pods, metrics = await self.client.batch(
             [
@@ -211,24 +219,24 @@ class AutoscalerController(Reconciler):
         if isinstance(pods, ApiError):
             raise pods
         key = str(key_of(sync.hpa))
-        mine = self.chosen[key] = frozenset(pod["metadata"]["uid"] for pod in pods["items"])
-        rivals = [key, *(other for other, uids in self.chosen.items() if other != key and uids & mine)]
-        if len(rivals) > 1:
+        selected = self.selected_pods[key] = frozenset(pod["metadata"]["uid"] for pod in pods["items"])
+        overlapping = [key, *(other for other, uids in self.selected_pods.items() if other != key and uids & selected)]
+        if len(overlapping) > 1:
             names = " ".join(
-                f"{{{name} {namespace}}}" for namespace, _, name in (one.partition("/") for one in rivals[:2])
+                f"{{{name} {namespace}}}" for namespace, _, name in (one.partition("/") for one in overlapping[:2])
             )
-            words = AMBIGUOUS.format(selector=selector, hpas=names)
-            self.events.warning(sync.hpa, "AmbiguousSelector", words)
-            sync.set("ScalingActive", False, "AmbiguousSelector", words)
-            raise GivenUp(words)
-        return Answer(pods["items"], metrics if isinstance(metrics, ApiError) else metrics["items"])
+            message = AMBIGUOUS.format(selector=selector, hpas=names)
+            self.events.warning(sync.hpa, "AmbiguousSelector", message)
+            sync.set("ScalingActive", False, "AmbiguousSelector", message)
+            raise SyncError(message)
+        return MetricsResponse(pods["items"], metrics if isinstance(metrics, ApiError) else metrics["items"])
 
-    async def _update(self, sync: Sync, scale: Obj, wanted: int, reason: str) -> None:
+    async def _update_scale(self, sync: Sync, scale: Obj, desired: int, reason: str) -> None:
         """Write the Scale, again if somebody was faster. Raises GivenUp."""
         name = scale["metadata"]["name"]
         for tries_left in reversed(range(UPDATE_TRIES)):
             try:
-                body = {**scale, "spec": {"replicas": wanted}}
+                body = {**scale, "spec": {"replicas": desired}}
                 await self.client.request(update_request(sync.resource, body, "scale"))
                 break
             except ApiError as error:
@@ -236,10 +244,10 @@ class AutoscalerController(Reconciler):
                     scale = await self.client.get(sync.resource, sync.namespace, name, "scale")
                     continue
                 self.events.warning(
-                    sync.hpa, "FailedRescale", FAILED_SIZE.format(replicas=wanted, reason=reason, why=error.message)
+                    sync.hpa, "FailedRescale", FAILED_SIZE.format(replicas=desired, reason=reason, why=error.message)
                 )
                 sync.set("AbleToScale", False, "FailedUpdateScale", NOT_RESCALED.format(why=error.message))
                 sync.status["desiredReplicas"] = (sync.hpa.get("status") or {}).get("desiredReplicas", 0)
-                raise GivenUp(error.message) from None
-        sync.set("AbleToScale", True, "SucceededRescale", RESCALED.format(replicas=wanted))
-        self.events.normal(sync.hpa, "SuccessfulRescale", NEW_SIZE.format(replicas=wanted, reason=reason))
+                raise SyncError(error.message) from None
+        sync.set("AbleToScale", True, "SucceededRescale", RESCALED.format(replicas=desired))
+        self.events.normal(sync.hpa, "SuccessfulRescale", NEW_SIZE.format(replicas=desired, reason=reason))

@@ -9,7 +9,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 
-from core.kubernetes.controllers.workloads.autoscaler.calculator import TOLERANCE, Measure, Target, Unknowable, propose
+from core.kubernetes.controllers.workloads.autoscaler.calculator import (
+    TOLERANCE,
+    CalculationError,
+    PodMetric,
+    Target,
+    calculate_replicas,
+)
 from core.lib.kube.errors import ApiError
 from core.lib.kube.go.selectors import format_selector
 from core.lib.kube.objects import Obj
@@ -33,7 +39,7 @@ NO_EXTERNAL = (
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class MetricsResponse:
     """What metrics.k8s.io said of the pods that the selector chooses: their metrics, or the error."""
 
     pods: list[Obj]
@@ -49,7 +55,7 @@ class Proposal:
     status: Obj
 
 
-class Failed(Exception):
+class MetricError(Exception):
     """A metric proposes nothing: `reason` is that of the condition and the Event, the message what they say.
 
     inside   what the list of all metrics says of it
@@ -61,7 +67,9 @@ class Failed(Exception):
         self.inside = inside
 
 
-def proposal(metric: Obj, spec: Obj, current: int, answer: Answer, namespace: str, now: float) -> Proposal:
+def proposal_for(
+    metric: Obj, spec: Obj, current: int, response: MetricsResponse, namespace: str, now: float
+) -> Proposal:
     """Of one entry in `spec.metrics`. Raises Failed."""
     kind = metric["type"]
     if kind == "Resource":
@@ -71,76 +79,76 @@ def proposal(metric: Obj, spec: Obj, current: int, answer: Answer, namespace: st
         source, container = metric["containerResource"], metric["containerResource"]["container"]
         reason, inside = "FailedGetContainerResourceMetric", f"failed to get {container} container metric value"
     else:
-        raise _not_served(metric, namespace)
+        raise _no_adapter_error(metric, namespace)
     try:
         target = _target(source, container, spec.get("behavior") or {})
-        replicas, use = propose(target, current, answer.pods, _measured(target, answer), now)
-    except Unknowable as error:
-        words = NO_USAGE if "averageValue" in source["target"] else NO_UTILIZATION
-        why = words.format(resource=source["name"], why=error)
-        raise Failed(reason, why, f"{inside}: {why}") from None
-    shown: Obj = {"averageValue": _written(source["name"], use.average)}
+        replicas, usage = calculate_replicas(target, current, response.pods, _metrics_by_pod(target, response), now)
+    except CalculationError as error:
+        template = NO_USAGE if "averageValue" in source["target"] else NO_UTILIZATION
+        why = template.format(resource=source["name"], why=error)
+        raise MetricError(reason, why, f"{inside}: {why}") from None
+    shown: Obj = {"averageValue": _format_quantity(source["name"], usage.average)}
     name = BY_VALUE
-    if use.utilization is not None:
+    if usage.utilization is not None:
         name = BY_CONTAINER if container else BY_UTILIZATION
-        shown["averageUtilization"] = use.utilization
+        shown["averageUtilization"] = usage.utilization
     entry = {"name": source["name"], "current": shown} | ({"container": container} if container else {})
     status = {"type": kind, "containerResource" if container else "resource": entry}
     return Proposal(replicas, name.format(resource=source["name"]), status)
 
 
 def _target(source: Obj, container: str, behavior: Obj) -> Target:
-    wanted, down, up = (
+    target, down, up = (
         source["target"],
         *(float(parse((behavior.get(way) or {}).get("tolerance", TOLERANCE))) for way in ("scaleDown", "scaleUp")),
     )
-    if "averageValue" in wanted:
-        return Target(source["name"], container, None, milli(wanted["averageValue"]), down, up)
-    return Target(source["name"], container, wanted["averageUtilization"], 0, down, up)
+    if "averageValue" in target:
+        return Target(source["name"], container, None, milli(target["averageValue"]), down, up)
+    return Target(source["name"], container, target["averageUtilization"], 0, down, up)
 
 
-def _measured(target: Target, answer: Answer) -> Mapping[str, Measure]:
+def _metrics_by_pod(target: Target, response: MetricsResponse) -> Mapping[str, PodMetric]:
     """By pod, what the metrics say of the resource. Raises Unknowable."""
-    resource, metrics = target.resource, answer.metrics
+    resource, metrics = target.resource, response.metrics
     if isinstance(metrics, ApiError):
-        raise Unknowable(NOT_FETCHED.format(resource=resource, why=metrics.message))
+        raise CalculationError(NOT_FETCHED.format(resource=resource, why=metrics.message))
     if not metrics:
-        raise Unknowable(NONE_RETURNED.format(resource=resource))
-    return dict(_measures(target, metrics))
+        raise CalculationError(NONE_RETURNED.format(resource=resource))
+    return dict(_parse_metrics(target, metrics))
 
 
-def _measures(target: Target, metrics: Iterable[Obj]) -> Iterator[tuple[str, Measure]]:
+def _parse_metrics(target: Target, metrics: Iterable[Obj]) -> Iterator[tuple[str, PodMetric]]:
     for entry in metrics:
         used = [
             each["usage"].get(target.resource) for each in entry["containers"] if target.container in ("", each["name"])
         ]
         if used and None not in used:
             at, window = parse_timestamp(entry["timestamp"]), float(entry["window"].removesuffix("s"))
-            yield entry["metadata"]["name"], Measure(sum(map(milli, used)), at, window)
+            yield entry["metadata"]["name"], PodMetric(sum(map(milli, used)), at, window)
 
 
-def _written(resource: str, thousandths: int) -> str:
+def _format_quantity(resource: str, thousandths: int) -> str:
     value = Decimal(thousandths) / 1000
     return write_size(value) if resource == MEMORY else write(value)
 
 
-def _not_served(metric: Obj, namespace: str) -> Failed:
+def _no_adapter_error(metric: Obj, namespace: str) -> MetricError:
     """What a cluster says of a metric that no adapter tells it."""
     kind = metric["type"]
     source = metric[kind.lower()]
     name = source["metric"]["name"]
     if kind == "Pods":
         why = f"unable to get metric {name}: {NO_CUSTOM}"
-        return Failed("FailedGetPodsMetric", why, f"failed to get pods metric value: {why}")
+        return MetricError("FailedGetPodsMetric", why, f"failed to get pods metric value: {why}")
     if kind == "Object":
         described = source["describedObject"]
         why = f"unable to get metric {name} on {described['kind']} {namespace}/{described['name']}: {NO_CUSTOM}"
         if "value" not in source["target"]:
             why = f"failed to get {name} object metric: {why}"
-        return Failed("FailedGetObjectMetric", why, f"failed to get object metric value: {why}")
+        return MetricError("FailedGetObjectMetric", why, f"failed to get object metric value: {why}")
     selector = format_selector(source["metric"].get("selector"))
     why = f"unable to get external metric {namespace}/{name}/{selector}: {NO_EXTERNAL.format(name=name)}"
     each = f"{name} external metric" if "averageValue" in source["target"] else f"external metric {name}"
-    return Failed(
+    return MetricError(
         "FailedGetExternalMetric", f"failed to get {each}: {why}", f"failed to get {name} external metric value: {why}"
     )

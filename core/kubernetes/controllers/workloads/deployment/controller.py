@@ -3,13 +3,17 @@
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import Matches, by_orphan_namespace, claim, settle
-from core.kubernetes.controllers.workloads.deployment.newset import find_new
+from core.kubernetes.controllers.pods.ownership import Matches, adopt_and_release, by_orphan_namespace, claim_objects
+from core.kubernetes.controllers.workloads.deployment.newset import find_new_replica_set
 from core.kubernetes.controllers.workloads.deployment.progress import is_complete
-from core.kubernetes.controllers.workloads.deployment.revisions import forget, revise, revision_number
+from core.kubernetes.controllers.workloads.deployment.revisions import (
+    cleanup_deployment,
+    revision_number,
+    sync_revision,
+)
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
-from core.kubernetes.controllers.workloads.deployment.status import counts, report
-from core.kubernetes.controllers.workloads.deployment.strategies import STRATEGIES, share, was_scaled
+from core.kubernetes.controllers.workloads.deployment.status import current_status, sync_status
+from core.kubernetes.controllers.workloads.deployment.strategies import STRATEGIES, is_scaling_event, scale
 from core.lib.kube.objects import Obj, controller_of, is_deleting, labels_of
 from core.lib.kube.requests import service_account
 from core.lib.kube.selectors import object_selector
@@ -64,29 +68,29 @@ class DeploymentController(Reconciler):
         if not selector.get("matchLabels") and not selector.get("matchExpressions"):
             self.events.warning(deployment, "SelectingAll", SELECTS_ALL)
             return None
-        found = claim(
+        claimed = claim_objects(
             deployment,
             _matches(deployment),
             self.sets.by_index("controller_uid", deployment["metadata"]["uid"]),
             self.sets.by_index("orphan_namespace", deployment["metadata"]["namespace"]),
         )
-        if not found.is_settled:
-            await settle(self.client, "replicasets.apps", deployment, found)
+        if not claimed.is_settled:
+            await adopt_and_release(self.client, "replicasets.apps", deployment, claimed)
             return None  # the sets wake this loop again
-        new = find_new(deployment["spec"]["template"], found.kept)
-        old = sorted((entry for entry in found.kept if entry is not new), key=revision_number)
+        new = find_new_replica_set(deployment["spec"]["template"], claimed.kept)
+        old = sorted((entry for entry in claimed.kept if entry is not new), key=revision_number)
         rollout = Rollout(self.client, self.events, self.pods, self.now, deployment, new, old)
         if is_deleting(deployment):
-            return await report(rollout)
-        self.compare(key, *rollout.aims)
-        if deployment["spec"].get("paused") or was_scaled(rollout):
-            await revise(rollout)
-            await share(rollout)
+            return await sync_status(rollout)
+        self.compare(key, *rollout.comparisons)
+        if deployment["spec"].get("paused") or is_scaling_event(rollout):
+            await sync_revision(rollout)
+            await scale(rollout)
         else:
             await STRATEGIES[strategy_of(deployment)](rollout)
-        if is_complete(deployment, counts(rollout)):
-            await forget(rollout)
-        return await report(rollout)
+        if is_complete(deployment, current_status(rollout)):
+            await cleanup_deployment(rollout)
+        return await sync_status(rollout)
 
 
 def _matches(deployment: Obj) -> Matches:

@@ -7,10 +7,16 @@ and so that a reconcile which is repeated after a crash asks for the same set ag
 from collections.abc import Iterable
 
 from core.kubernetes.controllers.workloads.deployment import progress
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION, inherited, next_revision, revise, sign
+from core.kubernetes.controllers.workloads.deployment.revisions import (
+    REVISION,
+    copied_annotations,
+    next_revision,
+    set_deployment_revision,
+    sync_revision,
+)
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
-from core.kubernetes.controllers.workloads.deployment.sizes import by_age, notes, size_of_new
-from core.kubernetes.controllers.workloads.deployment.status import note
+from core.kubernetes.controllers.workloads.deployment.sizes import by_age, replica_annotations, size_of_new
+from core.kubernetes.controllers.workloads.deployment.status import note_progress
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.errors import NAMESPACE_TERMINATING, AlreadyExists, ApiError
 from core.lib.kube.names import template_hash
@@ -21,7 +27,7 @@ from core.lib.kube.pods import with_current_account
 HASH_LABEL = "pod-template-hash"
 
 
-def find_new(template: Obj, sets: Iterable[Obj]) -> Obj | None:
+def find_new_replica_set(template: Obj, sets: Iterable[Obj]) -> Obj | None:
     """The set with the Deployment's current template, its hash label aside; the oldest if there are several."""
     plain = without_hash(template)
     return next((entry for entry in sorted(sets, key=by_age) if without_hash(entry["spec"]["template"]) == plain), None)
@@ -35,17 +41,17 @@ def without_hash(template: Obj) -> Obj:
     return {**with_current_account(template), "metadata": metadata | {"labels": labels}}
 
 
-async def ensure_new(rollout: Rollout) -> bool:
+async def ensure_new_replica_set(rollout: Rollout) -> bool:
     """See to it that there is a set with the current template; False when it has to wait."""
     if rollout.new is not None:
-        await revise(rollout)
+        await sync_revision(rollout)
         return True
-    replica_set = new_set(rollout)
+    replica_set = build_replica_set(rollout)
     name = replica_set["metadata"]["name"]
     try:
         rollout.new = await rollout.client.create("replicasets.apps", replica_set)
     except AlreadyExists:
-        await _take_or_count_collision(rollout, name)
+        await _handle_name_collision(rollout, name)
         return False
     except ApiError as error:
         if error.has_cause(NAMESPACE_TERMINATING):
@@ -53,19 +59,19 @@ async def ensure_new(rollout: Rollout) -> bool:
         text = progress.CREATE_ERROR_TEXT.format(name=name, why=error.message)
         rollout.events.warning(rollout.deployment, progress.CREATE_ERROR_REASON, text)
         if progress.has_deadline(rollout.deployment):
-            note(rollout, "False", progress.CREATE_ERROR_REASON, text)
+            note_progress(rollout, "False", progress.CREATE_ERROR_REASON, text)
             await rollout.client.update_status("deployments.apps", rollout.deployment)
         raise
     size = replicas_of(rollout.new)
     if size:
-        rollout.tell_scaled(name, 0, size)
-    await sign(rollout)
+        rollout.record_scaling_event(name, 0, size)
+    await set_deployment_revision(rollout)
     if progress.has_deadline(rollout.deployment):
-        note(rollout, "True", progress.CREATED_REASON, progress.CREATED_TEXT.format(name=name))
+        note_progress(rollout, "True", progress.CREATED_REASON, progress.CREATED_TEXT.format(name=name))
     return True
 
 
-def new_set(rollout: Rollout) -> Obj:
+def build_replica_set(rollout: Rollout) -> Obj:
     """The ReplicaSet for the current template, with the hash that keeps its pods apart from those of other ones."""
     deployment = rollout.deployment
     meta, spec = deployment["metadata"], deployment["spec"]
@@ -84,7 +90,9 @@ def new_set(rollout: Rollout) -> Obj:
             "name": f"{meta['name']}-{digest}",
             "namespace": meta["namespace"],
             "labels": labels,
-            "annotations": inherited(deployment) | {REVISION: str(next_revision(rollout))} | notes(rollout.limit),
+            "annotations": copied_annotations(deployment)
+            | {REVISION: str(next_revision(rollout))}
+            | replica_annotations(rollout.limit),
             "ownerReferences": [owner_reference(deployment)],
         },
         "spec": {
@@ -98,7 +106,7 @@ def new_set(rollout: Rollout) -> Obj:
     return replica_set
 
 
-async def _take_or_count_collision(rollout: Rollout, name: str) -> None:
+async def _handle_name_collision(rollout: Rollout, name: str) -> None:
     """The name is taken: by our own set which the informers do not show yet, or by a hash that collides.
 
     Then `status.collisionCount` grows, which goes into the next hash.

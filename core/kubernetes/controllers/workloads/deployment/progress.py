@@ -37,7 +37,7 @@ def has_deadline(deployment: Obj) -> bool:
     return seconds is not None and seconds != NO_DEADLINE
 
 
-def counts(deployment: Obj, limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, Any]:
+def calculate_status(deployment: Obj, limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, Any]:
     """The numbers of the status, zeros left out as the real one does, and the conditions that follow from them."""
     sets = [*old, new] if new else old
     status: dict[str, Any] = {}
@@ -74,18 +74,18 @@ def set_condition(
     known = condition({"status": status}, kind)
     if known and known["status"] == value and known["reason"] == reason and not refresh:
         return
-    fresh = new_condition(kind, value, timestamp(now), reason, message, lastUpdateTime=timestamp(now))
-    status["conditions"] = [*without_condition(status.get("conditions"), kind), renewed(fresh, known)]
+    updated = new_condition(kind, value, timestamp(now), reason, message, lastUpdateTime=timestamp(now))
+    status["conditions"] = [*without_condition(status.get("conditions"), kind), renewed(updated, known)]
 
 
-def availability(status: dict[str, Any], limit: Limits, now: float) -> None:
+def set_available(status: dict[str, Any], limit: Limits, now: float) -> None:
     """Set Available, by the least number of pods that the strategy lets be available."""
-    enough = status.get("availableReplicas", 0) >= limit.least_available
+    enough = status.get("availableReplicas", 0) >= limit.min_available
     value, reason, message = AVAILABLE if enough else UNAVAILABLE
     set_condition(status, "Available", value, reason, message, now)
 
 
-def pause(deployment: Obj, status: dict[str, Any], now: float) -> None:
+def set_paused(deployment: Obj, status: dict[str, Any], now: float) -> None:
     """A paused rollout makes no progress and misses no deadline either: say so when it begins and ends."""
     known = condition({"status": status}, "Progressing")
     if not has_deadline(deployment) or (known and known["reason"] == DEADLINE_REASON):
@@ -97,7 +97,7 @@ def pause(deployment: Obj, status: dict[str, Any], now: float) -> None:
         set_condition(status, "Progressing", value, reason, message, now)
 
 
-def progress(deployment: Obj, status: dict[str, Any], new: Obj | None, now: float) -> None:
+def set_progressing(deployment: Obj, status: dict[str, Any], new: Obj | None, now: float) -> None:
     """Judge the rollout by the fresh `status` against the one the Deployment has."""
     if not has_deadline(deployment):
         status["conditions"] = without_condition(status.get("conditions"), "Progressing")
@@ -111,24 +111,24 @@ def progress(deployment: Obj, status: dict[str, Any], new: Obj | None, now: floa
     if is_complete(deployment, status):
         text = COMPLETE_TEXT.format(subject=subject)
         set_condition(status, "Progressing", "True", COMPLETE_REASON, text, now)
-    elif moved(deployment.get("status") or {}, status):
+    elif has_progressed(deployment.get("status") or {}, status):
         text = PROGRESS_TEXT.format(subject=subject)
         set_condition(status, "Progressing", "True", PROGRESS_REASON, text, now, refresh=True)
-    elif is_overdue(deployment, known, now):
+    elif has_timed_out(deployment, known, now):
         text = DEADLINE_TEXT.format(subject=subject)
         set_condition(status, "Progressing", "False", DEADLINE_REASON, text, now)
 
 
 def is_complete(deployment: Obj, status: dict[str, Any]) -> bool:
     """Whether every pod is of the new template, available, and none is left of an old one."""
-    wanted = replicas_of(deployment)
+    desired = replicas_of(deployment)
     numbers = [status.get(name, 0) for name in ("updatedReplicas", "replicas", "availableReplicas")]
-    return numbers == [wanted] * 3 and status.get("observedGeneration", 0) >= deployment["metadata"].get(
+    return numbers == [desired] * 3 and status.get("observedGeneration", 0) >= deployment["metadata"].get(
         "generation", 0
     )
 
 
-def moved(before: dict[str, Any], after: dict[str, Any]) -> bool:
+def has_progressed(before: dict[str, Any], after: dict[str, Any]) -> bool:
     """Whether anything that a rollout wants has happened since."""
 
     def old_pods(status: dict[str, Any]) -> int:
@@ -138,7 +138,7 @@ def moved(before: dict[str, Any], after: dict[str, Any]) -> bool:
     return any(after.get(name, 0) > before.get(name, 0) for name in grown) or old_pods(after) < old_pods(before)
 
 
-def is_overdue(deployment: Obj, known: Condition | None, now: float) -> bool:
+def has_timed_out(deployment: Obj, known: Condition | None, now: float) -> bool:
     """Once it has missed its deadline it stays so, until something moves."""
     if known is None or known["reason"] == COMPLETE_REASON:
         return False
@@ -150,7 +150,7 @@ def overdue_in(deployment: Obj, known: Condition, now: float) -> float:
     return parse_timestamp(known["lastUpdateTime"]) + float(deployment["spec"]["progressDeadlineSeconds"]) - now
 
 
-def replica_failure(status: dict[str, Any], new: Obj | None, old: list[Obj], now: float) -> None:
+def set_replica_failure(status: dict[str, Any], new: Obj | None, old: list[Obj], now: float) -> None:
     """Pass on what keeps a ReplicaSet from creating pods; the new one's trouble first."""
     for entry in ([new] if new else []) + old:
         found = condition(entry, "ReplicaFailure")

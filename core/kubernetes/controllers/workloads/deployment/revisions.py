@@ -8,7 +8,7 @@ from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.workloads.deployment import progress
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
 from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM, by_age
-from core.kubernetes.controllers.workloads.deployment.status import note
+from core.kubernetes.controllers.workloads.deployment.status import note_progress
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.numbers import count, saturated
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting
@@ -41,49 +41,49 @@ def next_revision(rollout: Rollout) -> int:
     return saturated(max(map(revision_number, rollout.old), default=0) + 1)
 
 
-def inherited(deployment: Obj) -> dict[str, str]:
+def copied_annotations(deployment: Obj) -> dict[str, str]:
     """The annotations that a set takes over, `kubernetes.io/change-cause` among them."""
     return {name: value for name, value in annotations_of(deployment).items() if name not in OWN_ANNOTATIONS}
 
 
-async def revise(rollout: Rollout) -> None:
+async def sync_revision(rollout: Rollout) -> None:
     """Bring the new set's revision, inherited annotations and minReadySeconds up to date."""
     new, deployment = rollout.new, rollout.deployment
     if new is None:
         return
-    annotations = annotations_of(new) | inherited(deployment)
+    annotations = annotations_of(new) | copied_annotations(deployment)
     number, before = next_revision(rollout), revision_number(new)
     if before < number:
         annotations[REVISION] = str(number)
         if before:
-            annotations[REVISION_HISTORY] = extended(annotations.get(REVISION_HISTORY, ""), before)
+            annotations[REVISION_HISTORY] = append_revision(annotations.get(REVISION_HISTORY, ""), before)
     min_ready = deployment["spec"].get("minReadySeconds") or 0
     if annotations != annotations_of(new) or min_ready != (new["spec"].get("minReadySeconds") or 0):
-        fresh = {
+        updated = {
             **new,
             "metadata": new["metadata"] | {"annotations": annotations},
             "spec": new["spec"] | {"minReadySeconds": min_ready},
         }
         if not min_ready:
-            fresh["spec"].pop("minReadySeconds")
-        rollout.replace(await rollout.client.update("replicasets.apps", fresh))
-    await sign(rollout)
+            updated["spec"].pop("minReadySeconds")
+        rollout.replace(await rollout.client.update("replicasets.apps", updated))
+    await set_deployment_revision(rollout)
     if progress.has_deadline(deployment) and condition(deployment, "Progressing") is None:
-        note(rollout, "True", progress.FOUND_REASON, progress.FOUND_TEXT.format(name=new["metadata"]["name"]))
+        note_progress(rollout, "True", progress.FOUND_REASON, progress.FOUND_TEXT.format(name=new["metadata"]["name"]))
 
 
-async def sign(rollout: Rollout) -> None:
+async def set_deployment_revision(rollout: Rollout) -> None:
     """Write the revision of the current set on the Deployment, where clients look for it."""
     assert rollout.new is not None
     revision, deployment = annotations_of(rollout.new).get(REVISION), rollout.deployment
     if revision is None or annotations_of(deployment).get(REVISION) == revision:
         return
     annotations = annotations_of(deployment) | {REVISION: revision}
-    signed = {**deployment, "metadata": deployment["metadata"] | {"annotations": annotations}}
-    rollout.deployment = await rollout.client.update_status("deployments.apps", signed)
+    updated = {**deployment, "metadata": deployment["metadata"] | {"annotations": annotations}}
+    rollout.deployment = await rollout.client.update_status("deployments.apps", updated)
 
 
-def extended(history: str, revision: int) -> str:
+def append_revision(history: str, revision: int) -> str:
     """The list `1,3,…` with one more at its end; the oldest go when it would pass HISTORY_MAX."""
     entries = [*history.split(","), str(revision)] if history else [str(revision)]
     while len(",".join(entries)) > HISTORY_MAX:
@@ -91,7 +91,7 @@ def extended(history: str, revision: int) -> str:
     return ",".join(entries)
 
 
-async def forget(rollout: Rollout) -> None:
+async def cleanup_deployment(rollout: Rollout) -> None:
     """Delete the old sets beyond `revisionHistoryLimit`."""
     limit = rollout.deployment["spec"].get("revisionHistoryLimit")
     if limit is None:
@@ -110,10 +110,10 @@ def surplus_history(old: list[Obj], limit: int) -> list[Obj]:
     candidates = [entry for entry in old if not is_deleting(entry)]
     surplus = max(0, len(candidates) - limit)
     ordered = sorted(candidates, key=lambda entry: (revision_number(entry), by_age(entry)))[:surplus]
-    return [entry for entry in ordered if _is_spent(entry)]
+    return [entry for entry in ordered if _is_scaled_down(entry)]
 
 
-def _is_spent(entry: Obj) -> bool:
+def _is_scaled_down(entry: Obj) -> bool:
     status = entry.get("status") or {}
     return (
         not replicas_of(entry)

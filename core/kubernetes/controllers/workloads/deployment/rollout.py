@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from core.kubernetes.client import Client, Informer, Recorder
-from core.kubernetes.controllers.workloads.deployment.sizes import Limits, limits, notes
+from core.kubernetes.controllers.workloads.deployment.sizes import Limits, limits, replica_annotations
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.language import noted
@@ -46,38 +46,38 @@ class Rollout:
         return [entry for entry in self.sets if replicas_of(entry)]
 
     @property
-    def aims(self) -> list[tuple[str, int, int]]:
+    def comparisons(self) -> list[tuple[str, int, int]]:
         """What the sets want and what they are to want when the rollout is over; while it is paused, only together."""
         new, old = replicas_of(self.new) if self.new else 0, sum(map(replicas_of, self.old))
         if self.deployment["spec"].get("paused"):
             return [(noted("replicas of all ReplicaSets"), new + old, self.limit.replicas)]
-        aims = [(noted("replicas of the newest ReplicaSet"), new, self.limit.replicas)]
-        return [*aims, (noted("replicas of old ReplicaSets"), old, 0)] if self.old else aims
+        rows = [(noted("replicas of the newest ReplicaSet"), new, self.limit.replicas)]
+        return [*rows, (noted("replicas of old ReplicaSets"), old, 0)] if self.old else rows
 
-    async def resize(self, entry: Obj, size: int) -> bool:
+    async def scale_replica_set(self, entry: Obj, size: int) -> bool:
         """Give one set its size, and note on it what the Deployment wanted then; whether the size changed."""
-        before, limits = replicas_of(entry), notes(self.limit)
+        before, limits = replicas_of(entry), replica_annotations(self.limit)
         resized, stale = size != before, not limits.items() <= annotations_of(entry).items()
         if not resized and not (stale and before):
             return False
-        fresh = {
+        updated = {
             **entry,
             "metadata": entry["metadata"] | {"annotations": annotations_of(entry) | limits},
             "spec": entry["spec"] | {"replicas": size},
         }
-        self.replace(await self.client.update("replicasets.apps", fresh))
+        self.replace(await self.client.update("replicasets.apps", updated))
         if resized:
-            self.tell_scaled(entry["metadata"]["name"], before, size)
+            self.record_scaling_event(entry["metadata"]["name"], before, size)
         return resized
 
-    def replace(self, fresh: Obj) -> None:
+    def replace(self, updated: Obj) -> None:
         """Take in a set as the server answered it."""
-        name = fresh["metadata"]["name"]
+        name = updated["metadata"]["name"]
         if self.new and self.new["metadata"]["name"] == name:
-            self.new = fresh
-        self.old = [fresh if entry["metadata"]["name"] == name else entry for entry in self.old]
+            self.new = updated
+        self.old = [updated if entry["metadata"]["name"] == name else entry for entry in self.old]
 
-    def tell_scaled(self, name: str, before: int, after: int) -> None:
+    def record_scaling_event(self, name: str, before: int, after: int) -> None:
         """The Event that `kubectl describe deployment` shows for each step."""
         direction = "up" if after > before else "down"
         text = SCALED.format(direction=direction, name=name, before=before, after=after)

@@ -24,12 +24,12 @@ class Limits(NamedTuple):
     unavailable: int
 
     @property
-    def most(self) -> int:
+    def max_total(self) -> int:
         """Pods that may exist at a moment, old and new together."""
         return self.replicas + self.surge
 
     @property
-    def least_available(self) -> int:
+    def min_available(self) -> int:
         """Pods that must be available at every moment."""
         return self.replicas - self.unavailable
 
@@ -58,7 +58,7 @@ def size_of_new(limit: Limits, new: int, total: int) -> int:
     """Replicas the new set may have, given that it has `new` and all sets together `total`."""
     if new >= limit.replicas:
         return limit.replicas
-    return new + max(0, min(limit.most - total, limit.replicas - new))
+    return new + max(0, min(limit.max_total - total, limit.replicas - new))
 
 
 def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, int]:
@@ -70,7 +70,7 @@ def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, in
     sets = [*old, new] if new else old
     total = sum(map(replicas_of, sets))
     missing = replicas_of(new) - available_of(new) if new else 0
-    budget = total - limit.least_available - missing
+    budget = total - limit.min_available - missing
     sizes = {entry["metadata"]["name"]: replicas_of(entry) for entry in old}
     if budget <= 0:
         return {}
@@ -80,7 +80,7 @@ def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, in
         unhealthy = min(budget, sizes[name] - min(available_of(entry), sizes[name]))
         sizes[name] -= unhealthy
         budget -= unhealthy
-    spare = sum(map(available_of, sets)) - limit.least_available
+    spare = sum(map(available_of, sets)) - limit.min_available
     for entry in ordered:
         name = entry["metadata"]["name"]
         healthy = max(0, min(spare, sizes[name]))
@@ -98,14 +98,14 @@ def proportional_sizes(deployment: Obj, limit: Limits, active: list[Obj]) -> dic
 
     The largest set takes what rounding leaves over.
     """
-    allowed = limit.most if limit.replicas else 0
+    allowed = limit.max_total if limit.replicas else 0
     missing = allowed - sum(map(replicas_of, active))
     # Growing prefers newer sets, shrinking older ones; size comes first.
     ordered = sorted(sorted(active, key=by_age, reverse=missing > 0), key=replicas_of, reverse=True)
     sizes: dict[str, int] = {}
     added = 0
     for entry in ordered:
-        share = _share(entry, deployment, limit, missing, added) if missing else 0
+        share = _proportion(entry, deployment, limit, missing, added) if missing else 0
         sizes[entry["metadata"]["name"]] = replicas_of(entry) + share
         added += share
     if ordered and missing:
@@ -114,7 +114,7 @@ def proportional_sizes(deployment: Obj, limit: Limits, active: list[Obj]) -> dic
     return sizes
 
 
-def _share(entry: Obj, deployment: Obj, limit: Limits, missing: int, added: int) -> int:
+def _proportion(entry: Obj, deployment: Obj, limit: Limits, missing: int, added: int) -> int:
     """How many of the `missing` replicas (`added` are given away already) fall to one set; negative to take away."""
     replicas, left = replicas_of(entry), missing - added
     if not replicas or not left:
@@ -124,7 +124,7 @@ def _share(entry: Obj, deployment: Obj, limit: Limits, missing: int, added: int)
     else:
         known = count(annotations_of(entry).get(MAXIMUM, ""))
         before = known if known is not None else int((deployment.get("status") or {}).get("replicas") or 0)
-        share = floor(limit.most * replicas / before + 0.5) - replicas if before else 0
+        share = floor(limit.max_total * replicas / before + 0.5) - replicas if before else 0
     return min(share, left) if missing > 0 else max(share, left)
 
 
@@ -133,9 +133,9 @@ def by_age(obj: Obj) -> tuple[str, str]:
     return obj["metadata"]["creationTimestamp"], obj["metadata"]["name"]
 
 
-def notes(limit: Limits) -> dict[str, str]:
+def replica_annotations(limit: Limits) -> dict[str, str]:
     """What is noted on each set, so that a later change of `replicas` is recognised and shared in proportion."""
-    return {DESIRED: str(limit.replicas), MAXIMUM: str(limit.most)}
+    return {DESIRED: str(limit.replicas), MAXIMUM: str(limit.max_total)}
 
 
 def is_saturated(new: Obj, limit: Limits) -> bool:

@@ -8,16 +8,16 @@ from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
 from core.lib.kube.objects import condition, is_deleting
 
 
-async def report(rollout: Rollout) -> Result | None:
+async def sync_status(rollout: Rollout) -> Result | None:
     """Write the status if it says something new; come back when the progress deadline runs out."""
     deployment, paused = rollout.deployment, bool(rollout.deployment["spec"].get("paused"))
-    status = counts(rollout)
-    progress.availability(status, rollout.limit, rollout.now)
+    status = current_status(rollout)
+    progress.set_available(status, rollout.limit, rollout.now)
     if not is_deleting(deployment):
-        progress.pause(deployment, status, rollout.now)
+        progress.set_paused(deployment, status, rollout.now)
         if not paused:
-            progress.progress(deployment, status, rollout.new, rollout.now)
-        progress.replica_failure(status, rollout.new, rollout.old, rollout.now)
+            progress.set_progressing(deployment, status, rollout.new, rollout.now)
+        progress.set_replica_failure(status, rollout.new, rollout.old, rollout.now)
     if status != rollout.stored_status:
         await rollout.client.update_status("deployments.apps", {**deployment, "status": status})
     known = condition({"status": status}, "Progressing")
@@ -28,12 +28,12 @@ async def report(rollout: Rollout) -> Result | None:
     return again(max(1.0, progress.overdue_in(deployment, known, rollout.now) + 1))
 
 
-def counts(rollout: Rollout) -> dict[str, Any]:
+def current_status(rollout: Rollout) -> dict[str, Any]:
     """The status with fresh numbers and the conditions it had."""
-    return progress.counts(rollout.deployment, rollout.limit, rollout.new, rollout.old)
+    return progress.calculate_status(rollout.deployment, rollout.limit, rollout.new, rollout.old)
 
 
-def note(rollout: Rollout, value: str, reason: str, message: str) -> None:
+def note_progress(rollout: Rollout, value: str, reason: str, message: str) -> None:
     """Set the condition Progressing on the Deployment as this look holds it; `report` writes it."""
     status = dict(rollout.deployment.get("status") or {})
     status["conditions"] = list(status.get("conditions") or ())

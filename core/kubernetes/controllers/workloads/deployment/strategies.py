@@ -5,8 +5,8 @@ Reference: `pkg/controller/deployment/{rolling,recreate,sync}.go`.
 
 from collections.abc import Awaitable, Callable
 
-from core.kubernetes.controllers.workloads.deployment.newset import ensure_new
-from core.kubernetes.controllers.workloads.deployment.revisions import revise
+from core.kubernetes.controllers.workloads.deployment.newset import ensure_new_replica_set
+from core.kubernetes.controllers.workloads.deployment.revisions import sync_revision
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
 from core.kubernetes.controllers.workloads.deployment.sizes import (
     DESIRED,
@@ -20,59 +20,59 @@ from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.pods import is_finished
 
 
-async def roll(rollout: Rollout) -> None:
+async def rollout_rolling(rollout: Rollout) -> None:
     """The new set up if it may grow, otherwise the old ones down."""
-    if not await ensure_new(rollout):
+    if not await ensure_new_replica_set(rollout):
         return
     assert rollout.new is not None
     total = sum(map(replicas_of, rollout.sets))
-    if await rollout.resize(rollout.new, size_of_new(rollout.limit, replicas_of(rollout.new), total)):
+    if await rollout.scale_replica_set(rollout.new, size_of_new(rollout.limit, replicas_of(rollout.new), total)):
         return
     sizes = sizes_of_old(rollout.limit, rollout.new, rollout.old)
     for entry in list(rollout.old):
         if entry["metadata"]["name"] in sizes:
-            await rollout.resize(entry, sizes[entry["metadata"]["name"]])
+            await rollout.scale_replica_set(entry, sizes[entry["metadata"]["name"]])
 
 
-async def recreate(rollout: Rollout) -> None:
+async def rollout_recreate(rollout: Rollout) -> None:
     """All old pods away, and only when the last of them is gone the new ones."""
-    resized = [await rollout.resize(entry, 0) for entry in list(rollout.old)]
-    if any(resized) or _old_pods_left(rollout):
-        await revise(rollout)
+    resized = [await rollout.scale_replica_set(entry, 0) for entry in list(rollout.old)]
+    if any(resized) or _old_pods_running(rollout):
+        await sync_revision(rollout)
         return
-    if await ensure_new(rollout):
+    if await ensure_new_replica_set(rollout):
         assert rollout.new is not None
-        await rollout.resize(rollout.new, rollout.limit.replicas)
+        await rollout.scale_replica_set(rollout.new, rollout.limit.replicas)
 
 
 STRATEGIES: dict[str, Callable[[Rollout], Awaitable[None]]] = {
-    "RollingUpdate": roll,
-    "Recreate": recreate,
+    "RollingUpdate": rollout_rolling,
+    "Recreate": rollout_recreate,
 }
 
 
-async def share(rollout: Rollout) -> None:
+async def scale(rollout: Rollout) -> None:
     """The user changed `replicas`, or the rollout is paused: each set keeps its share, and none is made."""
-    single = _only_set(rollout)
+    single = _find_active_or_latest(rollout)
     if single is not None:
-        await rollout.resize(single, rollout.limit.replicas)
+        await rollout.scale_replica_set(single, rollout.limit.replicas)
     elif rollout.new is not None and is_saturated(rollout.new, rollout.limit):
         for entry in [entry for entry in rollout.old if replicas_of(entry)]:
-            await rollout.resize(entry, 0)
+            await rollout.scale_replica_set(entry, 0)
     elif strategy_of(rollout.deployment) == "RollingUpdate":
         active = rollout.active
         sizes = proportional_sizes(rollout.deployment, rollout.limit, active)
         for entry in active:
-            await rollout.resize(entry, sizes[entry["metadata"]["name"]])
+            await rollout.scale_replica_set(entry, sizes[entry["metadata"]["name"]])
 
 
-def was_scaled(rollout: Rollout) -> bool:
+def is_scaling_event(rollout: Rollout) -> bool:
     """Whether `replicas` changed since the sets were last sized."""
-    wanted = str(rollout.limit.replicas)
-    return any(annotations_of(entry).get(DESIRED, wanted) != wanted for entry in rollout.active)
+    desired = str(rollout.limit.replicas)
+    return any(annotations_of(entry).get(DESIRED, desired) != desired for entry in rollout.active)
 
 
-def _only_set(rollout: Rollout) -> Obj | None:
+def _find_active_or_latest(rollout: Rollout) -> Obj | None:
     """The one set that scaling means: the active one, or the latest when none is. None in the middle of a rollout."""
     active = rollout.active
     if len(active) > 1:
@@ -80,7 +80,7 @@ def _only_set(rollout: Rollout) -> Obj | None:
     return active[0] if active else rollout.new or (rollout.old[-1] if rollout.old else None)
 
 
-def _old_pods_left(rollout: Rollout) -> bool:
+def _old_pods_running(rollout: Rollout) -> bool:
     return any(
         not is_finished(pod)
         for entry in rollout.old

@@ -34,7 +34,7 @@ Reason = tuple[str, str]
 """Reason and message of a condition."""
 
 
-class Moment(NamedTuple):
+class TimestampedReplicas(NamedTuple):
     """A number of pods that was recommended, or by which the workload was scaled, at a time."""
 
     at: float
@@ -42,25 +42,25 @@ class Moment(NamedTuple):
 
 
 @dataclass(slots=True)
-class Past:
+class History:
     """What an autoscaler remembers: recommendations, and by how many pods it scaled up and down."""
 
-    recommended: list[Moment] = field(default_factory=list)
-    added: list[Moment] = field(default_factory=list)
-    removed: list[Moment] = field(default_factory=list)
+    recommended: list[TimestampedReplicas] = field(default_factory=list)
+    added: list[TimestampedReplicas] = field(default_factory=list)
+    removed: list[TimestampedReplicas] = field(default_factory=list)
 
-    def note_scaling(self, before: int, after: int, now: float) -> None:
+    def store_scale_event(self, before: int, after: int, now: float) -> None:
         """It was scaled."""
         changes = self.added if after > before else self.removed
-        changes.append(Moment(now, abs(after - before)))
+        changes.append(TimestampedReplicas(now, abs(after - before)))
 
-    def forget(self, before: float) -> None:
+    def prune(self, before: float) -> None:
         """Nobody asks for what was before that."""
-        for moments in (self.recommended, self.added, self.removed):
-            moments[:] = [moment for moment in moments if moment.at >= before]
+        for entries in (self.recommended, self.added, self.removed):
+            entries[:] = [entry for entry in entries if entry.at >= before]
 
 
-class Pace(NamedTuple):
+class NormalizedReplicas(NamedTuple):
     """The number to go to now; whether it was `stabilized`, and whether it is `limited`, each with its reason."""
 
     replicas: int
@@ -69,59 +69,59 @@ class Pace(NamedTuple):
     is_limited: bool
 
 
-def pace(spec: Obj, past: Past, current: int, wanted: int, now: float) -> Pace:
+def normalize_replicas(spec: Obj, history: History, current: int, desired: int, now: float) -> NormalizedReplicas:
     """How far to go from `current` towards `wanted` now; `wanted` is remembered as a recommendation."""
     behavior = spec.get("behavior")
-    stable = _stabilized(behavior, past, current, wanted, now)
-    past.recommended.append(Moment(now, wanted))
-    held = HELD_UP if behavior and wanted >= current else HELD_DOWN
-    replicas, reason = _limited(spec, past, current, stable, now)
-    return Pace(replicas, READY if stable == wanted else held, reason, replicas != stable)
+    stable = _stabilize(behavior, history, current, desired, now)
+    history.recommended.append(TimestampedReplicas(now, desired))
+    held = HELD_UP if behavior and desired >= current else HELD_DOWN
+    replicas, reason = _apply_limits(spec, history, current, stable, now)
+    return NormalizedReplicas(replicas, READY if stable == desired else held, reason, replicas != stable)
 
 
-def _stabilized(behavior: Obj | None, past: Past, current: int, wanted: int, now: float) -> int:
+def _stabilize(behavior: Obj | None, history: History, current: int, desired: int, now: float) -> int:
     """Not more than the least that was recommended in the window for going up, not less than the most in that for down."""
     if behavior is None:
-        return max([wanted, *(one.replicas for one in past.recommended if one.at >= now - WINDOW_DOWN)])
+        return max([desired, *(one.replicas for one in history.recommended if one.at >= now - WINDOW_DOWN)])
     up = now - float(behavior["scaleUp"].get("stabilizationWindowSeconds", 0))
     down = now - float(behavior["scaleDown"].get("stabilizationWindowSeconds", WINDOW_DOWN))
-    least = min([wanted, *(one.replicas for one in past.recommended if one.at > up)])
-    most = max([wanted, *(one.replicas for one in past.recommended if one.at > down)])
-    return min(max(current, least), most)
+    minimum = min([desired, *(one.replicas for one in history.recommended if one.at > up)])
+    maximum = max([desired, *(one.replicas for one in history.recommended if one.at > down)])
+    return min(max(current, minimum), maximum)
 
 
-def _limited(spec: Obj, past: Past, current: int, wanted: int, now: float) -> tuple[int, Reason]:
+def _apply_limits(spec: Obj, history: History, current: int, desired: int, now: float) -> tuple[int, Reason]:
     """Within the bounds of the spec, and no faster than the policies say."""
-    behavior, least, most = spec.get("behavior"), spec.get("minReplicas", 1), spec["maxReplicas"]
-    if wanted > current or behavior is None:
-        fastest = max(UP_FACTOR * current, UP_LEAST)
+    behavior, minimum, maximum = spec.get("behavior"), spec.get("minReplicas", 1), spec["maxReplicas"]
+    if desired > current or behavior is None:
+        up_limit = max(UP_FACTOR * current, UP_LEAST)
         if behavior is not None:
-            fastest = max(_farthest(behavior["scaleUp"], past, current, now, up=True), current)
-        if wanted > min(fastest, most):
-            return (fastest, TOO_FAST_UP) if most > fastest else (most, TOO_MANY)
-    if wanted < current or behavior is None:
-        slowest = 0
+            up_limit = max(_scale_limit(behavior["scaleUp"], history, current, now, up=True), current)
+        if desired > min(up_limit, maximum):
+            return (up_limit, TOO_FAST_UP) if maximum > up_limit else (maximum, TOO_MANY)
+    if desired < current or behavior is None:
+        down_limit = 0
         if behavior is not None:
-            slowest = min(_farthest(behavior["scaleDown"], past, current, now, up=False), current)
-        if wanted < max(slowest, least):
-            return (slowest, TOO_FAST_DOWN) if least < slowest else (least, TOO_FEW)
-    return wanted, WITHIN
+            down_limit = min(_scale_limit(behavior["scaleDown"], history, current, now, up=False), current)
+        if desired < max(down_limit, minimum):
+            return (down_limit, TOO_FAST_DOWN) if minimum < down_limit else (minimum, TOO_FEW)
+    return desired, WITHIN
 
 
-def _farthest(rules: Obj, past: Past, current: int, now: float, *, up: bool) -> int:
+def _scale_limit(rules: Obj, history: History, current: int, now: float, *, up: bool) -> int:
     """As far as the policies allow, each counted from where its period began."""
     choice = rules.get("selectPolicy", "Max")
     if choice == "Disabled":
         return current
-    ends: list[int] = []
+    limits: list[int] = []
     for policy in rules["policies"]:
         since = now - policy["periodSeconds"]
         added, removed = (
-            sum(one.replicas for one in moments if one.at > since) for moments in (past.added, past.removed)
+            sum(one.replicas for one in entries if one.at > since) for entries in (history.added, history.removed)
         )
-        began, value = current - added + removed, policy["value"]
+        initial, value = current - added + removed, policy["value"]
         if policy["type"] == "Pods":
-            ends.append(began + value if up else began - value)
+            limits.append(initial + value if up else initial - value)
         else:
-            ends.append(ceil(began * (1 + value / 100)) if up else floor(began * (1 - value / 100)))
-    return max(ends) if (choice == "Max") is up else min(ends)
+            limits.append(ceil(initial * (1 + value / 100)) if up else floor(initial * (1 - value / 100)))
+    return max(limits) if (choice == "Max") is up else min(limits)

@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import Any
 
 from core.kubernetes.controllers.batch.job.indexes import INDEX, INDEX_FAILURES, format_indexes, parse_indexes
-from core.kubernetes.controllers.batch.job.policies import Match, matched_rule
+from core.kubernetes.controllers.batch.job.policies import Match, match_pod_failure_policy
 from core.kubernetes.controllers.batch.job.tracking import is_tracked
 from core.kubernetes.controllers.pods.podstate import is_active
 from core.lib.kube.backoff import backoff
@@ -26,7 +26,7 @@ BACKOFF_MAX = 600.0  # MaxJobPodFailureBackOff
 
 
 @dataclass
-class Books:
+class JobPods:
     """A Job's pods sorted, and its counts: what the status says and what the pods add to it."""
 
     job: Obj
@@ -99,7 +99,7 @@ class Books:
     def succeeded(self) -> int:
         """Pods, or of an Indexed Job indexes, that are done."""
         if self.is_indexed:
-            return len(self.done)
+            return len(self.succeeded_indexes)
         return int(self.status.get("succeeded", 0)) + len(self.uncounted["succeeded"]) + len(self.new_succeeded)
 
     @property
@@ -108,7 +108,7 @@ class Books:
         return int(self.status.get("failed", 0)) + len(self.uncounted["failed"]) + len(self.new_failed)
 
     @cached_property
-    def done(self) -> set[int]:
+    def succeeded_indexes(self) -> set[int]:
         """Indexes with a pod that succeeded."""
         known = parse_indexes(self.status.get("completedIndexes", ""), self.completions or 0)
         return known | {index for pod in self.new_succeeded if (index := self.index_of(pod)) is not None}
@@ -124,14 +124,14 @@ class Books:
             index = self.index_of(pod)
             if index is None or not self.has_failed(pod):
                 continue
-            match = matched_rule(self.spec, pod)
+            match = match_pod_failure_policy(self.spec, pod)
             if self.failures_of(pod) > limit or (match and match.action == "FailIndex"):
                 found.add(index)
-        return found - self.done
+        return found - self.succeeded_indexes
 
-    def ended(self, *, is_over: bool) -> list[Obj]:
+    def to_untrack(self, *, is_finishing: bool) -> list[Obj]:
         """The pods that need not be tracked any longer; `is_over`: the Job has come to its end, and so have all."""
-        return [pod for pod in self.tracked if is_over or self._has_ended(pod)]
+        return [pod for pod in self.tracked if is_finishing or self._has_ended(pod)]
 
     def has_failed(self, pod: Obj) -> bool:
         """Also a pod on its way out, since it may never get as far as to say so."""
@@ -144,7 +144,7 @@ class Books:
         index = count(annotations_of(pod).get(INDEX, ""))
         return index if index is not None and index < (self.completions or 0) else None
 
-    def wanted(self) -> int:
+    def desired_active(self) -> int:
         """How many pods should be at work."""
         parallelism = int(self.spec.get("parallelism", 1))
         if self.completions is None:
@@ -171,7 +171,7 @@ class Books:
     def failure_rule(self) -> Match | None:
         """The first failed pod whose failure fails the Job as a whole."""
         for pod in self.pods:
-            match = matched_rule(self.spec, pod) if phase_of(pod) == "Failed" else None
+            match = match_pod_failure_policy(self.spec, pod) if phase_of(pod) == "Failed" else None
             if match is not None and match.action == "FailJob":
                 return match
         return None
@@ -189,11 +189,11 @@ class Books:
         failed = self._failed_at(index) if index is not None else [pod for pod in self.pods if self.has_failed(pod)]
         last_success = 0.0
         if index is None:
-            last_success = max((ended_at(pod) for pod in self.pods if phase_of(pod) == "Succeeded"), default=0.0)
-        ends = [end for end in map(ended_at, failed) if end > last_success]
+            last_success = max((finish_time(pod) for pod in self.pods if phase_of(pod) == "Succeeded"), default=0.0)
+        ends = [end for end in map(finish_time, failed) if end > last_success]
         return max(ends) + backoff(BACKOFF, BACKOFF_MAX, len(ends)) - now if ends else 0.0
 
-    def note(self, status: dict[str, Any], *, has_failed: bool) -> None:
+    def record_uncounted(self, status: dict[str, Any], *, has_failed: bool) -> None:
         """Write the uids of newly ended pods into a status; `has_failed`: the Job has, so every pod not done has too."""
         cut_short = [pod for pod in self.tracked if has_failed and self._is_new(pod) and not self._has_ended(pod)]
         uncounted = {
@@ -203,13 +203,13 @@ class Books:
         }
         status["uncountedTerminatedPods"] = {name: uids for name, uids in uncounted.items() if uids}
         if self.is_indexed:
-            self._set(status, "completedIndexes", format_indexes(self.done))
-            self._set(status, "succeeded", len(self.done))
+            self._set(status, "completedIndexes", format_indexes(self.succeeded_indexes))
+            self._set(status, "succeeded", len(self.succeeded_indexes))
             if self.limit_per_index is not None:
                 status["failedIndexes"] = format_indexes(self.failed_indexes)
 
     @staticmethod
-    def count(status: dict[str, Any]) -> None:
+    def flush_uncounted(status: dict[str, Any]) -> None:
         """The uids written down become numbers: their pods are not tracked any longer."""
         for name, uids in status["uncountedTerminatedPods"].items():
             status[name] = status.get(name, 0) + len(uids)
@@ -230,14 +230,14 @@ class Books:
         return not self.is_indexed or self.index_of(pod) is not None
 
     def _is_ignored(self, pod: Obj) -> bool:
-        match = matched_rule(self.spec, pod)
+        match = match_pod_failure_policy(self.spec, pod)
         return match is not None and match.action == "Ignore"
 
     def _failed_at(self, index: int) -> list[Obj]:
         return [pod for pod in self.pods if self.index_of(pod) == index and self.has_failed(pod)]
 
 
-def ended_at(pod: Obj) -> float:
+def finish_time(pod: Obj) -> float:
     """When the last of its containers and sidecars ended; its creation if that is all there is to go by."""
     ends = [
         ended["finishedAt"]

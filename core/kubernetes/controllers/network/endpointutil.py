@@ -18,7 +18,7 @@ TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time"
 HEADLESS = "service.kubernetes.io/headless"
 
 
-class PortOf(NamedTuple):
+class EndpointPort(NamedTuple):
     """One port of a Service as one pod answers it."""
 
     name: str
@@ -58,13 +58,15 @@ def pods_behind(service: Obj, pods: Iterable[Obj]) -> list[Obj]:
     ]
 
 
-def ports_of(service: Obj, pod: Obj) -> tuple[PortOf, ...]:
+def ports_of(service: Obj, pod: Obj) -> tuple[EndpointPort, ...]:
     """The Service's ports on this pod; one named by a name that the pod does not have is left out."""
     found = []
     for port in service["spec"].get("ports") or ():
         number = target_port(port, pod)
         if number is not None:
-            found.append(PortOf(port.get("name", ""), number, port.get("protocol", "TCP"), port.get("appProtocol", "")))
+            found.append(
+                EndpointPort(port.get("name", ""), number, port.get("protocol", "TCP"), port.get("appProtocol", ""))
+            )
     return tuple(found)
 
 
@@ -93,7 +95,7 @@ def hostname_of(service: Obj, pod: Obj) -> str:
     return str(spec.get("hostname") or "") if spec.get("subdomain") == service["metadata"]["name"] else ""
 
 
-def facts(pod: Obj | None) -> tuple[Any, ...] | None:
+def endpoint_state(pod: Obj | None) -> tuple[Any, ...] | None:
     """Everything about a pod that an endpoint says; when it is the same before and after, no Service needs a look."""
     if pod is None:
         return None
@@ -101,11 +103,11 @@ def facts(pod: Obj | None) -> tuple[Any, ...] | None:
     return (status.get("podIP"), is_ready(pod), is_deleting(pod), is_finished(pod), node_of(pod), labels_of(pod))
 
 
-def concerned(services: Informer, event: WatchEvent) -> list[Key]:
+def services_to_update(services: Informer, event: WatchEvent) -> list[Key]:
     """The Services that a change of a pod gives something to do. Most pods stand behind none, so that is asked first."""
     new = None if event.type == "DELETED" else event.object
     found = services_of(services, (new, event.old))
-    return found if found and facts(new) != facts(event.old) else []
+    return found if found and endpoint_state(new) != endpoint_state(event.old) else []
 
 
 def services_of(services: Informer, pods: Iterable[Obj | None]) -> list[Key]:

@@ -5,8 +5,8 @@ Failure goes before success, and what was foretold once is kept to: the pods are
 
 from typing import Any
 
-from core.kubernetes.controllers.batch.job.books import Books
-from core.kubernetes.controllers.batch.job.policies import met_policy
+from core.kubernetes.controllers.batch.job.jobpods import JobPods
+from core.kubernetes.controllers.batch.job.policies import match_success_policy
 from core.lib.kube.objects import Obj, condition, is_true
 from core.lib.kube.times import parse_timestamp
 
@@ -17,44 +17,44 @@ FAILED_INDEXES = ("FailedIndexes", "Job has failed indexes")
 TOO_MANY_INDEXES = ("MaxFailedIndexesExceeded", "Job has exceeded the specified maximal number of failed indexes")
 FAILURE_POLICY = "PodFailurePolicy"
 
-ENDS = {"SuccessCriteriaMet": "Complete", "FailureTarget": "Failed"}
+TERMINAL_CONDITIONS = {"SuccessCriteriaMet": "Complete", "FailureTarget": "Failed"}
 """The condition that foretells the end, and the one that is it."""
 
 Status = dict[str, Any]
 
 
-def end_of(books: Books, status: Status, now: float) -> tuple[str, str, str] | None:
+def interim_condition(job_pods: JobPods, status: Status, now: float) -> tuple[str, str, str] | None:
     """Whether the Job is to end now: the condition that foretells it, its reason and message."""
-    for foretelling in ENDS:
-        known = condition(books.job, foretelling)
+    for interim in TERMINAL_CONDITIONS:
+        known = condition(job_pods.job, interim)
         if known is not None and known["status"] == "True":
-            return foretelling, known["reason"], known["message"]
-    failure = _failure(books, status, now)
+            return interim, known["reason"], known["message"]
+    failure = _failure(job_pods, status, now)
     if failure is not None:
         return ("FailureTarget", *failure)
-    success = met_policy(books.spec, books.done) if books.is_indexed else None
-    if success is None and books.is_complete():
+    success = match_success_policy(job_pods.spec, job_pods.succeeded_indexes) if job_pods.is_indexed else None
+    if success is None and job_pods.is_complete():
         success = COMPLETIONS_REACHED
     return ("SuccessCriteriaMet", *success) if success else None
 
 
-def _failure(books: Books, status: Status, now: float) -> tuple[str, str] | None:
-    spec = books.spec
-    rule = books.failure_rule()
+def _failure(job_pods: JobPods, status: Status, now: float) -> tuple[str, str] | None:
+    spec = job_pods.spec
+    rule = job_pods.failure_rule()
     if rule is not None:
         return FAILURE_POLICY, rule.message
     limit = spec.get("backoffLimit", 6)
-    if books.failed > limit:
+    if job_pods.failed > limit:
         return BACKOFF_EXCEEDED
-    if spec["template"]["spec"].get("restartPolicy") == "OnFailure" and books.restarts() >= max(limit, 1):
+    if spec["template"]["spec"].get("restartPolicy") == "OnFailure" and job_pods.restarts() >= max(limit, 1):
         return BACKOFF_EXCEEDED
-    left = deadline_in(books.job, status, now)
+    left = deadline_in(job_pods.job, status, now)
     if left is not None and left <= 0:
         return DEADLINE_EXCEEDED
-    failed = len(books.failed_indexes)
-    if failed > spec.get("maxFailedIndexes", books.completions or 0):
+    failed = len(job_pods.failed_indexes)
+    if failed > spec.get("maxFailedIndexes", job_pods.completions or 0):
         return TOO_MANY_INDEXES
-    if failed and failed + len(books.done) >= (books.completions or 0):
+    if failed and failed + len(job_pods.succeeded_indexes) >= (job_pods.completions or 0):
         return FAILED_INDEXES
     return None
 

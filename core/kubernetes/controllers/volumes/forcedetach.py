@@ -15,7 +15,7 @@ from core.lib.kube.taints import OUT_OF_SERVICE, is_tainted
 UNMOUNT_WAIT = 360.0  # seconds; maxWaitForUnmountDuration
 
 
-def held_for(volume: Obj | None, node: Obj | None, unwanted_for: float) -> float:
+def seconds_until_detach(volume: Obj | None, node: Obj | None, unused_for: float) -> float:
     """Seconds until the volume may be detached: 0 is now, infinity as soon as the kubelet has unmounted it.
 
     volume, node   None: it was deleted. Of a node that is gone nobody knows what it has mounted
@@ -26,4 +26,4 @@ def held_for(volume: Obj | None, node: Obj | None, unwanted_for: float) -> float
         return 0.0
     if node is not None and is_true(node, "Ready"):
         return inf
-    return max(0.0, UNMOUNT_WAIT - unwanted_for)
+    return max(0.0, UNMOUNT_WAIT - unused_for)
