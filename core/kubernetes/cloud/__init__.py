@@ -2,9 +2,11 @@
 
 The cloud is simulated: `machines.py` describes its instances, and `provider.py` assigns load balancer addresses.
 `node.py` initializes new Nodes, and `nodelifecycle.py` deletes those whose instance is gone. `route.py` creates the
-routes to Pods, `service.py` handles LoadBalancer Services, and `csi/` manages disks. Three add-ons also run in this
-process: `ingress.py` handles Ingresses, `gateway/` the Gateway API, and `hostpath.py` provisions directories on nodes.
-These controllers reach the cluster only through the API server.
+routes to Pods, and `service.py` handles LoadBalancer Services. These controllers reach the cluster only through the API
+server.
+
+Upstream: `k8s.io/cloud-provider`. This process holds no Lease, and also runs four add-ons that usually have their own
+Pods: `csi/` manages disks, `ingress.py` Ingresses, `gateway/` the Gateway API, and `hostpath.py` directories on nodes.
 
 Start with: `node.py`.
 """
@@ -38,7 +40,7 @@ REGISTRY: dict[str, type[Reconciler]] = {
 
 
 def is_installed(loop: type[Reconciler], without: Collection[str]) -> bool:
-    """Return whether a loop of this process runs in a cluster that lacks the add-ons `without`."""
+    """Return whether a cloud controller runs in a cluster that was created without the add-ons named in `without`."""
     return (
         loop is HostPathProvisioner
         or (INGRESS if loop in (IngressController, GatewayController) else CLOUD) not in without

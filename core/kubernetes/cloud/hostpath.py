@@ -1,8 +1,11 @@
 """The hostPath provisioner controller: stands in for the local-path and minikube provisioners. It creates a hostPath
 volume for each claim of their classes, and deletes released volumes whose reclaim policy is Delete.
 
-It runs in no Pod, and uses the service account of the disk driver. The kubelet creates a volume's directory when it first
-mounts it. As in a minikube with several nodes, a minikube volume has separate files on each node.
+The kubelet creates a volume's directory when it first mounts it. As in a minikube with several nodes, a minikube volume
+has separate files on each node.
+
+Upstream: `rancher/local-path-provisioner`, and the storage provisioner of minikube. This controller runs in no Pod,
+starts no helper Pods, and uses the service account of the disk driver.
 """
 
 from contextlib import suppress
@@ -30,13 +33,13 @@ CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clust
 
 
 class HostPathProvisioner(Reconciler):
-    """A key is a claim (`namespace/name`) or a volume (`name`)."""
+    """Creates and deletes hostPath volumes. A queue key is a claim's `namespace/name` or a volume's name."""
 
     name = component = "hostpath-provisioner"
     user = DriverLoop.user
 
     def start(self) -> None:
-        """Only the claims and volumes of these provisioners are queued."""
+        """Watch the claims and volumes of the local-path and minikube provisioners."""
         self.classes, self.nodes = self.informers(CLASSES), self.informers("nodes")
         self.claims = self.watch(CLAIMS, self._on_claim)
         self.volumes = self.watch(VOLUMES, self._on_volume)
@@ -50,7 +53,7 @@ class HostPathProvisioner(Reconciler):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Create a volume, or delete one."""
+        """Provision a hostPath volume for a claim, or delete a released volume whose reclaim policy is Delete."""
         if "/" in key:
             claim = self.claims.by_key(key)
             if claim is not None and self._lacks_local_class(claim):
@@ -64,14 +67,20 @@ class HostPathProvisioner(Reconciler):
         return Result(note=noted("deleted {name}", name=key))
 
     def _lacks_local_class(self, claim: Obj) -> bool:
-        """A name that only pairs claims with existing volumes needs no class."""
+        """Return whether an unbound claim names a well-known local StorageClass that has to be created first.
+
+        If existing volumes have that class name, it serves for static binding, which needs no StorageClass.
+        """
         name = class_of(claim)
         if name not in LOCAL_CLASSES or claim["spec"].get("volumeName") or self.classes.get("", name) is not None:
             return False
         return all(class_of(volume) != name for volume in self.volumes)
 
     async def _create_class(self, claim: Obj) -> None:
-        """These classes do not exist earlier, because many exercises create one with the same name."""
+        """Create the well-known local StorageClass that a claim names.
+
+        These classes are created on demand, because many exercises create one with the same name.
+        """
         name = class_of(claim)
         provisioner, mode = LOCAL_CLASSES[name]
         body = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": name}}

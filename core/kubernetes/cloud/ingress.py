@@ -1,7 +1,10 @@
 """The simulated ingress controller: gives an address to each Ingress of its class, of the class `nginx`, or of no class.
 
-Kubernetes has no ingress controller of its own. This one stands in for ingress-nginx, and runs in no Pod. It only writes
-`status.loadBalancer`; `core/linux/network/ingress.py` routes the requests that arrive at the address.
+The controller only writes `status.loadBalancer`. `linux/network/ingress.py` routes the requests that arrive at the
+address.
+
+Upstream: Kubernetes has no built-in ingress controller. This one stands in for `kubernetes/ingress-nginx`, and runs in
+no Pod.
 """
 
 from core.kubernetes.client import Reconciler, Result
@@ -16,13 +19,13 @@ SYNCED = ("Sync", f"Served at {CONTROLLER_ADDRESS} by the simulated ingress cont
 
 
 class IngressController(Reconciler):
-    """Keys are Ingresses."""
+    """Publishes the address of the simulated ingress controller in the status of each Ingress that it serves."""
 
     name = "ingress"
     user = service_account("kube-system", "ingress-controller")
 
     def start(self) -> None:
-        """A change to an IngressClass, or to the kit's aliases, can add or remove Ingresses."""
+        """Watch Ingresses, and the IngressClasses and the ConfigMap of class aliases that decide which ones are served."""
         self.ingresses = self.watch(INGRESSES)
         self.classes = self.watch(INGRESS_CLASSES, self._on_class)
         self.configmaps = self.watch("configmaps", self._on_configmap)

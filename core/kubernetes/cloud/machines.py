@@ -1,8 +1,9 @@
-"""The machines of the simulated cloud, and what its API answers about one: cloud-provider's `InstancesV2`.
+"""The instances of the simulated cloud, which the cloud controllers look up for each Node.
 
-A machine is there as long as the simulation has it, and in the state in which faults left it. Nothing of that stands in the
-cluster's objects: a Node may outlive its machine, until the cloud's controllers ask. Whoever drives them keeps `Machines` up
-to date (`core/simulator/engine/loop/host.py`).
+Machines are not API objects, so a Node can outlive its machine. The simulator's engine keeps `Machines` up to date as
+machines are added, shut down and deleted.
+
+Upstream: `InstancesV2` in `k8s.io/cloud-provider`.
 """
 
 from collections.abc import Mapping
@@ -16,8 +17,7 @@ PROVIDER = "simulated://"
 
 @dataclass(frozen=True, slots=True)
 class Machine:
-    """One of them. This cloud is one hall of alike machines: it has neither zones nor types to tell, so no node is labelled
-    with any."""
+    """An instance in the simulated cloud. It has no zone or instance type, so the cloud adds no such labels to its Node."""
 
     name: str
     address: str
@@ -25,28 +25,28 @@ class Machine:
 
     @property
     def provider_id(self) -> str:
-        """How its Node refers to it (`spec.providerID`)."""
+        """The `spec.providerID` for the machine's Node."""
         return PROVIDER + self.name
 
 
 @dataclass(slots=True)
 class Machines:
-    """What the cloud has now, by name."""
+    """The instances that currently exist in the simulated cloud, by name."""
 
     known: Mapping[str, Machine] = field(default_factory=dict)
 
     def of(self, node: Obj) -> Machine | None:
-        """The machine of a Node; None when the cloud has none such."""
+        """Return the machine of a Node, or None if it does not exist in the cloud."""
         return self.known.get(node["metadata"]["name"])
 
 
 @dataclass(slots=True, frozen=True)
 class CloudContext(Context):
-    """What a loop of the cloud controller manager is given: it alone may ask the cloud."""
+    """The context of a controller in the cloud controller manager: the common `Context`, plus the cloud's machines."""
 
     machines: Machines
 
 
 def is_cloud_node(node: Obj) -> bool:
-    """Whether the Node says that it is a machine of this cloud. What somebody only wrote down is nobody's."""
+    """Return whether the Node's `spec.providerID` belongs to the simulated cloud."""
     return str((node.get("spec") or {}).get("providerID", "")).startswith(PROVIDER)

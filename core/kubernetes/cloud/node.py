@@ -1,12 +1,11 @@
 """The cloud node controller: initializes a new Node with information from the cloud provider. Owns its addresses, its
 provider ID and the uninitialized taint.
 
-Watches Nodes. Desired: every Node that has a machine here carries its `spec.providerID`, and nobody is kept off it by the
-taint `node.cloudprovider.kubernetes.io/uninitialized`, with which kubelets register where there is a cloud; actual: its
-spec. Without this controller a new node stays empty: no pod tolerates the taint. Behaves like the real one's
-`cloud-provider/controllers/node/node_controller.go`.
+In a cluster with a cloud provider, kubelets register with the taint `node.cloudprovider.kubernetes.io/uninitialized`.
+It keeps ordinary Pods off the node until this controller sets `spec.providerID` and removes the taint.
 
-Simplified: a machine's address never changes here, so it is asked for once and not every five minutes.
+Upstream: `k8s.io/cloud-provider/controllers/node`, which refreshes the addresses every five minutes. Here, a machine's
+address never changes, so the controller reads it once.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -19,11 +18,11 @@ from core.lib.language import noted
 
 SYNCED = ("Synced", "Node synced successfully")
 UNKNOWN = "failed to get instance metadata for node {name}: instance not found"
-RETRY = 5.0  # seconds until the cloud is asked again for a machine that it did not know
+RETRY = 5.0  # seconds between lookups of a machine that was not found
 
 
 class CloudNodeController(Reconciler):
-    """One key a Node."""
+    """Initializes each new Node with the provider ID and the addresses of its machine."""
 
     name = "cloud-node"
     user = service_account("kube-system", "node-controller")
@@ -33,16 +32,16 @@ class CloudNodeController(Reconciler):
         self.machines = context.machines
 
     def start(self) -> None:
-        """Only new Nodes matter."""
+        """Watch Nodes."""
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_node(self, event: WatchEvent) -> None:
-        """A Node that is initialized stays so."""
+        """Enqueue a Node that is not initialized yet."""
         if event.type != "DELETED" and not is_initialized(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write down what the cloud knows, and let pods in."""
+        """Set the Node's provider ID and addresses, and remove its `uninitialized` taint."""
         node: Obj | None = self.nodes.by_key(key)
         if node is None or is_initialized(node):
             return None
@@ -57,12 +56,12 @@ class CloudNodeController(Reconciler):
 
 
 def is_initialized(node: Obj) -> bool:
-    """Whether the cloud has spoken of the Node, and pods may come."""
+    """Return whether the Node has this cloud's provider ID and no `uninitialized` taint."""
     return is_cloud_node(node) and not _is_tainted(node)
 
 
 def initialization_patch(node: Obj, machine: Machine) -> Obj:
-    """The merge patch that makes the Node one of this cloud's."""
+    """Return the merge patch that sets the Node's provider ID and removes its `uninitialized` taint."""
     taints = [taint for taint in taints_of(node) if taint["key"] != UNINITIALIZED]
     return {
         "metadata": {"resourceVersion": node["metadata"]["resourceVersion"]},
@@ -71,7 +70,7 @@ def initialization_patch(node: Obj, machine: Machine) -> Obj:
 
 
 def addresses(machine: Machine) -> list[dict[str, str]]:
-    """`status.addresses`, as the cloud has them."""
+    """Return the `status.addresses` for the Node of a machine."""
     return [{"type": "InternalIP", "address": machine.address}, {"type": "Hostname", "address": machine.name}]
 
 

@@ -1,10 +1,11 @@
 """The cloud node lifecycle controller: deletes a Node when its machine no longer exists. Owns the shutdown taint.
 
-Watches Nodes. Desired: a Node that is not ready has a machine at the cloud, and is tainted if that is shut down; actual:
-what the cloud answers, asked every five seconds for as long as the Node is not ready. So a machine that is deleted at the
-cloud is missed twice: first the node controller hears nothing from its kubelet for its grace period, then this one learns
-why, and deletes the Node. Garbage collection takes its pods away after that. Behaves like the real one's
-`cloud-provider/controllers/nodelifecycle/node_lifecycle_controller.go`.
+While a Node is not ready, the controller looks up its machine every five seconds. It taints the Node if the machine is
+shut down, and deletes the Node if the machine is gone. A deleted machine is therefore detected only after the node
+lifecycle controller's grace period. The Pod garbage collector then deletes its Pods.
+
+Upstream: `k8s.io/cloud-provider/controllers/nodelifecycle`, which polls all Nodes. This controller sets a timer only
+for those that are not ready.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -20,7 +21,7 @@ DELETING = ("DeletingNode", "Deleting node {name} because it does not exist in t
 
 
 class CloudNodeLifecycleController(Reconciler):
-    """One key a Node that is not ready."""
+    """Checks the machine of each Node that is not ready, and taints or deletes the Node if it is shut down or gone."""
 
     name = "cloud-node-lifecycle"
     user = service_account("kube-system", "node-controller")
@@ -30,16 +31,16 @@ class CloudNodeLifecycleController(Reconciler):
         self.machines = context.machines
 
     def start(self) -> None:
-        """While all nodes are well the cloud is not asked."""
+        """Watch Nodes."""
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_node(self, event: WatchEvent) -> None:
-        """Only of a Node that is not ready, or was not a moment ago."""
+        """Enqueue a Node that is not ready, or that still has the shutdown taint."""
         if event.type != "DELETED" and (not is_true(event.object, "Ready") or _is_tainted(event.object)):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Ask the cloud what became of the machine."""
+        """Delete an unready Node whose machine is gone, or taint it if the machine is shut down. Untaint a ready Node."""
         node: Obj | None = self.nodes.by_key(key)
         if node is None or not is_cloud_node(node):
             return None
@@ -57,7 +58,7 @@ class CloudNodeLifecycleController(Reconciler):
         return again(PERIOD)
 
     async def _set_shutdown_taint(self, node: Obj, *, is_shut_down: bool) -> None:
-        """Put the taint on or take it off."""
+        """Add the shutdown taint to the Node if `is_shut_down` is true, and remove it otherwise."""
         if _is_tainted(node) == is_shut_down:
             return
         taints = [taint for taint in taints_of(node) if taint["key"] != SHUTDOWN]

@@ -1,9 +1,8 @@
-"""The simulated cloud: a pool of public addresses, and the time that its work takes.
+"""The load balancers of the simulated cloud: their address pool, and how long they take to create and delete.
 
-A real provider keeps its machines and load balancers outside the cluster, behind an API of its own, and the controllers
-ask it for what exists. Here what exists can be read off the cluster: a load balancer is there as long as its Service has
-the clean-up finalizer, and its address is the one in the Service's status. So nothing of the cloud can be lost, and
-nothing can be left over. Addresses are those reserved for documentation (TEST-NET-3, RFC 5737): they lead nowhere.
+Unlike a real provider, this one stores nothing outside the cluster. A load balancer exists while its Service has the
+cleanup finalizer, and its address is in the Service's status, so none can leak. The addresses are reserved for
+documentation (TEST-NET-3, RFC 5737), and are not routable.
 """
 
 from collections.abc import Collection
@@ -16,12 +15,12 @@ TAKEN = "the address {address} is in use"
 
 
 class ProviderError(Exception):
-    """The cloud refuses; the message says why."""
+    """The simulated cloud provider rejected a request, for example for an address that is in use."""
 
 
 @dataclass(frozen=True, slots=True)
 class Delays:
-    """Virtual seconds from an order to its fulfilment."""
+    """How long the simulated cloud takes to create and to delete a load balancer, in virtual seconds."""
 
     create: float
     delete: float
@@ -35,7 +34,10 @@ DELAYS = {
 
 
 def allocate_address(in_use: Collection[str], requested: str = "") -> str:
-    """An address for a new load balancer: the one wished for, or the lowest that is free. Raises ProviderError."""
+    """Return the requested address for a new load balancer, or the lowest free one if none is requested.
+
+    Raises ProviderError if the address is not available.
+    """
     pool = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
     if requested:
         if requested not in pool:

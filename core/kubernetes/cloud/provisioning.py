@@ -1,4 +1,7 @@
-"""What all volume provisioners share, as in Kubernetes' `sig-storage-lib-external-provisioner`."""
+"""Helpers that the disk and hostPath provisioners share, such as building the PersistentVolume for a claim.
+
+Upstream: `kubernetes-sigs/sig-storage-lib-external-provisioner`.
+"""
 
 from collections.abc import Mapping
 
@@ -14,7 +17,7 @@ NO_NODE = 'failed to get target node: node "{node}" not found'
 
 
 def provisioner_of(claim: Obj) -> str:
-    """Return the provisioner that the volume controller gave a claim to, or nothing if the claim needs no volume."""
+    """Return the provisioner in a claim's annotation, or an empty string if the claim needs no new volume."""
     if claim["spec"].get("volumeName") or is_deleting(claim):
         return ""
     return next(filter(None, map(annotations_of(claim).get, reversed(PROVISIONERS))), "")

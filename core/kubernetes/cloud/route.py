@@ -1,11 +1,10 @@
 """The route controller: configures cloud routes so that traffic for a Pod reaches its node. Owns the condition
 NetworkUnavailable.
 
-Watches Nodes. Desired: for the pod range of every Node there is a route to its machine, and the Node says so; actual: its
-condition. Behaves like the real one's `cloud-provider/controllers/route/route_controller.go`.
+When a Node has a Pod CIDR, the controller sets NetworkUnavailable to False.
 
-Simplified: the simulated cloud makes a route at once and never refuses, and it is there as long as the Node is: so the
-condition is all that is kept of it, and a route cannot be left over.
+Upstream: `k8s.io/cloud-provider/controllers/route`. The simulated cloud has no route table: creating a route succeeds
+immediately, and the condition is its only record.
 """
 
 from core.kubernetes.client import Reconciler, Result
@@ -22,23 +21,23 @@ CREATED = ("RouteCreated", "RouteController created a route")
 
 
 class RouteController(Reconciler):
-    """One key a Node."""
+    """Marks the network of each Node as available once the Node has a Pod CIDR to route to."""
 
     name = "route"
     component = "route_controller"
     user = service_account("kube-system", "route-controller")
 
     def start(self) -> None:
-        """A Node's range never changes, and so its route does not."""
+        """Watch Nodes."""
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_node(self, event: WatchEvent) -> None:
-        """Only of one that has no route yet."""
+        """Enqueue a Node that has a Pod CIDR but no route yet."""
         if event.type != "DELETED" and needs_route(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Order the route, and say that the network can be used."""
+        """Simulate the creation of the Node's route, by setting its NetworkUnavailable condition to False."""
         node: Obj | None = self.nodes.by_key(key)
         if node is None or not needs_route(node):
             return None
@@ -50,6 +49,6 @@ class RouteController(Reconciler):
 
 
 def needs_route(node: Obj) -> bool:
-    """Whether a machine of this cloud has a range for pods, but no route to it."""
+    """Return whether a Node of this cloud has a Pod CIDR, but no route to it yet."""
     found = condition(node, KIND)
     return is_cloud_node(node) and bool(node["spec"].get("podCIDR")) and (found is None or found["status"] != "False")

@@ -1,13 +1,11 @@
 """The service controller: provisions a cloud load balancer for each Service of type LoadBalancer.
 
-Watches Services. Desired: whatever is of type LoadBalancer, names no other implementation (`loadBalancerClass`) and is
-not being deleted has an address in `status.loadBalancer.ingress`; actual: its status. The finalizer comes first: as long
-as it stands the Service cannot vanish, so no load balancer is ever left behind that somebody pays for. kube-proxy does the
-rest on the nodes: it takes what arrives for that address as it takes a node port (`KUBE-EXT-…`).
+The controller ignores a Service with a `loadBalancerClass`. For any other, it first adds a finalizer, so that deleting
+the Service cannot leak the load balancer. It then publishes the address in `status.loadBalancer.ingress`. On the nodes,
+kube-proxy handles the traffic for that address (`KUBE-EXT-…`).
 
-Behaves like the real one's `cloud-provider/controllers/service/controller.go`. Simplified: the load balancer has every
-node behind it, so nothing happens here when nodes come and go. An order to the cloud is remembered in memory only: a
-controller that dies while it waits orders anew, as the real one does, because asking twice for the same is harmless.
+Upstream: `k8s.io/cloud-provider/controllers/service`. Here, every node is a backend of every load balancer, so the
+controller does not watch Nodes.
 """
 
 from dataclasses import dataclass
@@ -19,7 +17,7 @@ from core.lib.kube.requests import service_account
 from core.lib.language import noted
 
 FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
-RETRY = 5.0  # seconds until the cloud is asked again after it refused
+RETRY = 5.0  # seconds between attempts after an error from the cloud provider
 
 ENSURING = ("EnsuringLoadBalancer", "Ensuring load balancer")
 ENSURED = ("EnsuredLoadBalancer", "Ensured load balancer")
@@ -30,14 +28,20 @@ FAILED = ("SyncLoadBalancerFailed", "Error syncing load balancer: failed to ensu
 
 @dataclass(frozen=True, slots=True)
 class Operation:
-    """What the cloud is at work on for one Service; without an address it takes a load balancer down."""
+    """A pending cloud operation that completes at `due`.
+
+    It creates a load balancer, or deletes one if `address` is empty.
+    """
 
     due: float
     address: str = ""
 
 
 class ServiceController(Reconciler):
-    """Keys are Services. Memory that may be lost: what was ordered of the cloud."""
+    """Creates and deletes the load balancer of each LoadBalancer Service.
+
+    Pending operations are kept in memory. They are idempotent, so the controller repeats them after a restart.
+    """
 
     name = "service"
     user = service_account("kube-system", "service-controller")
@@ -48,11 +52,11 @@ class ServiceController(Reconciler):
         self.operations: dict[str, Operation] = {}  # by the key of the Service
 
     def start(self) -> None:
-        """Services alone: the load balancer has every node behind it, so nodes do not matter."""
+        """Watch Services."""
         self.services = self.watch("services")
 
     async def reconcile(self, key: str) -> Result | None:
-        """Ensure a load balancer, or take away one that is no longer wanted."""
+        """Ensure that the Service has a load balancer if it needs one, and delete the load balancer otherwise."""
         service: Obj | None = self.services.by_key(key)
         if service is None:
             self.operations.pop(key, None)
@@ -100,7 +104,7 @@ class ServiceController(Reconciler):
         return None
 
     def _addresses_in_use(self) -> set[str]:
-        """Addresses that Services have, and those that are ordered for one."""
+        """Return the load balancer addresses that are assigned to a Service or reserved by a pending operation."""
         given = {address for service in self.services for address in addresses_of(service)}
         return given | {operation.address for operation in self.operations.values()}
 
@@ -115,12 +119,12 @@ class ServiceController(Reconciler):
 
 
 def wants_load_balancer(service: Obj) -> bool:
-    """Whether the Service is to have a load balancer of this cloud."""
+    """Return whether a Service has the type LoadBalancer, has no `loadBalancerClass`, and is not being deleted."""
     spec = service["spec"]
     return spec.get("type") == "LoadBalancer" and not spec.get("loadBalancerClass") and not is_deleting(service)
 
 
 def addresses_of(service: Obj) -> list[str]:
-    """The addresses under which the cloud serves it."""
+    """Return the IP addresses in the Service's `status.loadBalancer.ingress`."""
     ingress = ((service.get("status") or {}).get("loadBalancer") or {}).get("ingress") or ()
     return [each["ip"] for each in ingress if each.get("ip")]

@@ -3,6 +3,10 @@
 Each controller is one file or folder, and one row of `REGISTRY`. It receives the key of an object, reads the current
 state from informers, and writes through the API server until the current state matches the desired state.
 
+Upstream: `cmd/kube-controller-manager` and `pkg/controller`. Here, a controller runs as coroutines in virtual time, and
+its `syncHandler` is called `reconcile`. The informers catch up with a controller's own writes before it reconciles
+again, so no controller needs expectations. Each module lists its other differences.
+
 Start with: `workloads/replicaset.py`.
 """
 
@@ -90,7 +94,7 @@ REGISTRY: dict[str, type[Reconciler]] = {
 
 
 def families() -> dict[str, list[str]]:
-    """The names of the control loops by the folder that they are written in: `workloads`, `network` …"""
+    """Return the names of the controllers, grouped by their subpackage, such as `workloads` or `network`."""
     found: dict[str, list[str]] = {}
     for loop in REGISTRY.values():
         family, *_ = loop.__module__.removeprefix(f"{__name__}.").split(".")

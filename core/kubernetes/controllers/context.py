@@ -1,4 +1,4 @@
-"""What a control loop of the controller manager is given."""
+"""The context that kube-controller-manager passes to its controllers, which includes the cluster's CA."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,19 +8,21 @@ from core.kubernetes.client import Context
 
 
 class Authority(Protocol):
-    """The cluster's certificate authority. Whoever drives a loop keeps the key; the loop may have something signed."""
+    """The cluster's certificate authority (CA). A controller can request signatures, but never sees the private key."""
 
     @property
     def pem(self) -> str:
-        """The certificate that clients of the API server are to trust (--root-ca-file)."""
+        """The CA certificate with which clients verify the API server (`--root-ca-file`)."""
 
     def sign(self, request: str, usages: Sequence[str], seconds: int) -> str:
-        """A certificate in PEM for a request in PEM, good for `usages` and so many seconds (--cluster-signing-key-file).
-        Raises ValueError."""
+        """Sign a PEM certificate request, and return a PEM certificate that is valid for `usages` and lasts `seconds`.
+
+        Raises ValueError if the request is invalid.
+        """
 
 
 @dataclass(slots=True, frozen=True)
 class ManagerContext(Context):
-    """With the `authority`, which only kube-controller-manager is started with."""
+    """The context of a controller in kube-controller-manager: the common `Context`, plus the certificate authority."""
 
     authority: Authority

@@ -1,10 +1,11 @@
 """Provisions, attaches, resizes and deletes simulated disks as the CSI driver `disk.csi.cluster-viz.dev`.
 
-Only the disks are simulated. The driver works through PersistentVolumeClaims, PersistentVolumes and VolumeAttachments,
-like the external-provisioner, external-attacher and external-resizer sidecars. The kubelet handles the node side.
+Only the disks are simulated. The driver works through PersistentVolumeClaims, PersistentVolumes and VolumeAttachments.
+The kubelet handles the node side.
 
-Simplified: the sidecars run in the cloud controller manager instead of their own Pods. While it is down, claims stay
-pending and nothing new is attached, but attached volumes keep working.
+Upstream: the sidecars external-provisioner, external-attacher and external-resizer of `kubernetes-csi`. Here, they run
+in the cloud controller manager instead of their own Pods. While it is down, claims stay pending and nothing new is
+attached, but attached volumes keep working.
 
 Start with: `provisioner.py`.
 """

@@ -1,8 +1,11 @@
 """The CSI attacher controller: attaches a cloud disk to a node when a VolumeAttachment is created, and detaches it when
 that object is deleted.
 
-Owns the status of the VolumeAttachments of this driver, and the finalizer by which none is gone before its disk is.
-Behaves like `external-attacher/pkg/controller/csi_handler.go`.
+The controller writes the status of this driver's VolumeAttachments. Its finalizer keeps each one until the disk is
+detached.
+
+Upstream: `pkg/controller/csi_handler.go` in `kubernetes-csi/external-attacher`. Here, a delay replaces the CSI call,
+and the PersistentVolume gets no attacher finalizer.
 """
 
 from core.kubernetes.client import Result, again
@@ -12,22 +15,22 @@ from core.lib.kube.storage import ATTACHMENTS, DISK_DRIVER
 from core.lib.kube.times import timestamp
 from core.lib.language import noted
 
-RETRY = 5.0  # seconds until the cloud is asked again after it refused
+RETRY = 5.0  # seconds between attempts after an error from the cloud provider
 TAKEN = "rpc error: code = FailedPrecondition desc = the disk is attached to {node}"
 FINALIZER = f"external-attacher/{DISK_DRIVER.replace('.', '-')}"
 
 
 class DiskAttacher(DriverLoop):
-    """One key an attachment."""
+    """Attaches and detaches the simulated disk of each VolumeAttachment that names this CSI driver."""
 
     name = "csi-attacher"
 
     def start(self) -> None:
-        """Who wants a volume where is the attach/detach controller's business."""
+        """Watch VolumeAttachments."""
         self.attachments = self.watch(ATTACHMENTS)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Attach, or detach."""
+        """Attach the disk of a VolumeAttachment, or detach it if the object is being deleted."""
         attachment: Obj | None = self.attachments.get("", key)
         if attachment is None or attachment["spec"]["attacher"] != DISK_DRIVER:
             return None
@@ -46,7 +49,7 @@ class DiskAttacher(DriverLoop):
         return Result(note=noted("attached to {node}", node=attachment["spec"]["nodeName"]))
 
     def _other_attached_node(self, attachment: Obj) -> str:
-        """The other machine that has the disk, whoever believes that it can be attached here too; '' without one."""
+        """Return the name of another node that the same disk is attached to, or an empty string."""
         for other in self.attachments:
             is_same = other["spec"]["source"] == attachment["spec"]["source"]
             if (
@@ -58,7 +61,7 @@ class DiskAttacher(DriverLoop):
         return ""
 
     async def _save_attach_error(self, attachment: Obj, holder: str) -> Result | None:
-        """A disk has one plug."""
+        """Set `status.attachError` because the disk is attached to the node `holder`, and retry later."""
         known = ((attachment.get("status") or {}).get("attachError") or {}).get("message")
         if known != (why := TAKEN.format(node=holder)):
             error = {"message": why, "time": timestamp(self.now)}

@@ -1,4 +1,4 @@
-"""What the driver's three loops share: who they are, and how long the cloud takes with a disk."""
+"""The base class of the CSI provisioner, attacher and resizer, and the duration of simulated disk operations."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -10,7 +10,7 @@ from core.lib.kube.storage import DISK_DRIVER
 
 @dataclass(frozen=True, slots=True)
 class Delays:
-    """Virtual seconds from an order to its fulfilment."""
+    """How long each disk operation takes in the simulated cloud, in virtual seconds."""
 
     create: float
     attach: float
@@ -26,7 +26,10 @@ DELAYS = {
 
 
 class DriverLoop(Reconciler):
-    """An order is remembered in memory only: who dies while the cloud is at work orders anew, which is harmless."""
+    """The base class of the CSI driver's controllers. It tracks the disk operations that are in progress.
+
+    They are kept in memory. After a restart, a controller starts them again, which is safe because they are idempotent.
+    """
 
     user = service_account("kube-system", "csi-disk-controller")
     component: ClassVar[str] = DISK_DRIVER
@@ -37,12 +40,15 @@ class DriverLoop(Reconciler):
         self._due: dict[str, float] = {}
 
     def poll_operation(self, operation: str, seconds: float) -> float:
-        """Seconds until the cloud has done what was ordered: `seconds` the first time this is asked, and then fewer."""
+        """Start a simulated operation that takes `seconds`, unless it is in progress.
+
+        Return the seconds left, or 0 if done.
+        """
         left = self._due.setdefault(operation, self.now + seconds) - self.now
         if left <= 0:
             del self._due[operation]
         return max(0.0, left)
 
     def is_in_progress(self, operation: str) -> bool:
-        """Whether the cloud is at work on it."""
+        """Return whether a simulated disk operation has started and is not complete yet."""
         return operation in self._due

@@ -1,12 +1,12 @@
 """The CSI provisioner controller: creates a cloud disk for each claim that needs one, and deletes released disks whose
 reclaim policy is Delete.
 
-Watches claims, volumes, classes and attachments. Desired: a PersistentVolume `pvc-UID` for every claim that the volume
-controller has given to this driver (an annotation names it), and none that is Released with the policy Delete; actual:
-the volumes there are. A claim of a class that waits for its first consumer gets a disk where that pod is going to run. A
-disk can be reached from the zone it is in, if nodes have zones (`topology.kubernetes.io/zone`); with `parameters: {reach:
-node}` in the class it belongs to one node, as a local disk does. Behaves like
-`sig-storage-lib-external-provisioner/controller/controller.go`.
+The controller creates a PersistentVolume `pvc-UID` for each claim whose provisioner annotation names this driver. With
+WaitForFirstConsumer, it places the disk where the Pod will run. If nodes have zones, a disk is accessible only in its
+own zone. With the StorageClass parameter `reach: node`, it is accessible from one node, like a local disk.
+
+Upstream: `kubernetes-csi/external-provisioner`. Here, a delay replaces the CSI call. This controller also stands in for
+the other provisioners in `DISK_PROVISIONERS`, and ignores their parameters.
 """
 
 from collections.abc import Iterable
@@ -50,24 +50,24 @@ STILL_ATTACHED = "persistentvolume {volume} is still attached to node {node}"
 
 
 class DiskProvisioner(DriverLoop):
-    """A key is a claim (`namespace/name`) or a volume (`name`)."""
+    """Creates and deletes the volumes of simulated disks. A queue key is a claim's `namespace/name` or a volume's name."""
 
     name = "csi-provisioner"
 
     def start(self) -> None:
-        """A volume that is detached may be one that is to be deleted."""
+        """Watch PersistentVolumeClaims, PersistentVolumes and VolumeAttachments."""
         self.classes, self.nodes = self.informers(CLASSES), self.informers("nodes")
         self.claims = self.watch(CLAIMS)
         self.volumes = self.watch(VOLUMES)
         self.attachments = self.watch(ATTACHMENTS, self.on_attachment)
 
     def on_attachment(self, event: WatchEvent) -> None:
-        """Only its end matters here."""
+        """Enqueue the volume of a deleted VolumeAttachment, because a released disk can be deleted once it is detached."""
         if event.type == "DELETED":
             self.enqueue(event.object["spec"]["source"].get("persistentVolumeName") or "", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Make a disk, or delete one."""
+        """Provision a disk for a claim, or delete the disk of a released volume."""
         if "/" in key:
             claim: Obj | None = self.claims.by_key(key)
             if claim is None or provisioner_of(claim) not in DISK_PROVISIONERS:
@@ -103,7 +103,10 @@ class DiskProvisioner(DriverLoop):
         return Result(note=noted("provisioned {name}", name=name))
 
     async def _delete(self, volume: Obj) -> Result | None:
-        """The disk first, then the object: the finalizer keeps anybody from forgetting a disk that still costs money."""
+        """Delete a released, detached volume whose reclaim policy is Delete, and remove the provisioner's finalizer.
+
+        With another policy, only remove the finalizer, once a user has deleted the volume.
+        """
         name = volume["metadata"]["name"]
         if is_deleting(volume) and volume["spec"].get("persistentVolumeReclaimPolicy") != "Delete":
             await self._remove_finalizer(volume)
@@ -138,14 +141,16 @@ def new_disk(name: str, claim: Obj, storage_class: Obj, node: Obj | None) -> Obj
 
 
 def choose_node(nodes: Iterable[Obj], storage_class: Obj, name: str) -> Obj | None:
-    """A node beside which a disk is made that nobody has asked for a place: any that the class allows, by the disk's
-    name."""
+    """Choose the node whose topology a new disk gets if the scheduler has selected none.
+
+    A hash of the disk's name picks one of the nodes that the StorageClass allows.
+    """
     allowed = [node for node in nodes if allows(storage_class, labels_of(node))]
     return allowed[crc32(name.encode()) % len(allowed)] if allowed else None
 
 
 def topology_of(storage_class: Obj, node: Obj | None) -> dict[str, str]:
-    """Return the label of the nodes that can reach a new disk: its node's, its zone's, or none if all can."""
+    """Return the hostname or zone label that a node needs to access a new disk, or no label if every node can."""
     reach = HOSTNAME if (storage_class.get("parameters") or {}).get("reach") == "node" else ZONE
     here = labels_of(node).get(reach) if node is not None else None
     return {reach: here} if here else {}

@@ -1,8 +1,10 @@
 """The CSI resizer controller: expands a cloud disk when its claim requests more storage.
 
-Watches claims. The disk grows first (`spec.capacity` of the volume); then the file system on it has to, which only the
-node can do that has it mounted: the claim's condition FileSystemResizePending tells its kubelet, and a claim that nobody
-uses waits for its next pod. Behaves like `external-resizer/pkg/controller/controller.go`.
+The controller first increases the volume's `spec.capacity`. It then sets the claim's condition FileSystemResizePending,
+so that the kubelet expands the file system. An unused claim waits for its next Pod.
+
+Upstream: `kubernetes-csi/external-resizer`. Here, a delay replaces the CSI call, and every expansion needs the step on
+the node.
 """
 
 from core.kubernetes.client import Result, again
@@ -22,22 +24,22 @@ WAITS_FOR_POD = "Waiting for user to (re-)start a pod to finish file system resi
 
 
 class DiskResizer(DriverLoop):
-    """One key a claim."""
+    """Expands the simulated disk of each PersistentVolumeClaim that requests more than its capacity."""
 
     name = "csi-resizer"
 
     def start(self) -> None:
-        """The wish stands in the claim."""
+        """Watch PersistentVolumeClaims, and cache PersistentVolumes."""
         self.volumes = self.informers(VOLUMES)
         self.claims = self.watch(CLAIMS, self.on_claim)
 
     def on_claim(self, event: WatchEvent) -> None:
-        """Most claims want what they have."""
+        """Enqueue a claim that requests more storage than it has."""
         if wants_more(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """First the disk, then word to the node."""
+        """Expand the claim's volume, and then mark the claim as waiting for the kubelet to resize the file system."""
         claim: Obj | None = self.claims.by_key(key)
         volume = self.volumes.get("", claim["spec"]["volumeName"]) if claim is not None and wants_more(claim) else None
         if claim is None or volume is None or driver_of(volume) != DISK_DRIVER:
@@ -57,7 +59,10 @@ class DiskResizer(DriverLoop):
         return Result(note=noted("expanded {name} to {wanted}", name=name, wanted=requested))
 
     async def _set_resize_status(self, claim: Obj, condition: str, state: str, message: str = "") -> Obj:
-        """How far it is: one of the two conditions, and the state beside the size that was asked for."""
+        """Set the claim's Resizing or FileSystemResizePending condition and its allocated resources.
+
+        Return the updated claim.
+        """
         status = claim["status"]
         other = RESIZING if condition == RESIZE_PENDING else RESIZE_PENDING
         entry = new_condition(condition, "True", timestamp(self.now), message=message)

@@ -1,7 +1,10 @@
 """The simulated Gateway controller: gives each Gateway of its classes an address, and writes the status conditions.
 
-It runs in no Pod, and watches only CustomResourceDefinitions until those of the Gateway API exist.
-`core/linux/network/gateway.py` routes the requests that arrive at the addresses.
+It watches only CustomResourceDefinitions until those of the Gateway API exist. `linux/network/gateway.py` routes the
+requests that arrive at the addresses.
+
+Upstream: Kubernetes has no Gateway controller, and `kubernetes-sigs/gateway-api` specifies how one behaves. This one
+runs in no Pod, and supports only HTTPRoutes.
 """
 
 from collections import Counter
@@ -38,13 +41,13 @@ Change = tuple[str, Obj, Obj]  # a resource, one of its objects, and the status 
 
 
 class GatewayController(Reconciler):
-    """There is one key, because the status of each object depends on the others."""
+    """Maintains the status of GatewayClasses, Gateways and HTTPRoutes. They depend on each other, so they share one key."""
 
     name = "gateway"
     user = IngressController.user
 
     def start(self) -> None:
-        """Wait for the add-on."""
+        """Watch CustomResourceDefinitions, to detect when the Gateway API is installed."""
         self.watched: dict[str, Any] = {}
         self.definitions = self.watch(CRDS, self._on_definition)
 
@@ -96,7 +99,7 @@ class GatewayController(Reconciler):
     def _route_statuses(
         self, lookup: Lookup, own: dict[str, Obj], attached: dict[str, Counter[str]], now: str
     ) -> Iterator[Change]:
-        """Also count the routes in `attached`, by Gateway and listener."""
+        """Yield the status of each HTTPRoute, and count the accepted routes in `attached` by Gateway and listener."""
         listeners = {key: listeners_of(gateway) for key, gateway in own.items()}
         for route in sorted(self.watched[HTTP_ROUTES], key=key_of):
             parents: list[tuple[Obj, Problem | None]] = []

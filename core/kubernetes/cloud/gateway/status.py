@@ -22,7 +22,7 @@ FIELDS_SHOWN = 20
 
 
 class Finding(NamedTuple):
-    """A condition without its time."""
+    """A status condition of a Gateway API object, before its timestamp and observed generation are added."""
 
     type: str
     is_true: bool

@@ -1,9 +1,10 @@
 """The CronJob controller: creates Jobs on a schedule. Owns Jobs.
 
-Watches CronJobs and Jobs. Desired: for the latest time of the schedule that has come there is, or was, a Job, named after
-that time so that it is never made twice; actual: `status.lastScheduleTime` and the Jobs it controls. Times that were
-missed are not made up for, but for the latest. `concurrencyPolicy` says what happens while a Job still runs; finished
-Jobs beyond the history limits go. Behaves like the real one's `pkg/controller/cronjob/cronjob_controllerv2.go`.
+The controller watches CronJobs and Jobs. It creates a Job for the most recent scheduled time, and skips earlier times
+that it missed. The Job's name contains the time, so no run starts twice. `concurrencyPolicy` decides what happens if a
+Job is still running. The controller deletes finished Jobs that exceed the history limits.
+
+Upstream: `pkg/controller/cronjob`. Here, schedules follow the cluster's virtual clock.
 """
 
 from typing import Any
@@ -34,18 +35,18 @@ TOO_MANY_MISSED = "too many missed start times. Set or decrease .spec.startingDe
 
 
 class CronJobController(Reconciler):
-    """One key a CronJob. All it knows is in the objects: a restart misses no run."""
+    """Creates the Jobs of each CronJob. All state is in the API objects, so a restart loses nothing."""
 
     name = "cronjob"
     user = service_account("kube-system", "cronjob-controller")
 
     def start(self) -> None:
-        """Its Jobs wake it when they end, the clock when a run is due."""
+        """Watch CronJobs, and the Jobs that they own."""
         self.crons = self.watch("cronjobs.batch")
         self.jobs = self.watch(JOBS, self.enqueue_owner("CronJob"), controller_uid=by_controller_uid)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Note what became of earlier runs, start the one that is due, delete old Jobs."""
+        """Update the CronJob's active Jobs, start the Job that is due, delete old Jobs, and requeue for the next run."""
         cron: Obj | None = self.crons.by_key(key)
         if cron is None:
             return None
@@ -66,7 +67,7 @@ class CronJobController(Reconciler):
         return again(wait) if wait else None
 
     def _update_active_jobs(self, cron: Obj, status: dict[str, Any], jobs: list[Obj]) -> None:
-        """Which of the Jobs that were active still are."""
+        """Remove finished and missing Jobs from `status.active`, record Events, and set `lastSuccessfulTime`."""
         by_uid = {job["metadata"]["uid"]: job for job in jobs}
         listed = {reference.get("uid") for reference in status.get("active", ())}
         for uid, job in by_uid.items():
@@ -90,7 +91,7 @@ class CronJobController(Reconciler):
             status["lastSuccessfulTime"] = max(ends)
 
     async def _sync_cron_job(self, cron: Obj, status: dict[str, Any]) -> float:
-        """Make the Job of the latest time that has come; the seconds until the next one (0: there is none)."""
+        """Create the Job that is due, if any. Return the seconds until the next scheduled time, or 0 if there is none."""
         spec = cron["spec"]
         schedule = self._parse_schedule(cron)
         if spec.get("suspend") or schedule is None:
@@ -132,7 +133,10 @@ class CronJobController(Reconciler):
             return None
 
     def _earliest_time(self, cron: Obj) -> float:
-        """Times after this one count."""
+        """Return the time after which to look for missed runs.
+
+        This is the last scheduled time, or else the creation time, but at most `startingDeadlineSeconds` ago.
+        """
         last = (cron.get("status") or {}).get("lastScheduleTime")
         earliest = parse_timestamp(last or cron["metadata"]["creationTimestamp"])
         deadline = cron["spec"].get("startingDeadlineSeconds")
@@ -160,7 +164,7 @@ class CronJobController(Reconciler):
         status["lastScheduleTime"] = timestamp(scheduled_time)
 
     async def _cleanup_finished_jobs(self, cron: Obj, jobs: list[Obj]) -> ApiError | None:
-        """Delete the oldest finished Jobs beyond the limits. Returns the first error."""
+        """Delete the oldest finished Jobs that exceed the CronJob's history limits. Return the first error."""
         for kind, limit in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
             keep = cron["spec"].get(limit)
             ended = sorted((job for job in jobs if is_true(job, kind) and not is_deleting(job)), key=_by_start_time)
@@ -184,7 +188,7 @@ class CronJobController(Reconciler):
 
 
 def missed_times(schedule: Schedule, after: float, now: float) -> int:
-    """The start times between `after` and `now`, estimated from the interval between the first two, as Kubernetes does."""
+    """Estimate how many scheduled times lie between `after` and `now`, from the interval between the first two."""
     first = schedule.next(after)
     second = schedule.next(first) if first is not None else None
     if first is None or second is None:
@@ -193,7 +197,7 @@ def missed_times(schedule: Schedule, after: float, now: float) -> int:
 
 
 def job_from_template(cron: Obj, scheduled_time: float) -> Obj:
-    """The Job of one time: its name says which, in minutes."""
+    """Build a CronJob's Job for a scheduled time. Its name ends with that time, in minutes since the Unix epoch."""
     template, meta = cron["spec"]["jobTemplate"], cron["metadata"]
     template_meta = template.get("metadata") or {}
     metadata = {

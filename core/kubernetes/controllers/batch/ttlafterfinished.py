@@ -1,7 +1,10 @@
 """The TTL-after-finished controller: deletes finished Jobs when their TTL expires. Owns no resource.
 
-Watches Jobs. Desired: no finished Job is older than its `ttlSecondsAfterFinished`; actual: when it finished. It goes in
-the foreground, its pods first. Behaves like the real one's `pkg/controller/ttlafterfinished`.
+The controller deletes a Job `ttlSecondsAfterFinished` after it completes or fails. It uses foreground deletion, so the
+Pods go first.
+
+Upstream: `pkg/controller/ttlafterfinished`. This controller relies on its informer, and does not read the Job again
+before deleting it.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -14,17 +17,17 @@ from core.lib.language import noted
 
 
 class TTLAfterFinishedController(Reconciler):
-    """One key a Job."""
+    """Deletes each finished Job when its `ttlSecondsAfterFinished` expires."""
 
     name = "ttl-after-finished"
     user = service_account("kube-system", "ttl-after-finished-controller")
 
     def start(self) -> None:
-        """A Job that ends wakes it, and the clock when its time is over."""
+        """Watch Jobs."""
         self.jobs = self.watch("jobs.batch")
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete a Job that ended `ttlSecondsAfterFinished` ago, pods and all."""
+        """Delete a finished Job and its Pods if its TTL has expired. Otherwise, requeue it for that time."""
         job: Obj | None = self.jobs.by_key(key)
         if job is None or is_deleting(job) or not is_finished(job):
             return None

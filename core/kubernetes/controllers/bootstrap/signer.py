@@ -1,10 +1,11 @@
 """The bootstrap signer controller: signs the cluster-info ConfigMap, so that a joining node can verify it with a
 bootstrap token.
 
-Watches Secrets and the ConfigMap `kube-public/cluster-info`, if there is one: kubeadm makes it, of a kubeconfig, for
-everybody to read. Desired: beside the `kubeconfig` stands a signature of it for each bootstrap token that is meant for
-signing; actual: the ConfigMap's data. A new machine knows the token, and by the signature that nobody changed the text on
-its way. Behaves like the real one's `pkg/controller/bootstrap/bootstrapsigner.go`.
+kubeadm publishes a kubeconfig in the ConfigMap `kube-public/cluster-info`. The controller adds a signature of it for
+each bootstrap token that allows signing. A node that knows a token can then detect a kubeconfig that was tampered with.
+
+Upstream: `pkg/controller/bootstrap/bootstrapsigner.go`. This controller also sets a timer, to remove a signature as
+soon as its token expires.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -18,28 +19,28 @@ FILE = "kubeconfig"
 
 
 class BootstrapSignerController(Reconciler):
-    """One key, the ConfigMap."""
+    """Keeps one signature for each valid bootstrap token in the `cluster-info` ConfigMap."""
 
     name = "bootstrap-signer"
     user = service_account("kube-system", "bootstrap-signer")
 
     def start(self) -> None:
-        """A token that comes or goes, and a new text."""
+        """Watch ConfigMaps and Secrets."""
         self.maps = self.watch("configmaps", self.on_map)
         self.secrets = self.watch("secrets", self.on_secret)
 
     def on_map(self, event: WatchEvent) -> None:
-        """Of all ConfigMaps only that one."""
+        """Enqueue the `cluster-info` ConfigMap when it changes."""
         if event.key == (PUBLIC, MAP):
             self.enqueue(event.key, event.revision)
 
     def on_secret(self, event: WatchEvent) -> None:
-        """Of all Secrets only tokens."""
+        """Enqueue the `cluster-info` ConfigMap when the Secret of a bootstrap token changes."""
         if event.key.namespace == NAMESPACE and event.object.get("type") == TYPE:
             self.enqueue(f"{PUBLIC}/{MAP}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the signatures anew if any is missing, wrong, or of a token that is over."""
+        """Update the signatures in `cluster-info` to match the valid tokens, and requeue for the next expiry."""
         config_map: Obj | None = self.maps.by_key(key)
         data = (config_map or {}).get("data") or {}
         if config_map is None or FILE not in data:

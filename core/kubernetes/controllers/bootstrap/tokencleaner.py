@@ -1,7 +1,8 @@
 """The token cleaner controller: deletes expired bootstrap tokens.
 
-Watches Secrets. Desired: no Secret of type `bootstrap.kubernetes.io/token` in kube-system is older than its `expiration`;
-actual: those that are there. Behaves like the real one's `pkg/controller/bootstrap/tokencleaner.go`.
+A token is a Secret of the type `bootstrap.kubernetes.io/token` in `kube-system`, with an optional `expiration`.
+
+Upstream: `pkg/controller/bootstrap/tokencleaner.go`. Here, tokens expire by the cluster's virtual clock.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -12,22 +13,22 @@ from core.lib.language import noted
 
 
 class TokenCleanerController(Reconciler):
-    """One key a token."""
+    """Deletes the Secret of each bootstrap token when the token expires."""
 
     name = "token-cleaner"
     user = service_account("kube-system", "token-cleaner")
 
     def start(self) -> None:
-        """Of all Secrets only tokens matter."""
+        """Watch Secrets."""
         self.secrets = self.watch("secrets", self.on_secret)
 
     def on_secret(self, event: WatchEvent) -> None:
-        """Its end may have been moved."""
+        """Enqueue a Secret if it holds a bootstrap token."""
         if event.key.namespace == NAMESPACE and event.object.get("type") == TYPE:
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete it if it is time; else come back then."""
+        """Delete the token's Secret if it has expired. Otherwise, requeue it for its expiration time."""
         secret = self.secrets.by_key(key)
         token = token_in(secret)
         if token is None or token.expires is None:

@@ -1,9 +1,12 @@
 """The CSR approving controller: approves the client certificate requests of kubelets. Other requests need manual
 approval.
 
-Watches CertificateSigningRequests. Desired: a request for a kubelet's client certificate whose author may have one
-(`create certificatesigningrequests/nodeclient`, or `selfnodeclient` for its own) is approved; actual: its conditions. So
-nodes renew their certificates by themselves. Behaves like the real `pkg/controller/certificates/approver/sarapprove.go`.
+The controller approves a CertificateSigningRequest (CSR) if the requester can create
+`certificatesigningrequests/nodeclient`, or `selfnodeclient` for its own name. This lets nodes join and renew their
+certificates without an administrator.
+
+Upstream: `pkg/controller/certificates/approver`. This controller does not retry a CSR whose requester lacks the
+permission.
 """
 
 from typing import NamedTuple
@@ -22,7 +25,7 @@ REASON = "AutoApproved"
 
 
 class Recognizer(NamedTuple):
-    """What the author must be allowed to create, and what is said when he is."""
+    """A way to approve a CSR automatically: the subresource that the requester needs access to, and the approval message."""
 
     subresource: str
     message: str
@@ -33,17 +36,17 @@ OTHER = Recognizer("nodeclient", "Auto approving kubelet client certificate afte
 
 
 class ApprovingController(Reconciler):
-    """One key a CertificateSigningRequest."""
+    """Approves the CertificateSigningRequests for kubelet client certificates that come from authorized users."""
 
     name = "csr-approving"
     user = service_account("kube-system", "certificate-controller")
 
     def start(self) -> None:
-        """Only new ones matter."""
+        """Watch CertificateSigningRequests."""
         self.requests = self.watch(RESOURCE)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Ask the API server what the author may, and approve."""
+        """Approve a pending kubelet client CSR if a SubjectAccessReview authorizes its requester."""
         request: Obj | None = self.requests.by_key(key)
         if request is None or is_decided(request):
             return None
@@ -74,7 +77,7 @@ class ApprovingController(Reconciler):
 
 
 def recognizers_for(request: Obj) -> list[Recognizer]:
-    """As what it may be approved: nothing for anything but a kubelet's client certificate."""
+    """Return the ways in which a CSR can be approved automatically: none, unless it is a valid kubelet client request."""
     spec = request["spec"]
     if spec["signerName"] != KUBELET_CLIENT:
         return []

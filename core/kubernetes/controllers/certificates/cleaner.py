@@ -1,8 +1,10 @@
 """The CSR cleaner controller: deletes old CertificateSigningRequests, whether issued, denied or still pending.
 
-Watches CertificateSigningRequests. Desired: an issued, denied or failed one goes an hour after that was said, one that
-nobody decided after a day; actual: what is there. Whoever asked has fetched the certificate by then; it stays valid. Behaves
-like the real one's `pkg/controller/certificates/cleaner/cleaner.go`, which looks once an hour.
+The controller deletes a request an hour after it was issued, denied or failed, and a pending one after a day. An issued
+certificate stays valid.
+
+Upstream: `pkg/controller/certificates/cleaner`, which polls once an hour. This controller sets a timer for each
+request, and does not check whether the certificate has expired.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -16,17 +18,17 @@ DECIDED, PENDING = 3600.0, 86_400.0  # seconds
 
 
 class CleanerController(Reconciler):
-    """One key a CertificateSigningRequest."""
+    """Deletes each CertificateSigningRequest when its retention period is over."""
 
     name = "csr-cleaner"
     user = service_account("kube-system", "certificate-controller")
 
     def start(self) -> None:
-        """Each change may be the last word."""
+        """Watch CertificateSigningRequests."""
         self.requests = self.watch(RESOURCE)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete it if it is time; else come back then."""
+        """Delete the CSR if its retention period is over. Otherwise, requeue it for that time."""
         request: Obj | None = self.requests.by_key(key)
         due = expires_at(request) if request else None
         if due is None:
@@ -38,7 +40,7 @@ class CleanerController(Reconciler):
 
 
 def expires_at(request: Obj) -> float | None:
-    """When it is to go, in virtual seconds; None while it is approved and waits for its signer."""
+    """Return the virtual time at which to delete a CSR, or None while it is approved but not yet issued."""
     if not (request.get("status") or {}).get("conditions"):
         return parse_timestamp(request["metadata"]["creationTimestamp"]) + PENDING
     kinds = ("Approved", "Denied", "Failed") if is_issued(request) else ("Denied", "Failed")

@@ -1,6 +1,6 @@
-"""Reading a CertificateSigningRequest: what is asked for, and what was decided. Pure.
+"""Reads the subject and the state of a CertificateSigningRequest (CSR).
 
-Reference: kubernetes `pkg/controller/certificates/certificate_controller_utils.go`, `pkg/apis/certificates/v1/helpers.go`.
+Upstream: `pkg/controller/certificates/certificate_controller_utils.go` and `pkg/apis/certificates/v1/helpers.go`.
 """
 
 import base64
@@ -16,7 +16,7 @@ RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 
 
 class Subject(NamedTuple):
-    """What a certificate is to say of its owner. `names`: each kind of subjectAltName that is asked for."""
+    """The identity that a CSR requests. `names` holds the types of its subject alternative names, such as `DNSName`."""
 
     common_name: str
     organizations: tuple[str, ...]
@@ -25,7 +25,7 @@ class Subject(NamedTuple):
 
 @lru_cache(maxsize=256)
 def parse_csr(pem: str) -> Subject:
-    """Of a request in PEM. Raises ValueError."""
+    """Return the subject of a PEM certificate request. Raises ValueError if the request cannot be parsed."""
     csr = x509.load_pem_x509_csr(pem.encode())
     subject = csr.subject
     common, groups = (
@@ -40,15 +40,15 @@ def parse_csr(pem: str) -> Subject:
 
 
 def pem_of(request: Obj) -> str:
-    """What the client sent, in PEM."""
+    """Return the PEM text in the CSR's `spec.request`."""
     return base64.b64decode(request["spec"]["request"]).decode("ascii", "replace")
 
 
 def is_decided(request: Obj) -> bool:
-    """Whether somebody approved or denied it."""
+    """Return whether the CSR has been approved or denied."""
     return any(condition(request, kind) for kind in ("Approved", "Denied"))
 
 
 def is_issued(request: Obj) -> bool:
-    """Whether there is a certificate. No condition says so."""
+    """Return whether the CSR has a certificate in its status."""
     return bool((request.get("status") or {}).get("certificate"))

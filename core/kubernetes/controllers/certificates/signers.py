@@ -1,6 +1,6 @@
-"""What each of Kubernetes' own signers signs, as a table: why it refuses a request, or nothing if it does not. Pure.
+"""The rules by which each built-in signer validates a CertificateSigningRequest (CSR).
 
-Reference: kubernetes `pkg/controller/certificates/signer/signer.go`, `pkg/apis/certificates/helpers.go`.
+Upstream: `pkg/controller/certificates/signer/signer.go` and `pkg/apis/certificates/helpers.go`.
 """
 
 from collections.abc import Callable, Collection
@@ -13,7 +13,7 @@ ORGANIZATION = "subject organization is not system:nodes"
 COMMON_NAME = "subject common name does not begin with system:node: "
 NAMELESS = "DNS or IP subjectAltName is required"
 NOT_ALLOWED = {
-    # kind of subjectAltName → that there is one
+    # kind of subjectAltName → the message that rejects it
     "DNSName": "DNS subjectAltNames are not allowed",
     "RFC822Name": "Email subjectAltNames are not allowed",
     "IPAddress": "IP subjectAltNames are not allowed",
@@ -27,11 +27,11 @@ CLIENT_USAGE, NO_CLIENT = (
 BASE = frozenset({"digital signature", "key encipherment"})  # the second is for RSA keys only, and may be left out
 
 Verdict = str
-"""Why not; empty when there is nothing to object."""
+"""The reason why a signer rejects a request, or an empty string if it accepts it."""
 
 
 def validate_api_client(subject: Subject, usages: Collection[str]) -> Verdict:
-    """Anybody who talks to the API server; who he is, only the approver can judge."""
+    """Return why the `kube-apiserver-client` signer rejects a CSR, or an empty string. It checks only the usages."""
     for usage in usages:
         if usage not in BASE | {"client auth"}:
             return CLIENT_USAGE.format(usage=usage)
@@ -39,12 +39,12 @@ def validate_api_client(subject: Subject, usages: Collection[str]) -> Verdict:
 
 
 def validate_kubelet_client(subject: Subject, usages: Collection[str]) -> Verdict:
-    """A kubelet that talks to the API server: its name is all there is."""
+    """Return why a CSR is not valid for a kubelet's client certificate, or an empty string if it is valid."""
     return _validate_node(subject, usages, "client auth", allowed=())
 
 
 def validate_kubelet_serving(subject: Subject, usages: Collection[str]) -> Verdict:
-    """A kubelet that the API server talks to: it has to be found under its addresses."""
+    """Return why a CSR is not valid for a kubelet's serving certificate, or an empty string if it is valid."""
     if subject.organizations == (NODES,) and not subject.names & {"DNSName", "IPAddress"}:
         return NAMELESS
     return _validate_node(subject, usages, "server auth", allowed=("DNSName", "IPAddress"))

@@ -1,9 +1,11 @@
 """The CSR signing controller: issues certificates for approved requests, signed by the cluster's CA.
 
-Watches CertificateSigningRequests. Desired: one that is approved, for a signer of Kubernetes' own, has its certificate in
-`status.certificate`, or the condition Failed that says which rule of the signer it breaks; actual: its status. Whoever
-approved it vouches for the name in it: the API server believes the certificate. Behaves like the real one's
-`pkg/controller/certificates/signer/signer.go`, whose four signers are one loop here.
+For an approved CertificateSigningRequest (CSR) that names a built-in signer, the controller writes
+`status.certificate`. If the request breaks a rule of the signer, it sets the condition Failed instead. The approver is
+responsible for checking the identity, because the API server trusts the certificate.
+
+Upstream: `pkg/controller/certificates/signer`, which runs a controller for each of four signers. Here, one controller
+with one CA serves all four.
 """
 
 import base64
@@ -26,7 +28,7 @@ UNREADABLE = 'unable to parse csr "{name}": {why}'
 
 
 class SigningController(Reconciler):
-    """One key a CertificateSigningRequest."""
+    """Issues a certificate for each approved CertificateSigningRequest that names a built-in signer."""
 
     name = "csr-signing"
     user = service_account("kube-system", "certificate-controller")
@@ -36,17 +38,17 @@ class SigningController(Reconciler):
         self.authority = context.authority
 
     def start(self) -> None:
-        """Whoever approves changes the request itself."""
+        """Watch CertificateSigningRequests."""
         self.requests = self.watch(RESOURCE)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Sign what is approved, or say why not."""
+        """Sign an approved CSR, or mark it as Failed if it breaks a rule of its signer."""
         request: Obj | None = self.requests.by_key(key)
         if request is None or is_issued(request) or not condition(request, "Approved") or condition(request, "Failed"):
             return None
         spec, pem = request["spec"], pem_of(request)
         if spec["signerName"] not in SIGNERS:
-            return None  # somebody else's
+            return None  # an external signer handles it
         try:
             refusal = SIGNERS[spec["signerName"]](parse_csr(pem), spec["usages"])
             if refusal:
@@ -67,5 +69,5 @@ class SigningController(Reconciler):
 
 
 def lifetime(requested: int | None) -> int:
-    """Seconds for which the certificate is good: as asked, within limits."""
+    """Return a certificate's lifetime in seconds: as requested, between ten minutes and the default of one year."""
     return LONGEST if requested is None else max(SHORTEST, min(LONGEST, requested))

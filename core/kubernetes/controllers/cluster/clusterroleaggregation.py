@@ -1,10 +1,10 @@
 """The ClusterRole aggregation controller: combines the rules of several ClusterRoles into one. Owns the rules of
 aggregated ClusterRoles.
 
-Watches ClusterRoles. Desired: one with an `aggregationRule` has the rules of all roles that its selectors find, each rule
-once; actual: its `rules`. So `view`, `edit` and `admin` grow with every role that carries their label, and an add-on extends
-them without changing them. Behaves like the real one's
-`pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`.
+A ClusterRole with an `aggregationRule` gets the rules of all ClusterRoles that its selectors match. An add-on can thus
+extend `view`, `edit` and `admin` by creating a role with a label.
+
+Upstream: `pkg/controller/clusterroleaggregation`, which uses server-side apply. This controller sends an update.
 """
 
 from collections.abc import Iterable
@@ -20,22 +20,22 @@ RESOURCE = "clusterroles.rbac.authorization.k8s.io"
 
 
 class ClusterRoleAggregationController(Reconciler):
-    """One key an aggregated ClusterRole."""
+    """Maintains the rules of each ClusterRole that has an `aggregationRule`."""
 
     name = "clusterrole-aggregation"
     user = service_account("kube-system", "clusterrole-aggregation-controller")
 
     def start(self) -> None:
-        """Any role may be part of any sum, and they are few and rarely change."""
+        """Watch ClusterRoles, and index those that have an `aggregationRule`."""
         self.roles = self.watch(RESOURCE, self.on_role, aggregated=is_aggregated)
 
     def on_role(self, event: WatchEvent) -> None:
-        """Look at every sum."""
+        """Enqueue every aggregated ClusterRole, because any of them can select the role that changed."""
         for role in self.roles.by_index("aggregated", "yes"):
             self.enqueue(role["metadata"]["name"], event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the sum if it is another than the one that stands there."""
+        """Update an aggregated ClusterRole if its rules differ from those of the roles that it selects."""
         role: Obj | None = self.roles.by_key(key)
         if role is None or not is_aggregated(role):
             return None
@@ -47,12 +47,12 @@ class ClusterRoleAggregationController(Reconciler):
 
 
 def is_aggregated(role: Obj) -> list[str]:
-    """Index function: `yes`, or nothing."""
+    """Index function: return `["yes"]` for a ClusterRole with an `aggregationRule`, and an empty list otherwise."""
     return ["yes"] if role.get("aggregationRule") else []
 
 
 def aggregated_rules(role: Obj, roles: Iterable[Obj]) -> list[Obj]:
-    """Every rule of the roles that are selected, selector by selector and by name."""
+    """Return the distinct rules of the ClusterRoles that `role` selects, ordered by selector and then by role name."""
     others = sorted((other for other in roles if other is not role), key=lambda other: str(other["metadata"]["name"]))
     rules: list[Obj] = []
     for selector in role["aggregationRule"].get("clusterRoleSelectors") or ():

@@ -1,11 +1,13 @@
 """The disruption controller: calculates how many Pods of a workload can be evicted at once. Owns the status of
 PodDisruptionBudgets.
 
-Watches PodDisruptionBudgets, pods and the workloads behind them. Desired: `status.disruptionsAllowed` is the healthy pods
-beyond those that the budget wants; actual: what the status says. The eviction subresource takes from it, and notes the pod
-in `status.disruptedPods`, so that it is not counted as healthy before its deletion can be seen here; a pod that two minutes
-later is still there was not deleted after all. How many pods there should be, a percentage's base, is what the workloads
-ask for and not what happens to run. Behaves like the real one's `pkg/controller/disruption/disruption.go`.
+`status.disruptionsAllowed` is the number of healthy Pods above what the budget requires. A percentage refers to the
+desired replicas of the workloads, not to the Pods that exist. The Eviction API decrements the number and lists the Pod
+in `status.disruptedPods`, so that it stops counting as healthy before the controller sees its deletion. Such an entry
+expires after two minutes.
+
+Upstream: `pkg/controller/disruption`. This controller reads the replicas only of built-in workloads, and not the scale
+subresource of custom resources. It does not reset stale DisruptionTarget conditions.
 """
 
 from typing import Any
@@ -48,29 +50,29 @@ NOT_DELETED = "Pod was expected by PDB {namespace}/{name} to be deleted but it w
 
 
 class UnknownScale(Exception):
-    """It cannot be told how many pods there should be; the message says why."""
+    """The expected number of Pods cannot be calculated, because a Pod's controller is not a scalable workload."""
 
 
 class DisruptionController(Reconciler):
-    """One key a PodDisruptionBudget."""
+    """Maintains the status of each PodDisruptionBudget."""
 
     name = "disruption"
     user = service_account("kube-system", "disruption-controller")
 
     @property
     def component(self) -> str:
-        """The real one signs its Events so, unlike its neighbours."""
+        """The source component of this controller's Events, which is `controllermanager` in Kubernetes too."""
         return "controllermanager"
 
     def start(self) -> None:
-        """Workloads wake it too: how many pods they want is what a percentage is of."""
+        """Watch PodDisruptionBudgets, Pods, and the workloads whose replicas determine the expected number of Pods."""
         self.budgets = self.watch(BUDGETS, namespace=by_namespace)
         self.workloads = {resource: self.watch(resource, self.on_workload) for resource in SCALED.values()}
         self.deployments = self.watch("deployments.apps", self.on_workload)
         self.pods = self.watch("pods", self.on_pod, namespace=by_namespace)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """A pod that changed its labels concerns the budgets of before as well."""
+        """Enqueue the PodDisruptionBudgets that select the Pod now, or that selected it before the change."""
         self._warn_of_multiple_budgets(event.object)
         for budget in self.budgets.by_index("namespace", event.key.namespace):
             if any(pod is not None and selects(budget, pod) for pod in (event.object, event.old)):
@@ -85,14 +87,14 @@ class DisruptionController(Reconciler):
             self.events.warning(pod, "MultiplePodDisruptionBudgets", message)
 
     def on_workload(self, event: WatchEvent) -> None:
-        """More or fewer pods are asked for: percentages are of that."""
+        """Enqueue all PodDisruptionBudgets of the namespace when a workload is created, deleted or scaled."""
         if event.type == "MODIFIED" and event.old is not None and replicas_of(event.old) == replicas_of(event.object):
             return
         for budget in self.budgets.by_index("namespace", event.key.namespace):
             self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Count the healthy pods and write how many may go; back when a promised deletion is overdue."""
+        """Count the budget's healthy Pods and update its status. Requeue for when an entry of `disruptedPods` expires."""
         budget: Obj | None = self.budgets.by_key(key)
         if budget is None or is_deleting(budget):
             return None
@@ -125,7 +127,7 @@ class DisruptionController(Reconciler):
         return again(wait) if wait else None
 
     def _expected_pod_count(self, budget: Obj, pods: list[Obj]) -> tuple[int, int]:
-        """How many pods there should be, and how many of them must be healthy. Raises Uncountable."""
+        """Return the budget's `expectedPods` and `desiredHealthy`. Raises UnknownScale."""
         spec = budget["spec"]
         max_unavailable = spec.get("maxUnavailable")
         if max_unavailable is not None:
@@ -138,7 +140,7 @@ class DisruptionController(Reconciler):
         return expected, scaled(min_available, expected, up=True)
 
     def _expected_scale(self, budget: Obj, pods: list[Obj]) -> int:
-        """The replicas of all workloads behind `pods` together. Raises Uncountable."""
+        """Return the total desired replicas of the workloads that control `pods`. Raises UnknownScale."""
         replicas: dict[str, int] = {}
         for pod in pods:
             owner = controller_of(pod)
@@ -158,7 +160,7 @@ class DisruptionController(Reconciler):
         return sum(replicas.values())
 
     def _scale_target(self, workload: Obj | None) -> Obj | None:
-        """What a user scales: a ReplicaSet's Deployment if it has one."""
+        """Return the Deployment that controls `workload`, or else `workload` itself."""
         owner = controller_of(workload) if workload is not None else None
         if workload is None or owner is None or owner["kind"] != "Deployment":
             return workload
@@ -166,7 +168,10 @@ class DisruptionController(Reconciler):
         return deployment or workload
 
     def _disrupted_pods(self, budget: Obj, pods: list[Obj]) -> tuple[dict[str, str], float]:
-        """Evictions whose pods are not seen to go yet; and the seconds until the first of them is doubted."""
+        """Return the entries of `status.disruptedPods` to keep, and the seconds until the first of them expires.
+
+        An entry is dropped when its Pod is being deleted, or after two minutes.
+        """
         meta = budget["metadata"]
         existing = {pod["metadata"]["name"]: pod for pod in pods if not is_deleting(pod)}
         disrupted: dict[str, str] = {}
@@ -184,7 +189,7 @@ class DisruptionController(Reconciler):
         return disrupted, min(waits, default=0.0)
 
     def _fail_safe(self, budget: Obj, why: str) -> dict[str, Any]:
-        """Nobody may go while nothing can be told."""
+        """Return a status that allows no disruptions, for a budget whose expected Pods cannot be calculated."""
         status: dict[str, Any] = {"currentHealthy": 0, "desiredHealthy": 0}
         status |= {"expectedPods": 0, **(budget.get("status") or {}), "disruptionsAllowed": 0}
         status["conditions"] = self._condition(budget, status, "False", SYNC_FAILED, why)
@@ -201,6 +206,6 @@ class DisruptionController(Reconciler):
 
 
 def selects(budget: Obj, pod: Obj) -> bool:
-    """A budget without a selector selects nothing, one with an empty selector every pod of its namespace."""
+    """Return whether a PodDisruptionBudget selects the Pod. A missing selector matches no Pod, and an empty one all."""
     selector = budget["spec"].get("selector")
     return selector is not None and matches(selector, labels_of(pod))

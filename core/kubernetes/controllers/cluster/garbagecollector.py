@@ -1,17 +1,18 @@
 """The garbage collector: deletes objects whose owners no longer exist. Works on every resource.
 
-Watches everything. Desired: no object outlives all of its owners; actual: the owner references of each object. The owner
-graph is not a structure of its own: it is the informers' index of objects by owner uid. Three ways to delete an owner:
+The collector watches every resource except Events. The propagation policy decides how an owner is deleted:
 
-- Background: it goes at once; each dependent is then found to have no owner left and is deleted in turn.
-- Foreground: it waits, with the finalizer `foregroundDeletion`, until its dependents with `blockOwnerDeletion` are gone. In
-  a circle of owners the one that closes it stops blocking.
-- Orphan: it waits, with the finalizer `orphan`, until its dependents' references to it are taken off.
+- Background: the owner goes immediately, and the collector then deletes its dependents.
+- Foreground: the finalizer `foregroundDeletion` keeps the owner until the dependents with `blockOwnerDeletion` are
+  gone. In an ownership cycle, the object that closes the cycle stops blocking.
+- Orphan: the finalizer `orphan` keeps the owner until the collector has removed the references to it.
 
-An object with several owners loses the references to those that are gone, and stays. Every deletion carries the uid as a
-precondition, so a new object of the same name is safe. The real one (`pkg/controller/garbagecollector`) asks the API server
-about each missing owner, because its informers are not at one revision; ours are, so what they do not show does not exist,
-except while they are listed anew: so an owner that was not seen to go is asked for once.
+An object that still has another owner stays, and only loses the dangling references. Every deletion has a UID
+precondition, which protects a new object with the same name.
+
+Upstream: `pkg/controller/garbagecollector`, which builds a separate dependency graph. Here, the graph is the informers'
+index by owner UID. The informers share one revision, except during a relist, so the collector asks the API server only
+about a missing owner whose deletion it has not observed.
 """
 
 from typing import Any, NamedTuple
@@ -28,7 +29,7 @@ from core.lib.kube.wellknown import FOREGROUND, ORPHAN
 from core.lib.language import noted
 
 IGNORED = frozenset({"events"})
-"""Events have no owners, and there are many."""
+"""The resources that the collector does not watch. Events are numerous and have no owners."""
 
 DISCOVERY = "discovery"
 """The key under which the collector follows a change of the CustomResourceDefinitions."""
@@ -40,7 +41,7 @@ WRONG_NAMESPACE = (
 
 
 class Owners(NamedTuple):
-    """The owner references of one object, by what became of the owner."""
+    """An object's owner references, grouped by whether the owner exists, is gone, or is in foreground deletion."""
 
     solid: list[Obj]
     gone: list[Obj]
@@ -48,15 +49,15 @@ class Owners(NamedTuple):
 
 
 class GarbageCollector(Reconciler):
-    """Keys are `resource namespace/name`."""
+    """Deletes objects whose owners are gone, and processes cascading deletions. A queue key is `resource namespace/name`."""
 
     name = "garbagecollector"
     user = service_account("kube-system", "generic-garbage-collector")
-    in_flight_max = 400  # the real one has 20 workers; here what is in flight shares one transaction
+    in_flight_max = 400  # Kubernetes has 20 workers; here, concurrent requests share one transaction
 
     def start(self) -> None:
-        """Watch every kind that can be deleted, with an index from owner to dependents: together they are the graph."""
-        self.gone: dict[str, None] = {}  # uids that were seen to go, oldest first
+        """Watch every stored resource with an index by owner UID, and watch CustomResourceDefinitions for new resources."""
+        self.gone: dict[str, None] = {}  # UIDs of deleted objects, oldest first
         self.kinds: dict[tuple[str, str], Resource] = {}
         self.graph: dict[str, Informer] = {}
         self.watched: dict[str, Informer] = {}  # also the resources that are no longer served
@@ -82,11 +83,15 @@ class GarbageCollector(Reconciler):
 
     @property
     def component(self) -> str:
-        """As the real one writes it."""
+        """The source component of this controller's Events."""
         return "garbage-collector-controller"
 
     def on_change(self, event: WatchEvent) -> None:
-        """Wake the dependents of what is gone, and what changed its owners or waits for others to go."""
+        """Enqueue the objects that a change can affect.
+
+        These are the dependents of a deleted object, owners that wait for their dependents, and objects with a missing
+        owner.
+        """
         obj, meta = event.object, event.object["metadata"]
         if event.type == "DELETED":
             self._cache_absent_owner(meta.get("uid", ""))
@@ -106,7 +111,7 @@ class GarbageCollector(Reconciler):
                 self._enqueue(event.resource, obj, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Decide on one object: delete it, orphan or delete what it owns, or let it be."""
+        """Delete an object whose owners are gone. If it is already being deleted, orphan or delete its dependents."""
         if key == DISCOVERY:
             self._sync_resources()
             return None
@@ -131,8 +136,8 @@ class GarbageCollector(Reconciler):
         dependents = self._dependents(obj["metadata"]["uid"])
         if owners.waiting and dependents:
             if any(is_deleting(dependent) and _is_foreground(dependent) for _, dependent in dependents):
-                # Its owner waits for it, and it would wait for what waits already: a circle, as far as can be seen from
-                # here. Somebody has to go first, so it no longer holds its owners up.
+                # An owner and a dependent are both in foreground deletion, which can mean an ownership cycle.
+                # To avoid a deadlock, this object stops blocking its owners.
                 await self._unblock_owner_references(resource, obj)
             policy = "Foreground"
         elif ORPHAN in finalizers:
@@ -148,7 +153,7 @@ class GarbageCollector(Reconciler):
         return [(name, obj) for name, informer in self.graph.items() for obj in informer.by_index("owner_uid", uid)]
 
     def _owner(self, obj: Obj, reference: Obj) -> Obj | None:
-        """The owner that a reference names, if it is there; a namesake with another uid is not the owner."""
+        """Return the cached object that an owner reference points to, or None if no object has that name and UID."""
         resource = self.kinds.get((reference["apiVersion"], reference["kind"]))
         if resource is None or resource.name not in self.graph:
             return None
@@ -173,7 +178,10 @@ class GarbageCollector(Reconciler):
         return found
 
     def _is_unresolvable(self, obj: Obj, reference: Obj) -> bool:
-        """An unknown kind, or a namespaced owner of a cluster-scoped object: nothing can be said, so nothing is done."""
+        """Return whether an owner reference cannot be looked up, in which case the collector keeps the object.
+
+        This applies to an unknown kind, and to a namespaced owner of a cluster-scoped object.
+        """
         resource = self.kinds.get((reference["apiVersion"], reference["kind"]))
         if resource is None:
             return reference["uid"] not in self.gone  # an owner can go together with its definition
@@ -197,7 +205,7 @@ class GarbageCollector(Reconciler):
         return True
 
     def _warn_of_namespace(self, obj: Obj, reference: Obj, namespace: str) -> None:
-        """An owner of that uid that lives in another namespace is a mistake worth telling."""
+        """Record an OwnerRefInvalidNamespace Event if the referenced owner exists in another namespace."""
         resource = self.kinds.get((reference["apiVersion"], reference["kind"]))
         objects = self.graph[resource.name].objects if resource and resource.name in self.graph else {}
         same_name = (other for key, other in objects.items() if key.name == reference["name"])
@@ -227,10 +235,10 @@ class GarbageCollector(Reconciler):
         if len(self.gone) > REMEMBERED_MAX:
             del self.gone[next(iter(self.gone))]
 
-    # What is done.
+    # Writes.
 
     async def _orphan_dependents(self, resource: str, owner: Obj) -> Result | None:
-        """Take the references to `owner` off, then let it go."""
+        """Remove the references to `owner` from its dependents, and then remove its `orphan` finalizer."""
         uid = owner["metadata"]["uid"]
         requests = []
         for name, dependent in self._dependents(uid):
@@ -243,7 +251,7 @@ class GarbageCollector(Reconciler):
         return Result(note=noted("orphaned {count} dependents", count=len(requests)))
 
     async def _delete_dependents(self, resource: str, owner: Obj) -> Result | None:
-        """Set all dependents going; let the owner go when none is left that blocks it."""
+        """Enqueue the dependents that block the owner's foreground deletion, or remove its finalizer if none is left."""
         uid = owner["metadata"]["uid"]
         dependents = self._dependents(uid)
         blocking = [pair for pair in dependents if _blocks_owner(pair[1], uid)]
@@ -281,11 +289,11 @@ class GarbageCollector(Reconciler):
             [delete_request(resource, meta.get("namespace", ""), meta["name"], **options)]
         )
         if isinstance(response, ApiError) and not isinstance(response, NotFound | Conflict):
-            raise response  # a conflict is a namesake with another uid: not ours to delete
+            raise response  # a conflict means that a new object has taken the name
 
 
 def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:
-    """Only if nobody changed the object since: another owner may have come."""
+    """Build the request that replaces an object's owner references. It fails if the object has changed since it was read."""
     meta = obj["metadata"]
     precondition = {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
     patch = {"metadata": precondition | {"ownerReferences": owners or None}}
@@ -294,7 +302,7 @@ def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:
 
 
 def by_owner_uid(obj: Obj) -> list[str]:
-    """Index function: the uids of all owners."""
+    """Index function: return the UIDs of the object's owners."""
     return [reference["uid"] for reference in obj["metadata"].get("ownerReferences") or ()]
 
 

@@ -1,11 +1,12 @@
 """The namespace controller: deletes the contents of a terminating namespace, then removes its finalizer.
 
-Watches Namespaces and everything in them but Events. Desired: a Terminating namespace holds nothing; actual: what the
-informers show of it. Pods go first: while one is there, nothing else is touched, so that no pod runs on without the policies
-it was to run under (KEP-5080). Then each kind of object that is left is deleted as a collection; while something stays (pods
-with a grace period, finalizers), the conditions tell what; when nothing is left the finalizer `kubernetes` is taken off
-through the subresource `finalize`, and the API server removes the namespace. Nobody can create anything in it meanwhile.
-Behaves like the real one's `pkg/controller/namespace/deletion/namespaced_resources_deleter.go`.
+The controller deletes the Pods first, so that no Pod outlives the policies that apply to it (KEP-5080). It then deletes
+each other resource as a collection, and reports what remains in the namespace's conditions. When the namespace is
+empty, it removes the finalizer `kubernetes` through the `finalize` subresource, and the API server deletes the
+namespace.
+
+Upstream: `pkg/controller/namespace`, which lists each resource from the API server. This controller finds the contents
+in informers and lists only Events, so it reacts to a deletion without polling.
 """
 
 from collections import Counter
@@ -26,9 +27,9 @@ from core.lib.kube.times import parse_timestamp, timestamp
 from core.lib.kube.wellknown import KUBERNETES
 from core.lib.language import noted, noted_n
 
-COALESCE = 0.5  # seconds; removals within it are looked at together
+COALESCE = 0.5  # seconds; deletions within this period share one reconciliation
 GRACE_SECONDS = 5.0  # before a deletion starts; a timer of Kubernetes, so every profile has it
-FINALIZER_ESTIMATE = 15.0  # seconds that what has finalizers is thought to stay
+FINALIZER_ESTIMATE = 15.0  # seconds that an object with finalizers is expected to remain
 PODS, EVENTS = "pods", "events"
 
 # type → (reason, message) while it is False, and reason while it is True
@@ -62,20 +63,20 @@ FAILED = "Failed to delete all resource types, {count} remaining: {why}"
 
 
 class NamespaceController(Reconciler):
-    """One key a namespace that is being deleted."""
+    """Empties and finalizes each namespace that is being deleted."""
 
     name = "namespace"
     user = service_account("kube-system", "namespace-controller")
 
     def start(self) -> None:
-        """Watch every kind that a namespace can hold."""
+        """Watch Namespaces, and every namespaced resource except Events."""
         self.namespaces = self.watch("namespaces", self.on_namespace)
         self.watched: dict[str, Informer] = {}
         self.api_services = self.informers(API_SERVICES)
         self._sync_informers()
 
     def _sync_informers(self) -> dict[str, Informer]:
-        """The informers of the namespaced resources that the cluster serves now. Events are listed only when needed."""
+        """Return an informer for each namespaced resource except Events, and start watching those that are new."""
         names = [
             name
             for name, row in discover(self.informers).by_name.items()
@@ -87,12 +88,12 @@ class NamespaceController(Reconciler):
         return {name: self.watched[name] for name in names}
 
     def on_namespace(self, event: WatchEvent) -> None:
-        """Only those that are to go."""
+        """Enqueue a namespace that is terminating."""
         if event.type != "DELETED" and is_deleting(event.object):
             self.enqueue(event.key, event.revision)
 
     def on_content(self, event: WatchEvent) -> None:
-        """Something went: look again a moment later, when more has."""
+        """Enqueue a terminating namespace shortly after an object in it is deleted. The delay batches several deletions."""
         if event.type != "DELETED":
             return
         namespace = self.namespaces.get("", event.key.namespace)
@@ -100,7 +101,7 @@ class NamespaceController(Reconciler):
             self.queue.add_after(event.key.namespace, COALESCE, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete what is left, pods first; take the finalizer off when nothing is."""
+        """Delete the contents of a terminating namespace, Pods first, and remove its finalizer when it is empty."""
         namespace: Obj | None = self.namespaces.get("", key)
         if namespace is None or not is_deleting(namespace):
             return None
@@ -141,12 +142,15 @@ class NamespaceController(Reconciler):
         return Result(note=noted("finalized the empty namespace"))
 
     def _discovery_failure(self) -> str:
-        """An unavailable APIService could still have objects in the namespace."""
+        """Return an error message if an APIService is unavailable, or else an empty string.
+
+        Such an API could still have objects in the namespace, so the namespace cannot be finalized.
+        """
         stale = stale_versions(self.api_services)
         return UNDISCOVERED.format(count=len(stale), why=discovery_error(stale)) if stale else ""
 
     async def _delete_events(self, namespace: str) -> list[Obj]:
-        """Delete the Events of a namespace; answers those that stay, which somebody's finalizers hold."""
+        """Delete the Events of a namespace, and return those that remain because they have finalizers."""
         events: list[Obj] = (await self.client.list(EVENTS, namespace))["items"]
         if not events:
             return []
@@ -154,7 +158,7 @@ class NamespaceController(Reconciler):
         return [event for event in events if event["metadata"].get("finalizers")]
 
     async def _delete_contents(self, namespace: str, left: dict[str, list[Obj]]) -> list[ApiError]:
-        """Ask for the deletion of every kind of which something was not asked to go yet."""
+        """Send `deletecollection` for each resource with objects that are not terminating yet. Return the errors."""
         requests = [
             Request("deletecollection", name, namespace, options={"propagationPolicy": "Background"})
             for name, objects in left.items()
@@ -164,7 +168,7 @@ class NamespaceController(Reconciler):
         return [response for response in responses if isinstance(response, ApiError)]
 
     def _estimate_termination(self, namespace: Obj, left: dict[str, list[Obj]]) -> float:
-        """Seconds until what is left may be gone; it is only the safety net, since a removal is heard of."""
+        """Estimate the seconds until the remaining objects are gone, from their grace periods and finalizers."""
         graces = [
             float(pod["spec"].get("terminationGracePeriodSeconds") or 0)
             for pod in left.get(PODS, ())
@@ -177,7 +181,7 @@ class NamespaceController(Reconciler):
         return max(grace, FINALIZER_ESTIMATE if is_held else 0.0)
 
     def _conditions(self, namespace: Obj, left: dict[str, list[Obj]], errors: list[ApiError]) -> list[dict[str, Any]]:
-        """What is left, as `kubectl describe namespace` shows it."""
+        """Return the namespace's conditions, which report the remaining resources, their finalizers and any errors."""
         finalizers = Counter(
             name for objects in left.values() for obj in objects for name in obj["metadata"].get("finalizers") or ()
         )
@@ -209,5 +213,5 @@ class NamespaceController(Reconciler):
 
 
 def _with_group(resource: str) -> str:
-    """As the real message names it: `pods.`, `deployments.apps`."""
+    """Format a resource as `resource.group`, as in the condition messages of Kubernetes: `pods.`, `deployments.apps`."""
     return resource if "." in resource else f"{resource}."

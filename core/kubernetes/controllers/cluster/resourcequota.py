@@ -1,10 +1,11 @@
 """The ResourceQuota controller: calculates the actual resource usage of each namespace. Owns the status of
 ResourceQuotas.
 
-Watches ResourceQuotas and what they count. Desired: `status.used` is what the objects of the namespace take together;
-actual: what the status says. Admission charges a quota in the moment an object comes; this one gives back what went, and
-counts a quota that was just created or changed. Behaves like the real one's
-`pkg/controller/resourcequota/resource_quota_controller.go`.
+The admission plugin increases `status.used` when it admits an object. This controller recalculates the usage when an
+object is deleted or changes its usage, and when a quota is created or edited.
+
+Upstream: `pkg/controller/resourcequota`, which monitors every resource that it discovers. This controller starts
+watching an uncommon resource only when a quota counts it.
 """
 
 from core.kubernetes.client import Informer, Reconciler, Result
@@ -18,29 +19,29 @@ from core.lib.kube.quota import COUNTED, PARTS, counted_by, total
 from core.lib.kube.requests import service_account
 
 QUOTAS = "resourcequotas"
-COALESCE = 0.5  # seconds; what goes within it is counted together
+COALESCE = 0.5  # seconds; changes within this period share one reconciliation
 
 
 class ResourceQuotaController(Reconciler):
-    """One key a ResourceQuota. What exceeds it is refused by the API server, not here."""
+    """Maintains the usage in the status of each ResourceQuota. The admission plugin enforces the limits."""
 
     name = "resourcequota"
     user = service_account("kube-system", "resourcequota-controller")
 
     def start(self) -> None:
-        """Watch every kind that a quota can count."""
+        """Watch ResourceQuotas, and the resources that quotas commonly count."""
         self.quotas = self.watch(QUOTAS, self.on_quota, namespace=by_namespace)
         self.contents: dict[str, Informer] = {}
         for name in sorted(COUNTED - {QUOTAS}):
             self._informer_for(name)
 
     def on_quota(self, event: WatchEvent) -> None:
-        """Not when it was this loop that wrote it."""
+        """Enqueue a ResourceQuota, unless this controller made the change."""
         if event.actor != self.user.name:
             self.enqueue(event.key, event.revision)
 
     def on_content(self, event: WatchEvent) -> None:
-        """Count again when an object is deleted, or changes what it takes."""
+        """Enqueue the quotas of a namespace, after a short delay, when an object in it is deleted or its usage changes."""
         quotas = self.quotas.by_index("namespace", event.key.namespace)
         if quotas and (event.type == "DELETED" or _changes_usage(event)):
             for quota in quotas:
@@ -48,7 +49,7 @@ class ResourceQuotaController(Reconciler):
                 self.queue.add_after(key, COALESCE, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Count anew what is used; the API server counts on from here with each object it lets in."""
+        """Recalculate the quota's usage from the objects in its namespace, and update its status."""
         quota: Obj | None = self.quotas.by_key(key)
         if quota is None or is_deleting(quota):
             return None
@@ -63,7 +64,7 @@ class ResourceQuotaController(Reconciler):
         return None
 
     def _informer_for(self, resource: str) -> Informer:
-        """The informer of a counted resource; of rare ones (`count/…`) it is made when a quota first asks."""
+        """Return the informer of a resource that a quota counts, and start watching the resource if necessary."""
         if resource == QUOTAS:
             informer: Informer = self.quotas
             return informer

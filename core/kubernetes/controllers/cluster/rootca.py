@@ -1,10 +1,11 @@
 """The root CA publishing controller: publishes, in every namespace, the CA certificate that Pods use to verify the API
 server.
 
-Owns the ConfigMap `kube-root-ca.crt`. Watches Namespaces and ConfigMaps. Desired: a ConfigMap of that name with the
-certificate authority's PEM under `ca.crt` and a note on what it is for, in every namespace that is not being deleted;
-actual: what is there. The volume in which a pod finds its token is made of it, so no pod starts before. Behaves like
-the real one's `pkg/controller/certificates/rootcacertpublisher/publisher.go`.
+The controller keeps the certificate under `ca.crt` in the ConfigMap `kube-root-ca.crt`. The projected service account
+volume includes this ConfigMap, so a Pod with that volume cannot start without it.
+
+Upstream: `pkg/controller/certificates/rootcacertpublisher`. Here, the certificate comes from the controller's context
+instead of `--root-ca-file`.
 """
 
 from contextlib import suppress
@@ -26,7 +27,7 @@ DESCRIBED = (
 
 
 class RootCAPublisher(Reconciler):
-    """One key a namespace."""
+    """Keeps the ConfigMap `kube-root-ca.crt` in every active namespace."""
 
     name = "root-ca-certificate-publisher"
     user = service_account("kube-system", "root-ca-cert-publisher")
@@ -36,17 +37,17 @@ class RootCAPublisher(Reconciler):
         self.authority = context.authority
 
     def start(self) -> None:
-        """A ConfigMap that somebody changes or deletes is put back."""
+        """Watch Namespaces and ConfigMaps."""
         self.namespaces = self.watch("namespaces")
         self.maps = self.watch("configmaps", self.on_map)
 
     def on_map(self, event: WatchEvent) -> None:
-        """Of all ConfigMaps only the one of that name."""
+        """Enqueue the namespace of a `kube-root-ca.crt` ConfigMap that changed."""
         if event.key.name == NAME:
             self.enqueue(event.key.namespace, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Pods mount it beside their token, and know the API server by it."""
+        """Create the namespace's `kube-root-ca.crt` ConfigMap, or restore its contents if they were changed."""
         namespace: Obj | None = self.namespaces.get("", key)
         if namespace is None or is_deleting(namespace):
             return None

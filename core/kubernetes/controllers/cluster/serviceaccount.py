@@ -1,9 +1,10 @@
 """The ServiceAccount controller: ensures that every namespace has a ServiceAccount named `default`. Owns those
 ServiceAccounts.
 
-Watches Namespaces and ServiceAccounts. Desired: one named `default` in every namespace that is not being deleted; actual:
-whether it is there. A pod that names no account gets this one, so nothing runs in a namespace before it exists. Behaves
-like the real one's `pkg/controller/serviceaccount/serviceaccounts_controller.go`.
+A Pod that names no ServiceAccount uses this one, so admission rejects such a Pod until the account exists.
+
+Upstream: `pkg/controller/serviceaccount/serviceaccounts_controller.go`. The token controller of that package has no
+counterpart here.
 """
 
 from contextlib import suppress
@@ -18,23 +19,23 @@ DEFAULT = "default"
 
 
 class ServiceAccountController(Reconciler):
-    """One key a namespace."""
+    """Keeps a ServiceAccount named `default` in every active namespace."""
 
     name = "serviceaccount"
     user = service_account("kube-system", "service-account-controller")
 
     def start(self) -> None:
-        """An account that somebody deletes is made anew."""
+        """Watch Namespaces and ServiceAccounts."""
         self.namespaces = self.watch("namespaces")
         self.accounts = self.watch("serviceaccounts", self.on_account)
 
     def on_account(self, event: WatchEvent) -> None:
-        """Of all accounts only `default`."""
+        """Enqueue a namespace when its `default` ServiceAccount is deleted."""
         if event.type == "DELETED" and event.key.name == DEFAULT:
             self.enqueue(event.key.namespace, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Without it no pod that names no account could be created there."""
+        """Create the namespace's `default` ServiceAccount if it is missing."""
         namespace: Obj | None = self.namespaces.get("", key)
         if namespace is None or is_deleting(namespace) or self.accounts.get(key, DEFAULT) is not None:
             return None

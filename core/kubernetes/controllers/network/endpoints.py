@@ -1,11 +1,12 @@
 """The Endpoints controller: maintains an Endpoints object for each Service with a selector, listing the addresses of
 its Pods.
 
-Watches Services and pods. Desired: an object of the Service's name whose subsets list the ready addresses and the others
-apart; actual: the object that is there. Written only when it would say something new; because a reconcile reads all pods
-at once, any number of pods that changed since the last one cost a single write. Services without a selector are left to
-whoever writes their endpoints. Behaves like the real one's `pkg/controller/endpoint/endpoints_controller.go`; new clients
-read EndpointSlices instead.
+The object has the name of the Service, and lists the ready and the unready addresses separately. One reconciliation
+reads all Pods, so several changes can share one write. The controller ignores Services without a selector. Newer
+clients read EndpointSlices instead.
+
+Upstream: `pkg/controller/endpoint`. This controller sets the annotation `last-change-trigger-time` on every write, to
+the time of that write.
 """
 
 from contextlib import suppress
@@ -40,29 +41,29 @@ ADDRESSES_MAX = 1000
 
 
 class EndpointsController(Reconciler):
-    """One key a Service."""
+    """Maintains the Endpoints object of each Service that has a selector."""
 
     name = "endpoint"
     user = service_account("kube-system", "endpoint-controller")
 
     def start(self) -> None:
-        """Pods are looked up by namespace, since a selector can name any of them."""
+        """Watch Services, Endpoints and Pods."""
         self.services = self.watch("services", namespace=by_namespace)
         self.endpoints = self.watch("endpoints", self.on_endpoints)
         self.pods = self.watch("pods", self.on_pod, namespace=by_namespace)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Only what an address tells matters: a new label or address, readiness, an end."""
+        """Enqueue the Services that select the Pod, if the change affects their endpoints."""
         for key in services_to_update(self.services, event):
             self.enqueue(key, event.revision)
 
     def on_endpoints(self, event: WatchEvent) -> None:
-        """Somebody deleted or changed what we wrote."""
+        """Enqueue the Service when another client changes or deletes its Endpoints."""
         if event.actor != self.user.name:
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the whole Endpoints object when it is not what the pods make."""
+        """Create or update the Service's Endpoints to match its Pods, or delete them if the Service is gone."""
         service: Obj | None = self.services.by_key(key)
         current: Obj | None = self.endpoints.by_key(key)
         namespace, _, name = key.partition("/")
@@ -99,7 +100,7 @@ class EndpointsController(Reconciler):
 
 
 def subsets(service: Obj, pods: list[Obj]) -> tuple[list[dict[str, Any]], bool]:
-    """The subsets, one for each set of ports that some pods share; and whether addresses had to be left out."""
+    """Return the Endpoints subsets of a Service, one for each set of ports, and whether the addresses were truncated."""
     groups: dict[tuple[EndpointPort, ...], tuple[list[Obj], list[Obj]]] = {}
     behind = [pod for pod in pods_behind(service, pods) if publishes_unready(service) or not is_deleting(pod)]
     for pod in behind[:ADDRESSES_MAX]:
@@ -130,7 +131,7 @@ def _address(service: Obj, pod: Obj) -> dict[str, Any]:
 
 
 def _port(port: EndpointPort) -> dict[str, Any]:
-    """Here, unlike in a slice, a port without a name has no `name` at all."""
+    """Return a port entry for Endpoints, which omit an empty `name`, unlike EndpointSlices."""
     entry = port.to_json()
     if not port.name:
         del entry["name"]

@@ -1,11 +1,11 @@
 """The EndpointSlice controller: lists the Pods behind each Service in EndpointSlices of at most 100 endpoints.
 
-Watches Services, pods, nodes (for their zone) and the slices it wrote. Desired: every pod behind the Service once, in a
-slice of its ports; actual: the slices that carry the Service's label. Endpoints stay in the slice they are in, so that one
-pod's change is one small write (and one small message to every kube-proxy) however large the Service is: first what is
-there is put right, then the new ones fill the slices that change anyway, then the fullest slice with room, then new slices.
-Behaves like the real one's `pkg/controller/endpointslice` and `k8s.io/endpointslice/reconciler.go`. Simplified: IPv4 only,
-no topology hints.
+An endpoint stays in its slice, so a change to one Pod causes one small write, however large the Service is. The
+controller first updates the existing endpoints. New endpoints then go into the slices that change anyway, the fullest
+slice that can hold them, or new slices, in that order.
+
+Upstream: `pkg/controller/endpointslice` and `k8s.io/endpointslice`. This controller supports only IPv4, and sets no
+topology hints.
 """
 
 from typing import Any, NamedTuple
@@ -45,7 +45,10 @@ Endpoint = dict[str, Any]
 
 
 class Plan(NamedTuple):
-    """What to do to the slices of one Service: endpoints by existing slice (empty: delete it), and those of new slices."""
+    """The planned EndpointSlices of a Service: those to change, those to keep, and the endpoints of new ones.
+
+    Each changed slice comes with its new endpoints. An empty list means that the slice can be deleted.
+    """
 
     changed: list[tuple[Obj, list[Endpoint]]]
     unchanged: list[Obj]
@@ -53,13 +56,13 @@ class Plan(NamedTuple):
 
 
 class EndpointSliceController(Reconciler):
-    """One key a Service."""
+    """Maintains the EndpointSlices of each Service that has a selector."""
 
     name = "endpoint-slice"
     user = service_account("kube-system", "endpointslice-controller")
 
     def start(self) -> None:
-        """Nodes matter by their zone, which each endpoint names."""
+        """Watch Services, EndpointSlices, Pods, and Nodes, which provide the zone of each endpoint."""
         self.nodes = self.informers("nodes")
         self.services = self.watch("services", namespace=by_namespace)
         self.watch("nodes", self.on_node)
@@ -67,28 +70,31 @@ class EndpointSliceController(Reconciler):
         self.pods = self.watch("pods", self.on_pod, namespace=by_namespace)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Only what an endpoint tells matters: a new label or address, readiness, an end."""
+        """Enqueue the Services that select the Pod, if the change affects their endpoints."""
         for key in services_to_update(self.services, event):
             self.enqueue(key, event.revision)
 
     def on_slice(self, event: WatchEvent) -> None:
-        """Somebody deleted or changed what we wrote."""
+        """Enqueue the Service when another client changes or deletes one of its EndpointSlices."""
         if event.actor != self.user.name:
             for service in by_service(event.object):
                 self.enqueue(service, event.revision)
 
     def on_node(self, event: WatchEvent) -> None:
-        """A node that changed its zone moves its endpoints; this is rare, so every Service is looked at."""
+        """Enqueue every Service when a node's zone label changes, because each endpoint includes its zone."""
         before = labels_of(event.old).get(ZONE) if event.old else None
         if event.type != "DELETED" and labels_of(event.object).get(ZONE) != before:
             for key in self.services.objects:
                 self.enqueue(key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Change as few slices as the pods' changes allow: every node's proxy reads each that is written."""
+        """Update the Service's EndpointSlices to match its Pods.
+
+        Write as few as possible, because every node watches them.
+        """
         service: Obj | None = self.services.by_key(key)
         if service is None or not selector_of(service) or is_deleting(service):
-            return None  # a deleted Service's slices are the garbage collector's
+            return None  # the garbage collector deletes the slices of a deleted Service
         existing = [entry for entry in self.slices.by_index("managed_service", key) if not is_deleting(entry)]
         requests = self._requests(service, existing)
         for response in await self.client.batch(requests) if requests else ():
@@ -117,7 +123,7 @@ class EndpointSliceController(Reconciler):
         for entry in existing:
             slices.setdefault(ports_in(entry), []).append(entry)
         if not by_ports:
-            by_ports[()] = []  # a Service that nobody stands behind keeps one empty slice, so that this can be seen
+            by_ports[()] = []  # a Service without endpoints keeps an empty placeholder slice
         requests = []
         stamp = {TRIGGER_TIME: timestamp(self.now)}
         for ports in sorted({*by_ports, *slices}):
@@ -186,7 +192,7 @@ class EndpointSliceController(Reconciler):
 
 
 def plan_slices(existing: list[Obj], desired: list[Endpoint]) -> Plan:
-    """Fit `desired` into the slices of one set of ports with as few writes as can be."""
+    """Distribute the desired endpoints over EndpointSlices with the same ports, changing as few slices as possible."""
     unplaced = {endpoint["targetRef"]["uid"]: endpoint for endpoint in desired}
     changed: list[tuple[Obj, list[Endpoint]]] = []
     unchanged: list[Obj] = []
@@ -216,13 +222,13 @@ def plan_slices(existing: list[Obj], desired: list[Endpoint]) -> Plan:
 
 
 def slice_labels(service: Obj) -> dict[str, str]:
-    """The Service's own, and those by which its slices are found."""
+    """Return the labels for a Service's EndpointSlices: its own, plus those for the Service name and the manager."""
     own = {SERVICE_NAME: service["metadata"]["name"], MANAGED_BY: MANAGER}
     return labels_of(service) | own | ({HEADLESS: ""} if is_headless(service) else {})
 
 
 def ports_in(entry: Obj) -> tuple[EndpointPort, ...]:
-    """Of a slice; slices hold endpoints of equal ports only."""
+    """Return the ports of an EndpointSlice."""
     return tuple(
         EndpointPort(port.get("name") or "", port["port"], port.get("protocol") or "TCP", port.get("appProtocol") or "")
         for port in entry.get("ports") or ()
@@ -230,7 +236,7 @@ def ports_in(entry: Obj) -> tuple[EndpointPort, ...]:
 
 
 def by_service(entry: Obj) -> list[str]:
-    """Index function: the Service whose slice this is, as `namespace/name`, if it is one of ours."""
+    """Index function: return the `namespace/name` of an EndpointSlice's Service, if this controller manages the slice."""
     labels = labels_of(entry)
     if labels.get(MANAGED_BY) != MANAGER or not labels.get(SERVICE_NAME):
         return []

@@ -1,9 +1,9 @@
 """The EndpointSlice mirroring controller: copies manually created Endpoints to EndpointSlices, which kube-proxy reads.
 
-Watches Endpoints, Services and the slices it wrote. Desired: where a Service has no selector, and so nobody but a person
-says who stands behind it, each subset of its Endpoints as one slice for each kind of address; actual: the slices with this
-controller's label. Without them such a Service would lead nowhere: kube-proxy reads slices only. Behaves like the real
-one's `pkg/controller/endpointslicemirroring`.
+For a Service without a selector, each subset of its Endpoints becomes one slice for each IP family. Without these
+slices, kube-proxy would have no backends for the Service.
+
+Upstream: `pkg/controller/endpointslicemirroring`. This controller does not merge subsets that have the same ports.
 """
 
 from collections.abc import Iterator
@@ -20,9 +20,7 @@ from core.lib.language import noted_n
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 MANAGER = "endpointslicemirroring-controller.k8s.io"
-LEADER = (
-    "control-plane.alpha.kubernetes.io/leader"  # Endpoints by which somebody elects a leader, as was done before Leases
-)
+LEADER = "control-plane.alpha.kubernetes.io/leader"  # marks Endpoints that serve as a leader election lock
 MIRRORED_MAX = 1000  # endpoints of a subset; --mirroring-max-endpoints-per-subset
 TOO_MANY = (
     "TooManyAddressesToMirror",
@@ -32,25 +30,25 @@ MIRRORED_FIELDS = ("addressType", "endpoints", "ports")
 
 
 class EndpointSliceMirroringController(Reconciler):
-    """One key an Endpoints object, which has the name of its Service."""
+    """Mirrors the Endpoints of each Service without a selector to EndpointSlices."""
 
     name = "endpoint-slice-mirroring"
     user = service_account("kube-system", "endpointslicemirroring-controller")
 
     def start(self) -> None:
-        """A Service that gets a selector, or loses it, changes whose business its endpoints are."""
+        """Watch Endpoints, EndpointSlices, and Services, whose selector decides whether mirroring applies."""
         self.services = self.watch("services")
         self.endpoints = self.watch("endpoints")
         self.slices = self.watch(RESOURCE, self.on_slice, mirrored=by_endpoints)
 
     def on_slice(self, event: WatchEvent) -> None:
-        """Somebody deleted or changed what we wrote."""
+        """Enqueue the Endpoints when another client changes or deletes a slice that mirrors them."""
         if event.actor != self.user.name:
             for key in by_endpoints(event.object):
                 self.enqueue(key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the slices that say something else than the Endpoints do."""
+        """Create, update or delete mirrored EndpointSlices so that they match the Endpoints."""
         endpoints: Obj | None = self.endpoints.by_key(key)
         service: Obj | None = self.services.by_key(key)
         desired: list[Obj] = []
@@ -76,14 +74,14 @@ class EndpointSliceMirroringController(Reconciler):
 
 
 def should_mirror(endpoints: Obj, service: Obj) -> bool:
-    """Whether these Endpoints are a person's own word on who stands behind the Service."""
+    """Return whether to mirror Endpoints: their Service has no selector, and they are not exempt or being deleted."""
     if labels_of(endpoints).get(SKIP_MIRROR) == "true" or LEADER in annotations_of(endpoints):
         return False
     return not selector_of(service) and not is_deleting(endpoints)
 
 
 def desired_slices(endpoints: Obj) -> Iterator[Obj]:
-    """The slices that say what the Endpoints say: one a subset and kind of address."""
+    """Yield the EndpointSlices that mirror the Endpoints: one for each subset and IP family."""
     meta = endpoints["metadata"]
     annotations = {
         name: value for name, value in annotations_of(endpoints).items() if name not in (TRIGGER_TIME, LAST_APPLIED)
@@ -110,7 +108,7 @@ def desired_slices(endpoints: Obj) -> Iterator[Obj]:
 
 
 def changes(existing: list[Obj], desired: list[Obj]) -> Iterator[Request]:
-    """The requests that make `wanted` of `there`. A slice keeps its kind of address and its ports for life."""
+    """Yield the requests that turn the existing EndpointSlices into the desired ones, paired by IP family and ports."""
     unmatched = {_group(entry): entry for entry in desired}
     for entry in existing:
         meta, mirror = entry["metadata"], unmatched.pop(_group(entry), None)
@@ -124,7 +122,7 @@ def changes(existing: list[Obj], desired: list[Obj]) -> Iterator[Request]:
 
 
 def by_endpoints(entry: Obj) -> list[str]:
-    """Index function: the Endpoints that a slice of this controller's mirrors, as `namespace/name`."""
+    """Index function: return the `namespace/name` of the Endpoints that an EndpointSlice mirrors, if any."""
     labels = labels_of(entry)
     if labels.get(MANAGED_BY) != MANAGER or not labels.get(SERVICE_NAME):
         return []
@@ -132,7 +130,7 @@ def by_endpoints(entry: Obj) -> list[str]:
 
 
 def _addresses(subset: Obj) -> list[tuple[Obj, bool]]:
-    """Each with whether it is ready, those that are first."""
+    """Return the addresses of an Endpoints subset as `(address, is_ready)` pairs, with the ready ones first."""
     ready, unready = (subset.get(name) or () for name in ("addresses", "notReadyAddresses"))
     return [*((address, True) for address in ready), *((address, False) for address in unready)]
 

@@ -1,9 +1,10 @@
-"""Which pods stand behind a Service, on which ports, and how well they are: what Endpoints and EndpointSlices both say.
+"""Finds the Pods and ports behind a Service, for both the Endpoints controller and the EndpointSlice controller.
 
-A pod is an endpoint when the Service's selector matches it, it has an address and has not ended. `serving` is its
-readiness; `terminating`, that it is being deleted; `ready`, that it should get new connections: serving and not
-terminating, or anything at all when the Service asks to `publishNotReadyAddresses`. Pure functions. Reference:
-`k8s.io/endpointslice/utils.go`, `pkg/controller/util/endpoint`.
+A Pod is an endpoint if it matches the Service's selector, has an IP address and has not finished. It is `serving` if it
+is ready, and `terminating` if it is being deleted. The endpoint is `ready` if it is serving and not terminating, or if
+the Service sets `publishNotReadyAddresses`.
+
+Upstream: `k8s.io/endpointslice/util`.
 """
 
 from collections.abc import Iterable
@@ -19,7 +20,7 @@ HEADLESS = "service.kubernetes.io/headless"
 
 
 class EndpointPort(NamedTuple):
-    """One port of a Service as one pod answers it."""
+    """A port of a Service, with its `targetPort` resolved to a number for one Pod."""
 
     name: str
     port: int
@@ -27,29 +28,29 @@ class EndpointPort(NamedTuple):
     app_protocol: str
 
     def to_json(self) -> dict[str, Any]:
-        """In the form that Endpoints and EndpointSlices share."""
+        """Return the port as an entry of `ports` in Endpoints or an EndpointSlice."""
         entry: dict[str, Any] = {"name": self.name, "protocol": self.protocol, "port": self.port}
         return entry | {"appProtocol": self.app_protocol} if self.app_protocol else entry
 
 
 def selector_of(service: Obj) -> dict[str, str]:
-    """Empty when somebody else writes the Service's endpoints, or there are none to write (ExternalName)."""
+    """Return the Service's Pod selector. It is empty for a Service without one, and for an ExternalName Service."""
     spec = service["spec"]
     return {} if spec.get("type") == "ExternalName" else spec.get("selector") or {}
 
 
 def is_headless(service: Obj) -> bool:
-    """Such a Service has no virtual IP: DNS answers the addresses of its pods."""
+    """Return whether the Service is headless (`clusterIP: None`)."""
     return bool(service["spec"].get("clusterIP") == "None")
 
 
 def publishes_unready(service: Obj) -> bool:
-    """Its pods get their DNS names before they are ready, so that members of a group find each other."""
+    """Return whether the Service sets `publishNotReadyAddresses`."""
     return bool(service["spec"].get("publishNotReadyAddresses"))
 
 
 def pods_behind(service: Obj, pods: Iterable[Obj]) -> list[Obj]:
-    """The pods of `pods` that the selector matches and that have an address, in the order given."""
+    """Return the Pods that match the Service's selector, have an IP address and have not finished."""
     selector = selector_of(service).items()
     return [
         pod
@@ -59,7 +60,7 @@ def pods_behind(service: Obj, pods: Iterable[Obj]) -> list[Obj]:
 
 
 def ports_of(service: Obj, pod: Obj) -> tuple[EndpointPort, ...]:
-    """The Service's ports on this pod; one named by a name that the pod does not have is left out."""
+    """Resolve the Service's target ports for a Pod. Omit a named port that the Pod does not declare."""
     found = []
     for port in service["spec"].get("ports") or ():
         number = target_port(port, pod)
@@ -71,7 +72,7 @@ def ports_of(service: Obj, pod: Obj) -> tuple[EndpointPort, ...]:
 
 
 def target_port(port: Obj, pod: Obj) -> int | None:
-    """`targetPort` is a number, or the name of a container's port; without one it is the Service's own number."""
+    """Return the number of a Service port's `targetPort` on the Pod, or None if the Pod lacks that named port."""
     target = port.get("targetPort") or port["port"]
     if isinstance(target, int):
         return target
@@ -84,19 +85,19 @@ def target_port(port: Obj, pod: Obj) -> int | None:
 
 
 def target_reference(pod: Obj) -> dict[str, str]:
-    """The `targetRef` by which an address names its pod."""
+    """Return the `targetRef` that points from an endpoint to its Pod."""
     meta = pod["metadata"]
     return {"kind": "Pod", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]}
 
 
 def hostname_of(service: Obj, pod: Obj) -> str:
-    """The pod's own DNS name below a headless Service of its subdomain."""
+    """Return the Pod's `spec.hostname` if its subdomain is the name of the Service, or else an empty string."""
     spec = pod["spec"]
     return str(spec.get("hostname") or "") if spec.get("subdomain") == service["metadata"]["name"] else ""
 
 
 def endpoint_state(pod: Obj | None) -> tuple[Any, ...] | None:
-    """Everything about a pod that an endpoint says; when it is the same before and after, no Service needs a look."""
+    """Return the fields of a Pod that affect its endpoints, for comparing two versions of the Pod."""
     if pod is None:
         return None
     status = pod.get("status") or {}
@@ -104,14 +105,14 @@ def endpoint_state(pod: Obj | None) -> tuple[Any, ...] | None:
 
 
 def services_to_update(services: Informer, event: WatchEvent) -> list[Key]:
-    """The Services that a change of a pod gives something to do. Most pods stand behind none, so that is asked first."""
+    """Return the keys of the Services whose endpoints a Pod's watch event can change."""
     new = None if event.type == "DELETED" else event.object
     found = services_of(services, (new, event.old))
     return found if found and endpoint_state(new) != endpoint_state(event.old) else []
 
 
 def services_of(services: Informer, pods: Iterable[Obj | None]) -> list[Key]:
-    """The Services that select one of `pods` (of one namespace), in the order they came."""
+    """Return the keys of the Services that select at least one of `pods`."""
     found: dict[Key, None] = {}
     for pod in pods:
         if pod is None:

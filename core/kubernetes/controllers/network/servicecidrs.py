@@ -1,10 +1,11 @@
 """The ServiceCIDR controller: prevents the deletion of a ServiceCIDR while Services use its addresses. Owns its status
 and a finalizer.
 
-Watches ServiceCIDRs and IPAddresses. Desired: a range is Ready, and one that is to be deleted goes once no address of it is
-in use, unless other ranges hold them too; actual: its conditions and finalizer. Behaves like the real one's
-`pkg/controller/servicecidrs/servicecidrs_controller.go`. The addresses themselves are given by the API server
-(`core/kubernetes/apiserver/strategies/services.py`).
+The controller marks each ServiceCIDR as Ready. It removes the finalizer from a deleted one when no allocated IPAddress
+depends on that range alone. The API server allocates the addresses (`apiserver/strategies/services.py`).
+
+Upstream: `pkg/controller/servicecidrs`, which enqueues the ranges that overlap a change. This controller enqueues every
+terminating range.
 """
 
 from collections.abc import Iterable
@@ -20,7 +21,7 @@ from core.lib.kube.wellknown import IP_ADDRESSES, SERVICE_CIDRS
 from core.lib.language import noted
 
 FINALIZER = "networking.k8s.io/service-cidr-finalizer"
-GRACE = 10.0  # seconds for whoever gives addresses to hear that this range is going
+GRACE = 10.0  # seconds for the IP allocators to observe the deletion
 READY = ("True", "", "Kubernetes Service CIDR is ready")
 IN_USE = (
     "False",
@@ -31,23 +32,23 @@ Network = IPv4Network | IPv6Network
 
 
 class ServiceCIDRsController(Reconciler):
-    """One key a ServiceCIDR."""
+    """Maintains the finalizer and the Ready condition of each ServiceCIDR."""
 
     name = "service-cidr"
     user = service_account("kube-system", "service-cidrs-controller")
 
     def start(self) -> None:
-        """An address that is given back may be the last that a range waits for."""
+        """Watch IPAddresses and ServiceCIDRs."""
         self.addresses = self.watch(IP_ADDRESSES, self.on_address)
         self.ranges = self.watch(SERVICE_CIDRS, self.on_range)
 
     def on_address(self, event: WatchEvent) -> None:
-        """Only while a range waits to go."""
+        """Enqueue the terminating ServiceCIDRs when an IPAddress is released."""
         if event.type == "DELETED":
             self._enqueue_terminating(event.revision)
 
     def on_range(self, event: WatchEvent) -> None:
-        """A new range may hold the addresses of one that waits to go."""
+        """Enqueue the ServiceCIDR, and also the terminating ones, whose addresses it may now cover."""
         self.enqueue(event.key, event.revision)
         self._enqueue_terminating(event.revision)
 
@@ -57,7 +58,7 @@ class ServiceCIDRsController(Reconciler):
                 self.enqueue(service_cidr["metadata"]["name"], cause)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Say that it can be used, or let it go."""
+        """Add the finalizer to a ServiceCIDR and mark it as Ready, or remove the finalizer once it is deleted and unused."""
         service_cidr: Obj | None = self.ranges.by_key(key)
         if service_cidr is None:
             return None
@@ -77,7 +78,7 @@ class ServiceCIDRsController(Reconciler):
         return Result(note=noted("no Service uses an address in this range"))
 
     def _is_needed(self, terminating: Obj) -> bool:
-        """Whether a Service has an address that no other range holds."""
+        """Return whether a ServiceCIDR contains an allocated IPAddress that no other ServiceCIDR covers."""
         others = [network for one in self.ranges if one is not terminating for network in networks_of(one)]
         mine = [network for network in networks_of(terminating) if not _is_within(network, others)]
         in_use = [ip_address(entry["metadata"]["name"]) for entry in self.addresses] if mine else ()
@@ -102,7 +103,7 @@ class ServiceCIDRsController(Reconciler):
 
 
 def networks_of(service_cidr: Obj) -> list[Network]:
-    """The ranges of one ServiceCIDR: at most one of each IP family."""
+    """Return the IP networks of a ServiceCIDR: at most one for each IP family."""
     return [ip_network(cidr) for cidr in service_cidr["spec"]["cidrs"]]
 
 

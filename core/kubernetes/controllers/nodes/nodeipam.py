@@ -1,11 +1,11 @@
 """The node IPAM controller: assigns each node an IP address range for its Pods. Owns `spec.podCIDR` of Nodes.
 
-Watches Nodes. Desired: every Node has a range of 256 addresses of its own; actual: its spec. A kubelet whose node has none
-cannot set its network up, and says that it is not ready. Behaves like the real one's
-`pkg/controller/nodeipam/ipam/range_allocator.go`.
+Each Node gets its own /24 range. Until then, its kubelet cannot set up the Pod network, and reports that it is not
+ready.
 
-Simplified: the lowest free range is given, where the real one goes on from the last; so a Node that is deleted and registers
-anew finds its pods' addresses in its range.
+Upstream: `pkg/controller/nodeipam/ipam/range_allocator.go`, which continues after the last allocated range. This
+controller allocates the lowest free range, so a Node that is deleted and registers again usually gets back the range of
+its running Pods.
 """
 
 from itertools import chain
@@ -16,33 +16,33 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import service_account
 from core.lib.language import noted
 
-RANGES = 1 << 15  # of a /24 each in the pods' network, 10.128.0.0/9 (--cluster-cidr), counted from 10.244.0.0 and round
+RANGES = 1 << 15  # the /24 ranges in 10.128.0.0/9 (--cluster-cidr); numbers start at 10.244.0.0 and wrap around
 FIRST = 1  # number 0 is for a control plane's node, as kubeadm leaves it
-RETRY = 10.0  # seconds until it is looked again for a free range
+RETRY = 10.0  # seconds between attempts to find a free range
 NONE_LEFT = ("CIDRNotAvailable", "Node {name} status is now: CIDRNotAvailable")
 
 
 class NodeIPAMController(Reconciler):
-    """One key a Node. Memory that may be lost: the ranges that are being given, and below which number all are taken."""
+    """Allocates a Pod CIDR to each Node that has none."""
 
     name = "node-ipam"
     user = service_account("kube-system", "node-controller")
 
     def start(self) -> None:
-        """Only Nodes without a range matter, and those that leave one behind."""
+        """Watch Nodes, and index them by Pod CIDR."""
         self.reserved: set[str] = set()
         self.lowest = FIRST
         self.nodes = self.watch("nodes", self.on_node, pod_range=by_pod_cidr)
 
     def on_node(self, event: WatchEvent) -> None:
-        """What is given is never taken away while the Node is there."""
+        """Enqueue a Node that has no Pod CIDR. When a Node is deleted, make its range available again."""
         if event.type == "DELETED":
             self.lowest = FIRST
         elif not by_pod_cidr(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Give it the lowest range that nobody has."""
+        """Assign the lowest free Pod CIDR to the Node, or retry later if none is free."""
         node: Obj | None = self.nodes.by_key(key)
         if node is None or by_pod_cidr(node):
             return None
@@ -68,11 +68,11 @@ class NodeIPAMController(Reconciler):
 
 
 def by_pod_cidr(node: Obj) -> list[str]:
-    """Index function: the Node's range, if it has one."""
+    """Index function: return the Node's Pod CIDR, if it has one."""
     cidr = (node.get("spec") or {}).get("podCIDR")
     return [cidr] if cidr else []
 
 
 def pod_range(number: int) -> str:
-    """10.244.1.0/24 for 1."""
+    """Return the Pod CIDR with the given number. For example, number 1 is `10.244.1.0/24`."""
     return f"10.{128 + (116 + (number >> 8)) % 128}.{number & 255}.0/24"

@@ -1,16 +1,18 @@
 """The node lifecycle controller: detects nodes that stop sending heartbeats, marks them as not ready and taints them.
 Owns node conditions and taints.
 
-Watches Nodes, their Leases and pods. Desired: a node's conditions and taints tell whether its kubelet is alive and well;
-actual: when its Lease or its status was last renewed. Silent for GRACE seconds (longer before its first word), its
-conditions become Unknown, its pods not ready, so that no Service sends traffic to them, and it is tainted `unreachable`:
-NoSchedule at once, NoExecute at most one node every ten seconds in a zone. The taint eviction controller does the rest.
-When most of a zone is silent the fault is rather in the network than in the nodes, so the rate drops, and if no node at all
-is heard nobody is evicted. Behaves like the real one's `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
+A heartbeat is a renewal of the node's Lease or status. After a grace period without one, the controller sets the node's
+conditions to Unknown, and marks its Pods as not ready so that Services stop using them. It adds the `unreachable` taint
+with the effect NoSchedule immediately, and with NoExecute to at most one node per zone every ten seconds. The taint
+eviction controller then deletes the Pods. If most of a zone is unhealthy, a network failure is the likelier cause, so
+the rate drops. If no node is ready, evictions stop.
 
-A node counts as heard when its Lease is committed. A controller manager that starts, or becomes the leader, gives every node
-a full grace period. When another worker only takes over driving it, the Leases tell when each node was heard. The real
-controller checks all nodes every 5 s; here a timer fires when a node's grace period ends.
+A heartbeat counts from when it is committed. A controller manager that starts, or becomes the leader, gives every node
+a full grace period. If the simulation only moves to another worker process, the controller restores the heartbeat times
+from the Leases.
+
+Upstream: `pkg/controller/nodelifecycle`, which checks all nodes every 5 s. Here, a timer fires when a node's grace
+period ends.
 """
 
 from enum import StrEnum
@@ -67,7 +69,7 @@ POD_NOT_READY = "Node is not ready"
 
 
 class ZoneState(StrEnum):
-    """How a zone's nodes are, as the real one judges it."""
+    """The health of a zone, which determines how fast the controller evicts Pods from its nodes."""
 
     NORMAL = "Normal"
     PARTIAL = "PartialDisruption"
@@ -75,20 +77,23 @@ class ZoneState(StrEnum):
 
 
 class Taint(NamedTuple):
-    """A taint of this controller's own, which have no values."""
+    """The key and effect of a taint that the node lifecycle controller manages. These taints have no value."""
 
     key: str
     effect: str
 
 
 class NodeLifecycleController(Reconciler):
-    """One key a node. Memory that may be lost: when each was heard of last; a start is a new grace for all."""
+    """Monitors the heartbeats of each node, and updates its conditions and taints.
+
+    The heartbeat times are kept in memory, so a restart gives every node a new grace period.
+    """
 
     name = "node"
     user = service_account("kube-system", "node-controller")
 
     def start(self) -> None:
-        """Leases tell of life: they are renewed every ten seconds, the Node is written only when it changes."""
+        """Watch Nodes and their heartbeat Leases, and index Pods by node."""
         self.last_heartbeat: dict[str, float] = {}  # node → virtual time
         self.zones: dict[str, dict[str, bool]] = {}  # zone → node → whether it is ready
         self.slots: dict[str, float] = {}  # zone → when the next node of it may be tainted NoExecute
@@ -98,7 +103,7 @@ class NodeLifecycleController(Reconciler):
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_lease(self, event: WatchEvent) -> None:
-        """Record a heartbeat. A resync or a new label is none. The node's timer finds the new time when it fires."""
+        """Record a heartbeat when the `renewTime` of a node's Lease changes. The node's timer reads it when it fires."""
         if event.key.namespace != NODE_LEASES or event.type == "DELETED":
             return
         renewed = event.object["spec"].get("renewTime")
@@ -106,7 +111,11 @@ class NodeLifecycleController(Reconciler):
             self.last_heartbeat[event.key.name] = event.time or self._initial_heartbeat(renewed)
 
     def _initial_heartbeat(self, renew_time: str | None) -> float:
-        """When a Lease from the initial list counts as heard: never before this controller manager became the leader."""
+        """Return the heartbeat time to assume for a Lease from the informer's initial list.
+
+        After a restart, this is now. When the simulation resumes in another process, it is the Lease's renewal time,
+        but no earlier than when this controller manager became the leader.
+        """
         if not renew_time or not self._is_resuming:
             return self.now
         own = self.leases.get(LEADER_NAMESPACE, ControllerManagerLease.lease_name)
@@ -115,11 +124,11 @@ class NodeLifecycleController(Reconciler):
 
     @property
     def _is_resuming(self) -> bool:
-        """Whether this is no start: another of our processes drives the controller on, and is told what is there."""
+        """Whether the controller is rebuilding its state in another worker process, which is not a simulated restart."""
         return self.context.is_driven and self.phase is Phase.DECLARING
 
     def on_node(self, event: WatchEvent) -> None:
-        """A heartbeat of the old kind counts as well: a status that was written anew."""
+        """Update the health of the node's zone, and enqueue the node. A new `lastHeartbeatTime` counts as a heartbeat."""
         name, node, old = event.key.name, event.object, event.old
         if event.type == "DELETED":
             self.last_heartbeat.pop(name, None)
@@ -145,8 +154,10 @@ class NodeLifecycleController(Reconciler):
         self._handle_disruption()
 
     def _handle_disruption(self) -> None:
-        """When no node is ready, the likelier cause is that the control plane cannot hear them. So every node loses its
-        NoExecute taint when that begins, and gets a new grace period when it ends."""
+        """Stop evictions when no node is ready any longer, and restart all grace periods when one is ready again.
+
+        If all nodes fail together, the likelier cause is that the control plane cannot reach them.
+        """
         all_disrupted = not any(any(nodes.values()) for nodes in self.zones.values())
         if all_disrupted != self.all_disrupted and self.phase is Phase.RUNNING:
             for name in self.last_heartbeat:
@@ -157,7 +168,7 @@ class NodeLifecycleController(Reconciler):
         self.all_disrupted = all_disrupted
 
     async def reconcile(self, key: str) -> Result | None:
-        """Declare a silent node Unknown, taint it by its conditions, and tell its pods that they are not ready."""
+        """Mark a node as Unknown if its heartbeat is overdue, and update its taints and the readiness of its Pods."""
         node: Obj | None = self.nodes.get("", key)
         if node is None:
             return None
@@ -178,7 +189,10 @@ class NodeLifecycleController(Reconciler):
     # Taints.
 
     async def _sync_taints(self, node: Obj) -> float:
-        """Bring the taints in line with the conditions; seconds until the NoExecute one may be put on, 0: no wait."""
+        """Update the node's taints to match its conditions.
+
+        Return the seconds until a postponed NoExecute taint should be tried again, or 0 if none was postponed.
+        """
         current: list[Obj] = (node.get("spec") or {}).get("taints") or []
         desired = desired_taints(node)
         no_execute = next((taint for taint in desired if taint.effect == "NoExecute"), None)
@@ -207,7 +221,7 @@ class NodeLifecycleController(Reconciler):
         return wait
 
     def _rate_limit(self, zone: str) -> float:
-        """Take the zone's next turn if it has come (0), or tell how long it is until then."""
+        """Take a token from the zone's eviction rate limiter and return 0, or return the seconds to wait for one."""
         nodes = self.zones.get(zone, {})
         rate = eviction_rate(zone_state(nodes), len(nodes))
         if not rate:
@@ -221,7 +235,7 @@ class NodeLifecycleController(Reconciler):
     # Pods.
 
     async def _mark_pods_not_ready(self, node: Obj) -> None:
-        """Pods that were ready when the node was last well are not ready now; the kubelet cannot say so itself."""
+        """Set Ready to False on the Pods of an unhealthy node, except those that became ready after the node failed."""
         found = condition(node, "Ready")
         assert found is not None
         requests: list[Request] = []
@@ -231,7 +245,7 @@ class NodeLifecycleController(Reconciler):
             if is_finished(pod) or ready is None or ready["status"] != "True":
                 continue
             if ready.get("lastTransitionTime", "") > found["lastTransitionTime"]:
-                continue  # said by the kubelet since: it lives, though the node is not well
+                continue  # the kubelet has reported the Pod as ready since then
             marked.append(pod)
             requests.append(update_request("pods", _unready(pod, self.now), "status"))
         for pod, response in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
@@ -243,12 +257,12 @@ class NodeLifecycleController(Reconciler):
 
 
 def zone_of(node: Obj) -> str:
-    """'' for nodes without the label, which are a zone together."""
+    """Return the node's zone label. Nodes without the label share the zone with the empty name."""
     return labels_of(node).get(ZONE, "")
 
 
 def zone_state(nodes: dict[str, bool]) -> ZoneState:
-    """`nodes`: whether each is ready. When most are silent, the network is a likelier cause than they are."""
+    """Classify a zone as normal, partially disrupted or fully disrupted. `nodes` maps each name to its readiness."""
     ready = sum(nodes.values())
     not_ready = len(nodes) - ready
     if not_ready and not ready:
@@ -259,14 +273,14 @@ def zone_state(nodes: dict[str, bool]) -> ZoneState:
 
 
 def eviction_rate(state: ZoneState, size: int) -> float:
-    """Nodes a second. In a small zone that is mostly unhealthy nobody is evicted at all."""
+    """Return how many nodes per second can get a NoExecute taint in a zone with this state and number of nodes."""
     if state is ZoneState.PARTIAL:
         return SECONDARY_RATE if size > LARGE_ZONE else 0.0
     return EVICTION_RATE
 
 
 def desired_taints(node: Obj) -> list[Taint]:
-    """The taints that a node's conditions and its spec ask for."""
+    """Return the taints that a node should have, given its conditions and `spec.unschedulable`."""
     desired = []
     by_readiness = {"False": NOT_READY, "Unknown": UNREACHABLE}.get(readiness(node))
     if by_readiness:
@@ -280,14 +294,14 @@ def desired_taints(node: Obj) -> list[Taint]:
 
 
 def is_managed(taint: Obj) -> bool:
-    """Whether this controller puts it on and takes it off."""
+    """Return whether the node lifecycle controller is responsible for adding and removing this taint."""
     if taint["key"] in (NOT_READY, UNREACHABLE):
         return taint["effect"] in ("NoSchedule", "NoExecute")
     return taint["effect"] == "NoSchedule" and (taint["key"] == UNSCHEDULABLE or taint["key"] in PRESSURE.values())
 
 
 def with_unknown_conditions(node: Obj, now: float) -> Obj:
-    """The node with every condition that its kubelet answers for Unknown."""
+    """Return a copy of the node in which the conditions that the kubelet reports are Unknown."""
     status = node.get("status") or {}
     conditions = status.get("conditions")
     for kind in KUBELET_CONDITIONS:

@@ -1,11 +1,9 @@
 """The TTL controller: tells each kubelet how long it can cache ConfigMaps and Secrets. Owns an annotation.
 
-Watches Nodes. Desired: every Node says `node.alpha.kubernetes.io/ttl`, in seconds that grow with the number of nodes,
-so that many kubelets do not ask too often; actual: what its annotation says. The steps overlap: a cluster that gains
-and loses one node does not change its mind each time. Behaves like the real one's
-`pkg/controller/ttl/ttl_controller.go`.
+The annotation `node.alpha.kubernetes.io/ttl` grows with the number of nodes, which limits the load on the API server.
+The size ranges overlap, so adding and removing one node does not change the TTL back and forth.
 
-Simplified: kubelets here read from their informers, and take no note of it.
+Upstream: `pkg/controller/ttl`. The simulated kubelets read from informers, and ignore the annotation.
 """
 
 from typing import NamedTuple
@@ -19,7 +17,7 @@ ANNOTATION = "node.alpha.kubernetes.io/ttl"
 
 
 class TTLBoundary(NamedTuple):
-    """The TTL of a cluster with at least `fewest` nodes, once it has come here, and at most `most`."""
+    """A range of cluster sizes, from `fewest` to `most` nodes, and the cache TTL that applies in it."""
 
     fewest: int
     most: int
@@ -36,7 +34,7 @@ STEPS = (
 
 
 def next_step(step: int, nodes: int) -> int:
-    """The step for so many nodes, coming from `step`."""
+    """Return the index of the TTL boundary for a cluster of `nodes` nodes. Keep the current `step` if it still fits."""
     while nodes > STEPS[step].most:
         step += 1
     while nodes < STEPS[step].fewest:
@@ -45,23 +43,23 @@ def next_step(step: int, nodes: int) -> int:
 
 
 class NodeTTLController(Reconciler):
-    """One key a node. Memory that may be lost: the step that the number of nodes last stood at."""
+    """Annotates each Node with the cache TTL for the current size of the cluster."""
 
     name = "ttl"
     user = service_account("kube-system", "ttl-controller")
 
     def start(self) -> None:
-        """Each new node may be the one that leads to the next step."""
+        """Watch Nodes, starting with the TTL for the smallest clusters."""
         self.step = 0
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_node(self, event: WatchEvent) -> None:
-        """One that goes needs no annotation."""
+        """Enqueue a Node that was added or changed."""
         if event.type != "DELETED":
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Write the annotation when the size of the cluster asks for another."""
+        """Patch the Node's TTL annotation if it does not match the size of the cluster."""
         node: Obj | None = self.nodes.by_key(key)
         if node is None:
             return None

@@ -1,15 +1,13 @@
 """The taint eviction controller: deletes Pods that do not tolerate a NoExecute taint on their node. Owns no resource.
 
-Watches Nodes and pods. Desired: no pod stays on a tainted node longer than it tolerates: not at all without a matching
-toleration, for `tolerationSeconds` with one that has a limit, for ever with one that has none; actual: the taints, when
-they were added, and the tolerations. Most pods tolerate `not-ready` and `unreachable` for 300 s, because admission adds
-that to every pod: this is why the pods of a dead node move 300 s after it was tainted. The pod is only asked to go: while
-the kubelet of an unreachable node does not answer it stays Terminating, since nobody knows whether it still runs; its
-replacement is created at once. Behaves like the real one's `pkg/controller/tainteviction/taint_eviction.go`.
+A Pod without a matching toleration is deleted immediately, and one with `tolerationSeconds` after that time. By
+default, admission lets Pods tolerate `not-ready` and `unreachable` for 300 s. The deletion is graceful: on an
+unreachable node, the Pod stays Terminating until the kubelet confirms that it has stopped. A ReplicaSet replaces it
+without waiting.
 
-The real controller ignores `timeAdded` and starts a timer in memory when it sees a taint. This one counts from when the API
-server stored the taint (`core.lib.kube.timerecord`), so the count survives a fork and also a restart of the controller
-manager.
+Upstream: `pkg/controller/tainteviction`, which ignores `timeAdded` and starts a timer in memory when it sees a taint.
+This controller counts from when the API server stored the taint (`kube/timerecord.py`), so the count survives a fork
+and a restart of the controller manager.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -33,21 +31,21 @@ TARGET_TEXT = "Taint manager: deleting due to NoExecute taint"
 
 
 class TaintEvictionController(Reconciler):
-    """One key a pod. Memory that may be lost: whose time runs, in order to say when it no longer does."""
+    """Deletes each Pod that does not tolerate, or no longer tolerates, the NoExecute taints of its node."""
 
     name = "taint-eviction"
     user = service_account("kube-system", "node-controller")
     in_flight_max = 400
 
     def start(self) -> None:
-        """Pods are found by their node, for when that is tainted."""
-        self.waiting: set[str] = set()  # pods whose time runs; only so as to tell when it no longer does
+        """Watch Nodes and Pods, and index Pods by node."""
+        self.waiting: set[str] = set()  # Pods with a pending eviction, to report its cancellation
         self.pods = self.informers("pods", assigned_node=by_node)
         self.nodes = self.watch("nodes", self.on_node)
         self.watch("pods", self.on_pod)
 
     def on_node(self, event: WatchEvent) -> None:
-        """Only a change of its NoExecute taints concerns the pods there."""
+        """Enqueue the Pods of a node when its NoExecute taints change."""
         if event.type == "DELETED" or no_execute(event.object) == (no_execute(event.old) if event.old else []):
             return
         for pod in self.pods.by_index("assigned_node", event.key.name):
@@ -55,7 +53,7 @@ class TaintEvictionController(Reconciler):
             self.enqueue(f"{meta['namespace']}/{meta['name']}", event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """A pod that came to a tainted node, or changed there."""
+        """Enqueue a Pod whose node has a NoExecute taint, and drop the pending eviction of a deleted Pod."""
         if event.type == "DELETED":
             self.waiting.discard(str(event.key))
             return
@@ -64,7 +62,7 @@ class TaintEvictionController(Reconciler):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete the pod when the time it tolerates the taints is over, else come back then."""
+        """Delete the Pod if its toleration of the node's taints has expired. Otherwise, requeue it for that time."""
         pod: Obj | None = self.pods.by_key(key)
         if pod is None or is_deleting(pod) or is_finished(pod):
             return None
@@ -84,7 +82,7 @@ class TaintEvictionController(Reconciler):
         return Result(note=noted("evicted"))
 
     async def _evict(self, pod: Obj) -> None:
-        """Say why on the pod, then ask for its deletion."""
+        """Add the DisruptionTarget condition to the Pod, and delete it."""
         known = pod["status"].get("conditions") or []
         conditions = with_condition(known, disruption(timestamp(self.now), TARGET_REASON, TARGET_TEXT))
         try:
@@ -105,7 +103,7 @@ def no_execute(node: Obj) -> list[Obj]:
 
 
 def seconds_until_eviction(pod: Obj, taints: list[Obj], now: float) -> float | None:
-    """Seconds the pod may stay on a node with these NoExecute taints; None: for ever.
+    """Return how many more seconds the Pod tolerates these NoExecute taints, or None if it does so indefinitely.
 
     As in Kubernetes, only the first toleration that matches a taint counts.
     """
@@ -121,7 +119,7 @@ def seconds_until_eviction(pod: Obj, taints: list[Obj], now: float) -> float | N
 
 
 def _toleration_start(pod: Obj, taint: Obj) -> float:
-    """When the pod's time on the tainted node began: when the taint was put on, or when the pod came."""
+    """Return when `tolerationSeconds` starts to count: when the taint was added or the Pod scheduled, whichever is later."""
     scheduled = condition(pod, "PodScheduled")
     scheduled_at = (scheduled or {}).get("lastTransitionTime") or pod["metadata"]["creationTimestamp"]
     return max(parse_timestamp(scheduled_at), parse_timestamp(taint.get("timeAdded") or scheduled_at))

@@ -1,9 +1,10 @@
-"""Adopting and releasing: how a controller comes to own what its selector matches (`controller_ref_manager.go`).
+"""Adopts and releases objects, so that a controller owns exactly those that its selector matches.
 
-An owner reference with `controller: true` says who manages an object; there is at most one. A controller adopts an object
-that matches its selector and has no controller, and releases one that it controls but that matches no more: the object
-lives on, for somebody else to adopt. Both are patches that carry the object's uid and resourceVersion, so that two
-controllers that want the same orphan cannot both have it. A controller that is being deleted adopts nothing.
+An object has at most one owner reference with `controller: true`. An owner adopts a matching object that has none, and
+releases one that no longer matches. Both patches include the object's UID and resource version, so two owners cannot
+adopt the same orphan. An owner that is being deleted adopts nothing.
+
+Upstream: `pkg/controller/controller_ref_manager.go`.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -18,7 +19,7 @@ Matches = Callable[[Mapping[str, str]], bool]
 
 
 class ClaimResult(NamedTuple):
-    """What is owned now, what there is to adopt and what to release."""
+    """The objects that an owner keeps, the orphans that it should adopt, and the objects that it should release."""
 
     kept: list[Obj]
     adopt: list[Obj]
@@ -26,12 +27,12 @@ class ClaimResult(NamedTuple):
 
     @property
     def is_settled(self) -> bool:
-        """Whether nothing needs to be written before the owner's real work."""
+        """Whether there is nothing to adopt or release."""
         return not self.adopt and not self.release
 
 
 def claim_objects(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: Sequence[Obj]) -> ClaimResult:
-    """Sort `owned` (controlled by `owner`) and `orphans` (controlled by nobody) by whether the selector matches."""
+    """Decide which `owned` objects to keep or release, and which `orphans` to adopt, by the owner's selector."""
     if is_deleting(owner):
         return ClaimResult([child for child in owned if matches(labels_of(child))], [], [])
     kept: list[Obj] = []
@@ -48,9 +49,9 @@ def claim_objects(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: S
 async def adopt_and_release(
     client: Client, resource: str, owner: Obj, claimed: ClaimResult, finalizer: str = ""
 ) -> None:
-    """Write what `found` asks for, and add `finalizer` to each adopted object.
+    """Patch the owner references of the objects to adopt and release, and add `finalizer` to the adopted ones.
 
-    Raises the first error; an object that is gone needs nothing.
+    Raises the first API error other than NotFound.
     """
     requests = []
     for child in claimed.adopt:
@@ -77,5 +78,5 @@ def _set_owners(resource: str, child: Obj, owners: list[Obj]) -> Request:
 
 
 def by_orphan_namespace(obj: Obj) -> list[str]:
-    """Index function: the namespace of an object that no controller owns."""
+    """Index function: return the namespace of an object that has no controller."""
     return [] if controller_of(obj) else [obj["metadata"].get("namespace", "")]

@@ -1,6 +1,8 @@
-"""Creating and deleting the pods of a workload, with the Events that report it (`controller_utils.go`, RealPodControl).
+"""Creates and deletes the Pods of a workload, and records the Events for it.
 
 Both functions return the first error instead of raising it, so that the controller writes its status before it retries.
+
+Upstream: `RealPodControl` in `pkg/controller/controller_utils.go`, and `slowStartBatch`.
 """
 
 from collections.abc import Sequence
@@ -19,7 +21,7 @@ NOT_DELETED = "Error deleting: {why}"
 
 
 class Outcome(NamedTuple):
-    """The pods for which the request succeeded, and the first error."""
+    """The result of creating or deleting several Pods: those for which it succeeded, and the first error."""
 
     pods: list[Obj]
     error: ApiError | None = None

@@ -1,4 +1,4 @@
-"""Deleting one particular pod: by name and uid, so that a namesake made meanwhile is left alone."""
+"""Builds the request that deletes a Pod with a UID precondition."""
 
 from typing import Any
 
@@ -8,6 +8,6 @@ from core.lib.kube.requests import Request
 
 
 def pod_deletion(pod: Obj, **options: Any) -> Request:
-    """The request that deletes `pod` and no successor of its name; `options` as of `delete_request`."""
+    """Build a delete request for `pod`. Its UID precondition protects a newer Pod with the same name."""
     meta = pod["metadata"]
     return delete_request("pods", meta["namespace"], meta["name"], preconditions={"uid": meta["uid"]}, **options)

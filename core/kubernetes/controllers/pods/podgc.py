@@ -1,10 +1,13 @@
 """The Pod garbage collector: deletes orphaned Pods and excess terminated Pods. Owns no resource.
 
-Looks every 20 s, at pods and Nodes. Desired: no pod stays that is bound to a node which has been gone for 40 s, or is
-being deleted without ever having been scheduled, or is being deleted on a node that an administrator declared out of
-service, and no more than 12,500 ended ones, the oldest going first; actual: the pods that are there. They are removed at
-once, without a grace period: there is no kubelet to stop them. Behaves like the real one's
-`pkg/controller/podgc/gc_controller.go`.
+Every 20 s, the controller force deletes these Pods, because no kubelet has to stop them:
+
+- The oldest terminated Pods, if there are more than 12,500
+- Pods whose Node has been missing for 40 s
+- Terminating Pods that were never scheduled, or whose node is not ready and has the `out-of-service` taint
+
+Upstream: `pkg/controller/podgc`. This controller stops its timer while the cluster has no Pods, and orders terminated
+Pods only by age.
 """
 
 from core.kubernetes.client import Reconciler, Result, again
@@ -28,27 +31,27 @@ ORPHANED = "PodGC: node no longer exists"
 
 
 class PodGCController(Reconciler):
-    """One key for all pods, looked at every twenty seconds."""
+    """Checks all Pods every 20 seconds, and force deletes orphaned Pods and excess terminated ones."""
 
     name = "podgc"
     user = service_account("kube-system", "pod-garbage-collector")
     KEY = "pods"
 
     def start(self) -> None:
-        """The first pod sets it going; without pods it sleeps."""
-        self.runs = False  # whether the next look is arranged for
-        self.missing: dict[str, float] = {}  # node → since when pods name it though it does not exist
+        """Watch Pods and cache Nodes. The periodic check starts when the first Pod appears."""
+        self.runs = False  # whether the next check is scheduled
+        self.missing: dict[str, float] = {}  # node → when it was first found missing
         self.nodes, self.pods = self.informers("nodes"), self.informers("pods")
         self.watch("pods", self.on_pod)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Without any pods there is nothing to look for; the first one starts the rounds."""
+        """Start the periodic check when a Pod is added, unless it is already running."""
         if event.type == "ADDED" and not self.runs:
             self.runs = True
             self.enqueue(self.KEY, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Delete ended pods beyond the limit, and those that no kubelet will ever end."""
+        """Force delete excess terminated Pods and those that no kubelet can finish, and schedule the next check."""
         pods: list[Obj] = list(self.pods)
         garbage = {id(pod): pod for pod in [*self._excess(pods), *self._orphaned(pods), *self._stuck(pods)]}
         for pod in garbage.values():
@@ -65,14 +68,14 @@ class PodGCController(Reconciler):
         return terminated[: len(terminated) - ENDED_MAX]
 
     def _orphaned(self, pods: list[Obj]) -> list[Obj]:
-        """Pods of nodes that have been gone for a while: a node may only be registering anew."""
+        """Return the Pods whose Node has been missing for the quarantine time, which lets a node register again."""
         orphans = [pod for pod in pods if node_of(pod) and self.nodes.get("", node_of(pod)) is None]
         names = dict.fromkeys(map(node_of, orphans))
         self.missing = {name: self.missing.get(name, self.now) for name in names}
         return [pod for pod in orphans if self.now - self.missing[node_of(pod)] >= QUARANTINE]
 
     def _stuck(self, pods: list[Obj]) -> list[Obj]:
-        """Pods being deleted that no kubelet will ever finish."""
+        """Return the terminating Pods that are unscheduled or on an out-of-service node."""
         found = []
         for pod in pods:
             if not is_deleting(pod):
@@ -83,7 +86,7 @@ class PodGCController(Reconciler):
         return found
 
     async def _mark_failed_and_delete(self, pod: Obj) -> None:
-        """Mark a pod that had not ended as failed, so that a Job counts it, and remove it."""
+        """Force delete a Pod. If it has not finished, first set its phase to Failed so that its Job counts it."""
         request = pod_deletion(pod, gracePeriodSeconds=0)
         requests = [request] if is_finished(pod) else [update_request("pods", self._failed(pod), "status"), request]
         response = (await self.client.batch(requests))[-1]

@@ -1,4 +1,4 @@
-"""What every controller that owns pods through a selector has in common: being woken by its pods, and claiming them."""
+"""The base class of the controllers that own Pods through a label selector."""
 
 from collections.abc import Mapping
 from typing import ClassVar
@@ -12,25 +12,28 @@ from core.lib.kube.selectors import object_selector
 
 
 class PodOwner(Reconciler):
-    """Subclasses name the resource; `sets` are its objects, `pods` all pods."""
+    """A controller for a workload that owns Pods. It sets up the watches, and finds the Pods to adopt or release.
+
+    A subclass sets `resource` and `kind`. `sets` is the informer of that resource, and `pods` that of all Pods.
+    """
 
     resource: ClassVar[str]
     kind: ClassVar[str]
 
     def start(self) -> None:
-        """Pods are found by their controller's uid, and those without one by namespace, to adopt."""
+        """Watch the workloads and Pods. Index Pods by their controller's UID, and orphans by namespace."""
         self.sets = self.watch(self.resource, controller_uid=by_controller_uid)
         self.pods = self.watch(
             "pods", self.on_pod, controller_uid=by_controller_uid, orphan_namespace=by_orphan_namespace
         )
 
     def selector(self, owner: Obj) -> Matches:
-        """The test its selector makes of labels."""
+        """Return a function that tests whether labels match the owner's selector."""
         selector: Mapping[str, object] = owner["spec"]["selector"]
         return object_selector(selector)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Wake the set that controls the pod, before or after the change; of an orphan, every set that could adopt it."""
+        """Enqueue the Pod's current and previous owner. For an orphan, enqueue every workload that could adopt it."""
         orphaned = False
         for pod in (event.object, event.old):
             owner = controller_of(pod) if pod else None
@@ -45,11 +48,11 @@ class PodOwner(Reconciler):
                     self.enqueue(key, event.revision)
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
-        """Whether an orphan that matches the selector qualifies."""
+        """Return whether `owner` can adopt an orphaned Pod that matches its selector. Subclasses add restrictions."""
         return True
 
     def claim_pods(self, owner: Obj) -> ClaimResult:
-        """The pods it owns, those it should adopt and those it should release."""
+        """Return the Pods that `owner` keeps, should adopt and should release."""
         meta = owner["metadata"]
         return claim_objects(
             owner,

@@ -1,4 +1,7 @@
-"""What controllers ask about a pod: pure predicates, as `pkg/api/v1/pod` and `pkg/controller/controller_utils.go`."""
+"""Reads the state of a Pod for controllers: whether it is active or available, its restarts, and its node.
+
+Upstream: `pkg/api/v1/pod` and `pkg/controller/controller_utils.go`.
+"""
 
 from core.lib.kube.objects import Obj, condition, is_deleting
 from core.lib.kube.pods import is_finished, is_sidecar, lasting_containers, node_of
@@ -6,12 +9,12 @@ from core.lib.kube.times import parse_timestamp
 
 
 def is_active(pod: Obj) -> bool:
-    """Whether the pod counts as a replica: neither ended nor on its way out."""
+    """Return whether the Pod counts as a replica: it has not finished and is not being deleted."""
     return not is_finished(pod) and not is_deleting(pod)
 
 
 def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None:
-    """Seconds until the pod counts as available; 0 when it does now, None while it is not ready."""
+    """Return the seconds until the Pod has been ready for `min_ready_seconds`: 0 if it has, or None if it is not ready."""
     found = condition(pod, "Ready")
     if found is None or found["status"] != "True":
         return None
@@ -21,7 +24,7 @@ def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None
 
 
 def restarts_of(pod: Obj) -> tuple[int, int]:
-    """The highest restart count among its containers, and among its sidecars."""
+    """Return the highest restart count among the Pod's regular containers, and the highest among its sidecars."""
     most = [0, 0]
     for container, state in lasting_containers(pod):
         most[is_sidecar(container)] = max(most[is_sidecar(container)], state.get("restartCount", 0))
@@ -29,6 +32,6 @@ def restarts_of(pod: Obj) -> tuple[int, int]:
 
 
 def by_node(pod: Obj) -> list[str]:
-    """Index function: the node the pod is bound to."""
+    """Index function: return the node that the Pod is bound to, if any."""
     name = node_of(pod)
     return [name] if name else []

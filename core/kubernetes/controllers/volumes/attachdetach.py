@@ -1,12 +1,12 @@
 """The attach-detach controller: attaches a volume to the nodes whose Pods use it, and detaches it from all others.
 
-Owns VolumeAttachments and each Node's `status.volumesAttached`. Watches pods, claims, volumes, attachments and Nodes.
-Desired: an attachment for each volume and node with a pod that has not ended; actual: the attachments there are. The CSI
-driver does the work and says when it is done (`status.attached`). A volume that one node may have at a time is attached
-to the next only when it is free of the last (`holding.py`): two machines that write to one disk would ruin what is on it.
+The controller creates a VolumeAttachment for each volume and node with an unfinished Pod that uses the volume. When the
+CSI driver sets `status.attached`, the controller lists the volume in the Node's `status.volumesAttached`. A single-node
+volume must be detached before another node gets it (`forcedetach.py`), because two writers would corrupt it. As in
+Kubernetes, a restart of the controller restarts the six-minute timeout for a forced detach.
 
-Behaves like the real one's `pkg/controller/volume/attachdetach/reconciler/reconciler.go`. Since when a volume is not wanted
-any more is remembered in memory only: a controller that starts anew counts the six minutes from then, as the real one does.
+Upstream: `pkg/controller/volume/attachdetach`, which periodically compares caches of the desired and the actual state.
+This controller computes both from informers, one volume at a time, and handles only CSI volumes.
 """
 
 import hashlib
@@ -37,7 +37,7 @@ from core.lib.kube.storage import (
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import noted
 
-ATTACH_WAIT = 120.0  # seconds an attacher has; then it is said that it does not answer
+ATTACH_WAIT = 120.0  # seconds until an attach operation times out
 NODE = "node/"
 OWN_NAME = re.compile(r"csi-[0-9a-f]{64}")
 
@@ -50,30 +50,30 @@ USED_BY = "Volume is already used by pod(s) {pods}"
 
 
 def volume_of(attachment: Obj) -> str:
-    """The name of the PersistentVolume; '' for an inline volume, which is nobody's here."""
+    """Return the name of a VolumeAttachment's PersistentVolume, or an empty string for an inline volume."""
     return str(attachment["spec"]["source"].get("persistentVolumeName") or "")
 
 
 def node_name_of(attachment: Obj) -> str:
-    """The node it is for."""
+    """Return the name of a VolumeAttachment's node."""
     return str(attachment["spec"]["nodeName"])
 
 
 def managed(attachments: list[Obj]) -> list[Obj]:
-    """The attachments that this controller created. It leaves alone those that a client created under another name."""
+    """Return the VolumeAttachments that this controller created, which it recognizes by their names."""
     return [each for each in attachments if OWN_NAME.fullmatch(each["metadata"]["name"])]
 
 
 class AttachDetachController(Reconciler):
-    """A key is a volume, or `node/NAME` to write down what is attached there."""
+    """Creates and deletes VolumeAttachments. A queue key is a volume's name, or `node/NAME` to update a Node's status."""
 
     name = "attachdetach"
     user = service_account("kube-system", "attachdetach-controller")
 
     def start(self) -> None:
-        """Everything leads to the volumes concerned."""
-        self.detach_requested: dict[str, float] = {}  # attachment → since when no pod wants it
-        self.refused: set[tuple[str, str]] = set()  # volume and node that were told to wait for another node
+        """Watch PersistentVolumeClaims, Pods, VolumeAttachments and Nodes."""
+        self.detach_requested: dict[str, float] = {}  # attachment → since when no Pod needs it
+        self.refused: set[tuple[str, str]] = set()  # (volume, node) pairs with a reported Multi-Attach error
         self.drivers, self.volumes = self.informers(CSI_DRIVERS), self.informers(VOLUMES)
         self.claims = self.watch(CLAIMS, self.on_claim)
         self.pods = self.watch("pods", self.on_pod, claims=by_claim)
@@ -86,30 +86,33 @@ class AttachDetachController(Reconciler):
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_claim(self, event: WatchEvent) -> None:
-        """A claim that got its volume; pods may wait for it already."""
+        """Enqueue the volume that a PersistentVolumeClaim is bound to."""
         if volume := event.object["spec"].get("volumeName"):
             self.enqueue(volume, event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Most pods have no claim."""
+        """Enqueue the volumes that the Pod's claims are bound to."""
         for key in by_claim(event.object):
             claim = self.claims.by_key(key)
             if claim is not None and (volume := claim["spec"].get("volumeName")):
                 self.enqueue(volume, event.revision)
 
     def on_attachment(self, event: WatchEvent) -> None:
-        """The volume is there, or free for another node; the node's status says so."""
+        """Enqueue the volume of a VolumeAttachment, and a status update for its node."""
         self.enqueue(volume_of(event.object), event.revision)
         self.enqueue(NODE + node_name_of(event.object), event.revision)
 
     def on_node(self, event: WatchEvent) -> None:
-        """What it has mounted, whether it is heard and its taints decide on what is attached there, if anything is."""
+        """Enqueue the node's attached volumes and its status update, because the change may allow a detach."""
         for attachment in self.attachments.by_index("node", event.key.name):
             self.enqueue(volume_of(attachment), event.revision)
             self.enqueue(NODE + event.key.name, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Detach where nobody needs the volume, then attach where somebody does."""
+        """Detach a volume from the nodes that no longer need it, and attach it to those that do.
+
+        For a key `node/NAME`, update that Node's list of attached volumes instead.
+        """
         if key.startswith(NODE):
             return await self._update_node_status(key.removeprefix(NODE))
         volume = self.volumes.get("", key)
@@ -130,7 +133,7 @@ class AttachDetachController(Reconciler):
         return again(min(due)) if due else None
 
     def _pods_by_node(self, volume: Obj) -> dict[str, list[Obj]]:
-        """By node, the pods there that need the volume attached."""
+        """Return the scheduled, unfinished Pods that need the volume attached, grouped by node."""
         claim = self.claims.by_key(claimed_by(volume))
         if claim is None or claim["spec"].get("volumeName") != volume["metadata"]["name"]:
             return {}
@@ -143,7 +146,7 @@ class AttachDetachController(Reconciler):
         return users
 
     async def _attach(self, volume: Obj, node: str) -> None:
-        """Ask the driver, by an object that it watches."""
+        """Create the VolumeAttachment that asks the CSI driver to attach the volume to the node."""
         name, driver = volume["metadata"]["name"], driver_of(volume)
         self.refused.discard((name, node))
         text = volume["spec"]["csi"]["volumeHandle"] + driver + node
@@ -158,7 +161,10 @@ class AttachDetachController(Reconciler):
             await self.client.create(ATTACHMENTS, attachment)
 
     async def _detach(self, attachment: Obj, volume: Obj | None) -> float | None:
-        """Delete the attachment if the node has let go of the volume; else the seconds until it is taken from it."""
+        """Delete a VolumeAttachment if that is safe.
+
+        Otherwise, return the seconds until a forced detach, if one is pending.
+        """
         name = attachment["metadata"]["name"]
         if is_deleting(attachment):
             return None
@@ -172,7 +178,10 @@ class AttachDetachController(Reconciler):
         return None
 
     def _verify_attached(self, attachment: Obj, volume: Obj, pods: list[Obj]) -> float | None:
-        """Say what keeps a volume that is wanted from being attached; the seconds until it is time to look again."""
+        """Record FailedAttachVolume Events on the Pods if an attachment has failed or timed out.
+
+        Return the seconds until the next check, or None if the volume is attached or being detached.
+        """
         self.detach_requested.pop(attachment["metadata"]["name"], None)
         status = attachment.get("status") or {}
         if status.get("attached") or is_deleting(attachment):
@@ -190,7 +199,7 @@ class AttachDetachController(Reconciler):
         return ATTACH_WAIT
 
     def _report_multi_attach_error(self, volume: Obj, node: str, pods: list[Obj]) -> None:
-        """Another node has it: say so once, and to whom it belongs."""
+        """Record a Multi-Attach error on the Pods that wait for a volume that another node has, once for each node."""
         name = volume["metadata"]["name"]
         if (name, node) in self.refused:
             return
@@ -206,7 +215,7 @@ class AttachDetachController(Reconciler):
             self.events.warning(pod, "FailedAttachVolume", MULTI_ATTACH.format(volume=name, why=why))
 
     async def _update_node_status(self, name: str) -> Result | None:
-        """Write into the Node's status what is attached to it: before that its kubelet mounts nothing."""
+        """Update the Node's `status.volumesAttached`. The kubelet mounts a volume only after it appears there."""
         node: Obj | None = self.nodes.get("", name)
         if node is None:
             return None

@@ -1,14 +1,12 @@
 """The PersistentVolume controller: binds claims to volumes, and applies a volume's reclaim policy when its claim is
 deleted.
 
-Owns the phases of both. Watches PersistentVolumeClaims, PersistentVolumes, StorageClasses and pods. Desired: every claim has
-the volume it names, or the smallest that does, or one that the provisioner of its class makes; every volume is Available,
-Bound to a claim that is there, or Released; actual: who names whom. A claim whose class waits for its first consumer is left
-to the scheduler until that has chosen a node. Behaves like the real one's
-`pkg/controller/volume/persistentvolume/pv_controller.go`.
+A claim gets the volume that it names, the smallest matching volume, or a new one from the provisioner of its
+StorageClass. With WaitForFirstConsumer, the controller waits until the scheduler has selected a node. It also maintains
+the phases of claims and volumes.
 
-Simplified: there are no recyclers (policy Recycle, deprecated), and of the volumes that no driver made only a hostPath below
-/tmp can be deleted, as on a real cluster without other plugins.
+Upstream: `pkg/controller/volume/persistentvolume`. This controller does not support the deprecated Recycle policy. Of
+the volumes that no provisioner created, it can delete only a hostPath under `/tmp`.
 """
 
 import re
@@ -71,31 +69,34 @@ UNBOUND = "unbound"
 
 
 def by_binding(claim: Obj) -> list[str]:
-    """Index function: the claims that still look for a volume."""
+    """Index function: return `["unbound"]` for a PersistentVolumeClaim whose binding is not complete."""
     return [] if BIND_COMPLETED in annotations_of(claim) else [UNBOUND]
 
 
 class PersistentVolumeController(Reconciler):
-    """A key is a claim (`namespace/name`) or a volume (`name`)."""
+    """Binds claims to volumes, and reclaims released volumes.
+
+    A queue key is a claim's `namespace/name` or a volume's name.
+    """
 
     name = "persistentvolume"
     user = service_account("kube-system", "persistent-volume-binder")
 
     def start(self) -> None:
-        """What is new on one side may be what somebody waits for on the other."""
+        """Watch PersistentVolumeClaims, PersistentVolumes, StorageClasses and Pods."""
         self.claims = self.watch(CLAIMS, self.on_claim, unbound=by_binding)
         self.volumes = self.watch(VOLUMES, self.on_volume)
         self.classes = self.watch(CLASSES, self.enqueue_unbound_claims)
         self.pods = self.watch("pods", self.on_pod, claims=by_claim)
 
     def on_claim(self, event: WatchEvent) -> None:
-        """The claim, and the volume that it has: the end of one is news to the other."""
+        """Enqueue the claim, and the volume that it is bound to."""
         self.enqueue(event.key, event.revision)
         if volume := event.object["spec"].get("volumeName"):
             self.enqueue(volume, event.revision)
 
     def on_volume(self, event: WatchEvent) -> None:
-        """The volume, and its claim; a free one may be anybody's."""
+        """Enqueue the volume and its claim, or all unbound claims if the volume has none."""
         self.enqueue(event.key, event.revision)
         if claim := claimed_by(event.object):
             self.enqueue(claim, event.revision)
@@ -103,18 +104,18 @@ class PersistentVolumeController(Reconciler):
             self.enqueue_unbound_claims(event)
 
     def enqueue_unbound_claims(self, event: WatchEvent) -> None:
-        """Another volume or class: every claim that waits may have something to wait for."""
+        """Enqueue every unbound claim, because a changed volume or StorageClass may now satisfy it."""
         for claim in self.claims.by_index(UNBOUND, UNBOUND):
             self.enqueue(key_of(claim), event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """A claim's first consumer is told by name what it waits for."""
+        """Enqueue the claims of a new Pod, so that their Events can name the Pod that they wait for."""
         if event.type == "ADDED":
             for key in by_claim(event.object):
                 self.enqueue(key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Bind, or say why not."""
+        """For a claim, bind it or verify its binding. For a volume, update its phase or reclaim it."""
         if "/" not in key:
             volume: Obj | None = self.volumes.get("", key)
             return await self._sync_volume(volume) if volume is not None else None
@@ -131,10 +132,10 @@ class PersistentVolumeController(Reconciler):
     # Claims.
 
     async def _sync_unbound_claim(self, claim: Obj) -> Result | None:
-        """Any volume that does, or a new one."""
+        """Bind a claim to the best matching volume. If there is none, request provisioning or record why the claim waits."""
         if names_no_class(claim) and (default := default_class(self.classes)):
             await self.client.update(CLAIMS, {**claim, "spec": {**claim["spec"], "storageClassName": default}})
-            return Result(note=noted("StorageClass {name}", name=default))  # it came after the claim
+            return Result(note=noted("StorageClass {name}", name=default))  # a retroactive default
         name = class_of(claim)
         storage_class = self.classes.get("", name) if name else None
         delays_binding = storage_class is not None and storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
@@ -155,7 +156,7 @@ class PersistentVolumeController(Reconciler):
         return None
 
     def _delayed_binding_event(self, claim: Obj) -> tuple[str, str]:
-        """Reason and message: a pod that has no node yet, or that there is none."""
+        """Return the reason and message of the Event for a claim that waits for a Pod to be created or scheduled."""
         pods = self.pods.by_index("claims", str(key_of(claim)))
         names = [pod["metadata"]["name"] for pod in pods if not node_of(pod)]
         if not names:
@@ -165,7 +166,7 @@ class PersistentVolumeController(Reconciler):
         )
 
     async def _provision_claim(self, claim: Obj, provisioner: str) -> None:
-        """Ask the provisioner, which reads its name off the claim."""
+        """Request a volume from an external provisioner, by annotating the claim with the provisioner's name."""
         desired = dict.fromkeys(PROVISIONERS, provisioner)
         if not desired.items() <= annotations_of(claim).items():
             meta = claim["metadata"]
@@ -173,7 +174,7 @@ class PersistentVolumeController(Reconciler):
         self.events.normal(claim, "ExternalProvisioning", EXTERNAL.format(provisioner=provisioner))
 
     async def _sync_prebound_claim(self, claim: Obj) -> Result | None:
-        """The claim names its volume: that one or none."""
+        """Bind a claim to the volume in its `spec.volumeName`. Leave it Pending if that is missing, unsuitable or taken."""
         name = claim["spec"]["volumeName"]
         volume = self.volumes.get("", name)
         if volume is not None:
@@ -189,7 +190,7 @@ class PersistentVolumeController(Reconciler):
         return None
 
     async def _sync_bound_claim(self, claim: Obj) -> Result | None:
-        """A bound claim keeps its volume, or has lost it for ever: there is nothing else that has its data."""
+        """Verify the binding of a bound claim, and mark the claim as Lost if its volume is gone or belongs to another."""
         name = claim["spec"].get("volumeName")
         volume = self.volumes.get("", name) if name else None
         if volume is not None and (not volume["spec"].get("claimRef") or is_reserved_for(volume, claim)):
@@ -205,7 +206,10 @@ class PersistentVolumeController(Reconciler):
     # Volumes.
 
     async def _sync_volume(self, volume: Obj) -> Result | None:
-        """The phase that follows from the claim it names, if that is there."""
+        """Set the volume's phase from its `claimRef`.
+
+        Reclaim it if the claim is gone, or unbind it if that has another volume.
+        """
         reference = volume["spec"].get("claimRef")
         if not reference or not reference.get("uid"):
             await set_volume_phase(self.client, volume, AVAILABLE)
@@ -221,14 +225,14 @@ class PersistentVolumeController(Reconciler):
         return None
 
     async def _reclaim_volume(self, volume: Obj) -> Result | None:
-        """Its claim is gone: keep the data for a person to look at, or get rid of it."""
+        """Mark a volume whose claim is gone as Released, and apply its reclaim policy."""
         if (volume.get("status") or {}).get("phase") not in (RELEASED, FAILED):
             volume = await set_volume_phase(self.client, volume, RELEASED)
         policy = volume["spec"].get("persistentVolumeReclaimPolicy")
         if policy == "Recycle":
             return await self._fail(volume, "VolumeFailedRecycle", NO_RECYCLER)
         if policy != "Delete" or PROVISIONED_BY in annotations_of(volume) or is_deleting(volume):
-            return None  # who made it takes it away
+            return None  # it is retained, or its provisioner deletes it
         name, path = volume["metadata"]["name"], (volume["spec"].get("hostPath") or {}).get("path")
         if path is None:
             return await self._fail(volume, "VolumeFailedDelete", NO_DELETER.format(volume=name))

@@ -1,6 +1,8 @@
-"""The writes that bind a claim and a volume, each left out where it is done: who dies between two of them goes on later.
+"""The API writes that bind a PersistentVolumeClaim to a PersistentVolume.
 
-Reference: `pkg/controller/volume/persistentvolume/pv_controller.go` (bind and what it calls).
+Each write is skipped if it is already done, so the controller can resume an interrupted binding.
+
+Upstream: `bind` in `pkg/controller/volume/persistentvolume/pv_controller.go`.
 """
 
 from typing import Any
@@ -14,7 +16,10 @@ PENDING, LOST = "Pending", "Lost"
 
 
 async def bind(client: Client, volume: Obj, claim: Obj) -> None:
-    """Let each name the other, and say so in both phases: the volume first, which others may want. Raises ApiError."""
+    """Make a volume and a claim refer to each other, and set both to Bound. Raises ApiError.
+
+    The volume is written first, because other claims may compete for it.
+    """
     volume = await _bind_volume_to_claim(client, volume, claim)
     volume = await set_volume_phase(client, volume, BOUND)
     name = volume["metadata"]["name"]
@@ -30,7 +35,7 @@ async def bind(client: Client, volume: Obj, claim: Obj) -> None:
 
 
 async def _bind_volume_to_claim(client: Client, volume: Obj, claim: Obj) -> Obj:
-    """`claimRef` with the claim's uid: from now on a namesake is another claim."""
+    """Set the volume's `claimRef`, including the claim's UID, and return the updated volume."""
     known, meta = volume["spec"].get("claimRef"), claim["metadata"]
     if known and known.get("uid") == meta["uid"]:
         return volume
@@ -42,12 +47,12 @@ async def _bind_volume_to_claim(client: Client, volume: Obj, claim: Obj) -> Obj:
         "uid": meta["uid"],
         "resourceVersion": meta["resourceVersion"],
     }
-    chosen = {} if known else {BOUND_BY_CONTROLLER: "yes"}  # who reserved it for the claim has chosen it himself
+    chosen = {} if known else {BOUND_BY_CONTROLLER: "yes"}  # not for a pre-bound volume
     return await client.update(VOLUMES, _changed(volume, {**annotations_of(volume), **chosen}, claimRef=reference))
 
 
 async def set_volume_phase(client: Client, volume: Obj, phase: str, message: str = "") -> Obj:
-    """The volume as it is then. `message`: why, of a failure. Raises ApiError."""
+    """Set the volume's phase and status message, and return the updated volume. Raises ApiError."""
     status = {"phase": phase} | ({"message": message} if message else {})
     known = volume.get("status") or {}
     if {name: known.get(name) for name in ("phase", "message")} == {"phase": phase, "message": message or None}:
@@ -56,13 +61,13 @@ async def set_volume_phase(client: Client, volume: Obj, phase: str, message: str
 
 
 async def set_claim_phase(client: Client, claim: Obj, phase: str) -> None:
-    """Of a claim that has no volume, or none any more. Raises ApiError."""
+    """Set the phase of a claim without a volume (Pending or Lost), and clear the rest of its status. Raises ApiError."""
     if (claim.get("status") or {}).get("phase") != phase:
         await client.update_status(CLAIMS, {**claim, "status": {"phase": phase}})
 
 
 async def unbind(client: Client, volume: Obj) -> None:
-    """Free a volume whose claim has another. Of a reservation that a person made the name stays. Raises ApiError."""
+    """Make a volume Available again. If a user set its `claimRef`, remove only the UID from it. Raises ApiError."""
     annotations = dict(annotations_of(volume))
     if annotations.pop(BOUND_BY_CONTROLLER, None):
         reference = None
@@ -74,6 +79,6 @@ async def unbind(client: Client, volume: Obj) -> None:
 
 
 def _changed(obj: Obj, annotations: dict[str, str], **spec: Any) -> Obj:
-    """A copy with these annotations and fields of the spec; None takes a field away."""
+    """Return a copy of an object with these annotations and spec fields. A value of None removes the field."""
     updated = {name: value for name, value in {**obj["spec"], **spec}.items() if value is not None}
     return {**obj, "metadata": {**obj["metadata"], "annotations": annotations}, "spec": updated}

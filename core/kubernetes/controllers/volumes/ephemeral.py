@@ -1,9 +1,11 @@
 """The ephemeral volume controller: creates a PersistentVolumeClaim for each generic ephemeral volume of a Pod. Owns
 those claims.
 
-Watches pods and claims. Desired: for each volume of a pod with a `volumeClaimTemplate`, a claim named after pod and volume
-that the pod owns, so that it goes with the pod; actual: the claims there are. One of that name that is not the pod's own is
-left alone, and the pod waits. Behaves like the real one's `pkg/controller/volume/ephemeral/controller.go`.
+The claim is named `POD-VOLUME` and owned by the Pod, so it is deleted with the Pod. If an unrelated claim has that
+name, the controller leaves it alone, and the Pod waits.
+
+Upstream: `pkg/controller/volume/ephemeral`. This controller does not react to the deletion of a claim, and records no
+FailedBinding Event.
 """
 
 from contextlib import suppress
@@ -17,23 +19,23 @@ from core.lib.kube.storage import CLAIMS
 
 
 class EphemeralVolumeController(Reconciler):
-    """One key a pod."""
+    """Creates the PersistentVolumeClaims for the generic ephemeral volumes of each new Pod."""
 
     name = "ephemeral-volume"
     user = service_account("kube-system", "ephemeral-volume-controller")
 
     def start(self) -> None:
-        """A claim that is deleted is not made anew: its pod has lost it."""
+        """Watch Pods. Claims are only cached, so deleting one does not trigger its recreation."""
         self.claims = self.informers(CLAIMS)
         self.pods = self.watch("pods", self.on_pod)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Most pods have no such volume."""
+        """Enqueue a new Pod that has a generic ephemeral volume."""
         if event.type == "ADDED" and _templates(event.object):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Create what is missing. Raises ApiError."""
+        """Create the missing claims for the Pod's ephemeral volumes. Raises ApiError."""
         pod: Obj | None = self.pods.by_key(key)
         if pod is None or is_deleting(pod):
             return None
@@ -52,6 +54,6 @@ class EphemeralVolumeController(Reconciler):
 
 
 def _templates(pod: Obj) -> dict[str, Obj]:
-    """By the names of the volumes that have one."""
+    """Return the `volumeClaimTemplate` of each ephemeral volume of the Pod, by volume name."""
     volumes = pod["spec"].get("volumes") or ()
     return {each["name"]: each["ephemeral"]["volumeClaimTemplate"] for each in volumes if "ephemeral" in each}

@@ -1,8 +1,7 @@
 """The expand controller: hands the expansion of a claim over to the driver of its volume. Owns no resource.
 
-Watches claims. All volumes that can grow here belong to a CSI driver, which enlarges them itself
-(`core/kubernetes/cloud/csi/resizer.py`); so what is left is to say whom the claim waits for. Behaves like the real one's
-`pkg/controller/volume/expand/expand_controller.go`.
+Upstream: `pkg/controller/volume/expand`. Here, every expandable volume belongs to a CSI driver
+(`cloud/csi/resizer.py`), so this controller only records the ExternalExpanding Event.
 """
 
 from core.kubernetes.client import Reconciler, Result
@@ -15,23 +14,23 @@ EXTERNAL = "waiting for an external controller to expand this PVC"
 
 
 class ExpandController(Reconciler):
-    """One key a claim."""
+    """Records an Event on each PersistentVolumeClaim that waits for a CSI driver to expand its volume."""
 
     name = "expand"
     user = service_account("kube-system", "expand-controller")
     component = "volume_expand"
 
     def start(self) -> None:
-        """Only a claim that asks for more than it did."""
+        """Watch PersistentVolumeClaims."""
         self.claims = self.watch(CLAIMS, self.on_claim)
 
     def on_claim(self, event: WatchEvent) -> None:
-        """The same wish is told once."""
+        """Enqueue a claim when its requested size first exceeds its capacity."""
         if wants_more(event.object) and not (event.old and wants_more(event.old)):
             self.enqueue(event.key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Say who is to do it."""
+        """Record an ExternalExpanding Event if the claim still needs to be expanded."""
         claim: Obj | None = self.claims.by_key(key)
         if claim is not None and wants_more(claim):
             self.events.normal(claim, "ExternalExpanding", EXTERNAL)

@@ -1,9 +1,9 @@
-"""How long a node keeps a volume that no pod there wants any more. A pure rule.
+"""Decides when a volume can be detached from a node whose Pods no longer use it.
 
-The kubelet says what it has mounted; once it no longer does, the volume is free at once. A node that has fallen silent
-says nothing, and may be writing still: so the volume is held for six minutes and then taken, or taken at once when
-somebody vouches by the taint `node.kubernetes.io/out-of-service` that the machine is off. Reference:
-`pkg/controller/volume/attachdetach/reconciler/reconciler.go`.
+Normally, that is as soon as the kubelet reports it as unmounted. An unhealthy node may still be writing, so the volume
+is force detached only after six minutes, or when an administrator adds the taint `node.kubernetes.io/out-of-service`.
+
+Upstream: `pkg/controller/volume/attachdetach/reconciler`.
 """
 
 from math import inf
@@ -16,9 +16,10 @@ UNMOUNT_WAIT = 360.0  # seconds; maxWaitForUnmountDuration
 
 
 def seconds_until_detach(volume: Obj | None, node: Obj | None, unused_for: float) -> float:
-    """Seconds until the volume may be detached: 0 is now, infinity as soon as the kubelet has unmounted it.
+    """Return the seconds until a volume can be detached: 0 for now, or infinity while a ready node has it mounted.
 
-    volume, node   None: it was deleted. Of a node that is gone nobody knows what it has mounted
+    `unused_for` is how long no Pod on the node has needed it. `volume` or `node` is None if it was deleted. A deleted
+    node counts as unhealthy, because its mounts are unknown.
     """
     if volume is None:
         return 0.0

@@ -1,7 +1,4 @@
-"""What the two protection controllers have in common: a finalizer on everything, taken off when a deleted object is free.
-
-Who deletes storage that is in use gets what he asked for, but not before nobody uses it any more.
-"""
+"""The base class of the PV and PVC protection controllers, which delay the deletion of storage that is in use."""
 
 from typing import ClassVar
 
@@ -11,17 +8,17 @@ from core.lib.language import noted
 
 
 class Protection(Reconciler):
-    """One key an object of `resource`."""
+    """Keeps `finalizer` on each object of `resource` until the object is deleted and no longer in use."""
 
     resource: ClassVar[str]
     finalizer: ClassVar[str]
 
     def is_used(self, obj: Obj) -> bool:
-        """Whether somebody would miss it."""
+        """Return whether the claim or volume is still in use, so that its deletion must wait."""
         raise NotImplementedError
 
     async def reconcile(self, key: str) -> Result | None:
-        """Put the finalizer on, or take it off."""
+        """Add the protection finalizer to an object, or remove it if the object is being deleted and is unused."""
         obj: Obj | None = self.informers(self.resource).by_key(key)
         if obj is None:
             return None

@@ -1,7 +1,9 @@
 """The volume protection controller: delays the deletion of a PersistentVolume while it is bound to a claim.
 
-Owns the finalizer `kubernetes.io/pv-protection`. Watches volumes. Behaves like the real one's
-`pkg/controller/volume/pvprotection/pv_protection_controller.go`.
+The controller manages the finalizer `kubernetes.io/pv-protection`.
+
+Upstream: `pkg/controller/volume/pvprotection`. Here, it shares its logic with the claim protection controller
+(`protection.py`).
 """
 
 from core.kubernetes.controllers.volumes.binding import BOUND
@@ -12,16 +14,16 @@ from core.lib.kube.storage import VOLUME_PROTECTION, VOLUMES
 
 
 class VolumeProtectionController(Protection):
-    """The phase says whether a claim has it."""
+    """Keeps a finalizer on each PersistentVolume until it is deleted and no longer bound."""
 
     name = "pv-protection"
     user = service_account("kube-system", "pv-protection-controller")
     resource, finalizer = VOLUMES, VOLUME_PROTECTION
 
     def start(self) -> None:
-        """Volumes alone: their phase tells of the claims."""
+        """Watch PersistentVolumes."""
         self.watch(VOLUMES)
 
     def is_used(self, obj: Obj) -> bool:
-        """Whether it is bound."""
+        """Return whether the volume's phase is Bound."""
         return bool((obj.get("status") or {}).get("phase") == BOUND)

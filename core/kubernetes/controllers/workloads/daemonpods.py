@@ -1,9 +1,9 @@
-"""Which nodes a DaemonSet's pods belong on, and which to create and delete next: pure functions over nodes and pods.
+"""Decides which nodes should run a DaemonSet's Pod, and which Pods to create and delete next.
 
-A rolling update goes as far as `maxUnavailable` allows: an old pod that is not available may go at once, since nobody
-misses it; of the others as many as may still become unavailable. With `maxSurge` it is the other way round: the new pod
-comes first, beside the old one, which goes when the new one is available.
-Reference: `pkg/controller/daemon/{daemon_controller,update}.go`, `pkg/controller/daemon/util/daemonset_util.go`.
+A rolling update deletes unavailable old Pods immediately, and available ones as far as `maxUnavailable` allows. With
+`maxSurge`, it creates the new Pod first, and deletes the old one when the new one is available.
+
+Upstream: `daemon_controller.go` and `update.go` in `pkg/controller/daemon`.
 """
 
 from collections.abc import Callable, Iterable
@@ -30,7 +30,7 @@ from core.lib.kube.taints import (
 IsAvailable = Callable[[Obj], bool]
 
 TOLERATED = (
-    # what does not keep a daemon away from its node, and whether it would be evicted or only not be scheduled
+    # the key and effect of each taint that all daemon Pods tolerate
     (NOT_READY, NO_EXECUTE),
     (UNREACHABLE, NO_EXECUTE),
     (DISK_PRESSURE, NO_SCHEDULE),
@@ -44,7 +44,7 @@ REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 @dataclass(frozen=True, slots=True)
 class Placement:
-    """One node: whether a pod should be started there, whether one may stay, and those there are, the oldest first."""
+    """A DaemonSet's state on one node: whether a Pod should start there or can keep running, and its Pods, oldest first."""
 
     node: str
     should_run: bool
@@ -54,7 +54,7 @@ class Placement:
 
 @dataclass(slots=True)
 class Plan:
-    """Nodes to create a pod for; pods to delete; pods that ended by themselves and have to be replaced."""
+    """A DaemonSet's next changes: the nodes that need a Pod, the Pods to delete, and the finished Pods to replace."""
 
     create: list[str] = field(default_factory=list)
     delete: list[Obj] = field(default_factory=list)
@@ -62,7 +62,7 @@ class Plan:
 
 
 def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> list[Placement]:
-    """Every node with its pods; pods whose node is gone come last, under its name, and may not stay."""
+    """Return a DaemonSet's Pods and eligibility for each node. Deleted nodes that still have Pods come last."""
     by_node: dict[str, list[Obj]] = {}
     for pod in sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"])):
         by_node.setdefault(target_node_name(pod), []).append(pod)
@@ -77,7 +77,7 @@ def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> lis
 
 
 def node_should_run_daemon_pod(spec: Obj, tolerations: list[Obj], node: Obj) -> tuple[bool, bool]:
-    """Whether a pod should run on the node, and whether one that does may stay."""
+    """Return whether a daemon Pod should start on the node, and whether an existing one can keep running there."""
     if spec.get("nodeName", node["metadata"]["name"]) != node["metadata"]["name"] or not is_wanted_node(spec, node):
         return False, False
     taints = node["spec"].get("taints") or ()
@@ -87,7 +87,7 @@ def node_should_run_daemon_pod(spec: Obj, tolerations: list[Obj], node: Obj) -> 
 
 
 def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsAvailable) -> Plan:
-    """The next step towards one pod of the current template on every node that should have one."""
+    """Return the Pods to create and delete next, so that each eligible node runs one Pod of the current revision."""
     result = Plan()
     surge, unavailable = rolling_update_limits(owner, sum(each.should_run for each in placements))
     for each in placements:
@@ -111,7 +111,7 @@ def plan(owner: Obj, placements: list[Placement], digest: str, is_available: IsA
 
 
 def rolling_update_limits(owner: Obj, desired: int) -> tuple[int, int]:
-    """maxSurge and maxUnavailable in pods, both rounded up; one of them is at least 1."""
+    """Return a DaemonSet's `maxSurge` and `maxUnavailable` as Pod counts, rounded up. At least one of them is positive."""
     rolling = (owner["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}
     surge = scaled(rolling.get("maxSurge", 0), desired, up=True)
     return surge, max(scaled(rolling.get("maxUnavailable", 1), desired, up=True), 0 if surge else 1)
@@ -120,7 +120,7 @@ def rolling_update_limits(owner: Obj, desired: int) -> tuple[int, int]:
 def _replace(
     result: Plan, placements: list[Placement], digest: str, is_available: IsAvailable, unavailable: int
 ) -> None:
-    """Delete old pods, so that new ones take their places: first those that nobody misses."""
+    """Add the deletions of a rolling update to `result`: all unavailable old Pods, and others up to `maxUnavailable`."""
     missing, candidates = 0, []
     for each in placements:
         if not each.should_run:
@@ -135,7 +135,7 @@ def _replace(
 
 
 def _surge(result: Plan, placements: list[Placement], digest: str, is_available: IsAvailable, surge: int) -> None:
-    """Create new pods beside old ones: at once beside one that is not available, else as many as `surge` allows."""
+    """Add surge Pods to `result`: beside all unavailable old Pods, and beside others up to `maxSurge`."""
     surging, candidates = 0, []
     for each in placements:
         if not each.should_run or not each.pods or all(map(is_finished, each.pods)):
@@ -152,11 +152,11 @@ def _surge(result: Plan, placements: list[Placement], digest: str, is_available:
 
 
 def pod_for(owner: Obj, node: str, digest: str) -> Obj:
-    """The pod that the template describes, made for one node."""
+    """Build a DaemonSet's Pod for one node, with an affinity for that node and the default daemon tolerations."""
     template, meta = owner["spec"]["template"], owner["metadata"]
     template_meta, spec = template.get("metadata") or {}, clone(template["spec"])
     affinity = spec.setdefault("affinity", {}).setdefault("nodeAffinity", {})
-    # The template's own terms were asked when the node was chosen; the name says more.
+    # The node already satisfies the template's terms, so its name can replace them.
     fields = [{"key": "metadata.name", "operator": "In", "values": [node]}]
     affinity[REQUIRED] = {"nodeSelectorTerms": [{"matchFields": fields}]}
     tolerations = spec.setdefault("tolerations", [])
@@ -172,13 +172,13 @@ def pod_for(owner: Obj, node: str, digest: str) -> Obj:
 
 
 def daemon_tolerations(spec: Obj) -> list[Obj]:
-    """What every daemon pod tolerates."""
+    """Return the tolerations that the controller adds to every DaemonSet Pod with this spec."""
     rows = (*TOLERATED, OF_HOST_NETWORK) if spec.get("hostNetwork") else TOLERATED
     return [{"key": key, "operator": "Exists", "effect": effect} for key, effect in rows]
 
 
 def target_node_name(pod: Obj) -> str:
-    """The node a pod runs on or was made for."""
+    """Return the node that a daemon Pod is bound to, or else the one that its node affinity names."""
     spec = pod["spec"]
     if spec.get("nodeName"):
         return str(spec["nodeName"])

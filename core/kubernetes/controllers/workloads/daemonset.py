@@ -1,10 +1,11 @@
 """The DaemonSet controller: runs one Pod on each eligible node. Owns Pods and ControllerRevisions.
 
-Watches DaemonSets, pods, Nodes and ControllerRevisions. Desired: a pod on every node which nodeSelector and affinity want
-and whose taints the pods tolerate; actual: the pods it controls, by node. Each pod is made for one node, by a required
-affinity to its name, and the scheduler puts it there. Nodes being unwell, under pressure or cordoned does not keep these
-pods away: they are tolerated. A new template is rolled out node by node (`rolling`). Behaves like the real one's
-`pkg/controller/daemon/daemon_controller.go` and `update.go`. How pods are judged and picked is in `daemonpods`.
+A node is eligible if it matches the template's node selector and affinity, and the Pod tolerates its taints. The
+controller adds tolerations for cordoned nodes and node problems. It gives each Pod a required affinity for one node,
+and the scheduler binds the Pod. `daemonpods.py` plans the changes, including rolling updates.
+
+Upstream: `pkg/controller/daemon`. This controller plans missing Pods and the rolling update in one pass, and also backs
+off before it replaces a Pod that succeeded.
 """
 
 from typing import Any
@@ -24,14 +25,14 @@ from core.lib.kube.pods import is_ready, phase_of
 from core.lib.kube.requests import service_account
 from core.lib.language import noted
 
-BURST = 250  # pods created or deleted in one go
+BURST = 250  # pods created or deleted in one reconciliation
 BACKOFF, BACKOFF_MAX = 1.0, 900.0  # seconds until a failed pod is replaced on the same node
 FAILED_POD = "Found failed daemon pod {namespace}/{name} on node {node}, will try to kill it"
 SUCCEEDED_POD = "Found succeeded daemon pod {namespace}/{name} on node {node}, will try to delete it"
 
 
 class DaemonSetController(PodOwner):
-    """One key a DaemonSet. Memory that may be lost: how long a node rests after its pod failed."""
+    """Runs one Pod of each DaemonSet on every eligible node. The backoff for failed Pods is kept in memory."""
 
     name = "daemonset"
     user = service_account("kube-system", "daemon-set-controller")
@@ -40,10 +41,10 @@ class DaemonSetController(PodOwner):
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
-        self.backoff: dict[tuple[str, str], tuple[float, float]] = {}  # (key, node) → pause, and until when
+        self.backoff: dict[tuple[str, str], tuple[float, float]] = {}  # (key, node) → the delay, and when it ends
 
     def start(self) -> None:
-        """Nodes wake it as well: each new one may want a pod."""
+        """Watch DaemonSets, Pods, Nodes and ControllerRevisions."""
         super().start()
         self.nodes = self.watch("nodes", self.on_node)
         self.revisions = self.watch(
@@ -54,14 +55,14 @@ class DaemonSetController(PodOwner):
         )
 
     def on_node(self, event: WatchEvent) -> None:
-        """A node that came, went, or was labelled or tainted is every DaemonSet's business; a heartbeat is nobody's."""
+        """Enqueue every DaemonSet when a node is added or deleted, or when its labels or taints change."""
         if event.type == "MODIFIED" and event.old is not None and _constraints(event.old) == _constraints(event.object):
             return
         for key in self.sets.objects:
             self.enqueue(key, event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Match nodes with pods, then write and delete what that leaves over."""
+        """Record the DaemonSet's revision, create and delete Pods to match the eligible nodes, and update its status."""
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
             self.backoff = {known: delay for known, delay in self.backoff.items() if known[0] != key}
@@ -69,13 +70,13 @@ class DaemonSetController(PodOwner):
         claimed = self.claim_pods(owner)
         if not claimed.is_settled:
             await adopt_and_release(self.client, "pods", owner, claimed)
-            return None  # the pods wake this loop again
+            return None  # the changed Pods enqueue the key again
         if is_deleting(owner):
             return None
         owned = history.claim_revisions(self.revisions, owner)
         if not owned.is_settled:
             await adopt_and_release(self.client, history.RESOURCE, owner, owned)
-            return None  # the revisions wake this loop again
+            return None  # the changed revisions enqueue the key again
         revisions = owned.kept
         collisions = (owner.get("status") or {}).get("collisionCount", 0)
         revision, collisions = await history.ensure_revision(self.client, owner, revisions, collisions)
@@ -97,7 +98,7 @@ class DaemonSetController(PodOwner):
         return again(min(waits)) if waits else None
 
     async def _sync_nodes(self, key: str, owner: Obj, plan: Plan, digest: str) -> tuple[float, ApiError | None]:
-        """Delete and create the planned pods. Returns the seconds until a node's back-off ends, and the first error."""
+        """Delete and create the planned Pods. Return the seconds until a node's backoff ends, and the first error."""
         waits = [self._check_backoff(key, owner, pod) for pod in plan.ended]
         ended = [pod for pod, wait in zip(plan.ended, waits, strict=True) if not wait]
         deleted = await delete_pods(self, owner, [*ended, *plan.delete][:BURST])
@@ -106,7 +107,10 @@ class DaemonSetController(PodOwner):
         return min((wait for wait in waits if wait), default=0.0), deleted.error or created.error
 
     def _check_backoff(self, key: str, owner: Obj, pod: Obj) -> float:
-        """Seconds until a pod that ended may be replaced; 0: now, and then the next one waits twice as long."""
+        """Return the seconds until a finished daemon Pod can be replaced.
+
+        If that is 0, also record an Event and double the backoff for the Pod's node.
+        """
         node, meta = daemonpods.target_node_name(pod), pod["metadata"]
         delay, until = self.backoff.get((key, node), (0.0, 0.0))
         if until > self.now:
@@ -127,7 +131,7 @@ class DaemonSetController(PodOwner):
     def _calculate_status(
         self, owner: Obj, placements: list[Placement], digest: str, collisions: int
     ) -> tuple[dict[str, Any], float]:
-        """The status, and the seconds until another pod becomes available (0: none waits)."""
+        """Return the DaemonSet's status, and the seconds until the next ready Pod becomes available, or else 0."""
         seconds = owner["spec"].get("minReadySeconds") or 0
         desired = current = misscheduled = ready = available = updated = 0
         waits: list[float] = []
@@ -163,5 +167,5 @@ class DaemonSetController(PodOwner):
 
 
 def _constraints(node: Obj) -> tuple[Any, Any]:
-    """What of a node decides on its daemon pods."""
+    """Return the node's labels and taints, which determine the DaemonSets that run on it."""
     return labels_of(node), node["spec"].get("taints")

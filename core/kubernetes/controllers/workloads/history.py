@@ -1,7 +1,8 @@
-"""ControllerRevisions: the templates that a DaemonSet or a StatefulSet has had, so that `kubectl rollout undo` can go back.
+"""Stores the Pod templates of DaemonSets and StatefulSets as ControllerRevisions, for `kubectl rollout undo`.
 
-A Deployment keeps its history in old ReplicaSets; these two own their pods themselves and write each template down. A
-template that comes back gets its old revision with a new, higher number. Reference: `pkg/controller/history`.
+A rollback reuses the template's old ControllerRevision, with a new, higher number.
+
+Upstream: `pkg/controller/history`.
 """
 
 from collections.abc import Collection, Iterable
@@ -20,18 +21,18 @@ from core.lib.kube.selectors import object_selector
 RESOURCE = "controllerrevisions.apps"
 HASH_LABEL = "controller-revision-hash"
 STATEFUL_SET_HASH_LABEL = "controller.kubernetes.io/hash"
-LIMIT = 10  # revisions kept if the owner does not say
+LIMIT = 10  # revisions kept by default
 
 
 class UpdateRevision(NamedTuple):
-    """The revision of the owner's current template, and how many hashes collided on the way to it."""
+    """The ControllerRevision of a workload's current template, and the workload's new `collisionCount`."""
 
     revision: Obj
     collisions: int
 
 
 def claim_revisions(revisions: Informer, owner: Obj) -> ClaimResult:
-    """The revisions that the owner controls, and those that it has to adopt or release."""
+    """Return the ControllerRevisions that `owner` keeps, should adopt and should release."""
     meta = owner["metadata"]
     owned = revisions.by_index("controller_uid", meta["uid"])
     orphans = revisions.by_index("orphan_namespace", meta["namespace"])
@@ -39,7 +40,7 @@ def claim_revisions(revisions: Informer, owner: Obj) -> ClaimResult:
 
 
 async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> UpdateRevision:
-    """The revision that says what the owner's template is now, written down if it was not."""
+    """Find or create the ControllerRevision for the owner's current template, and give it the highest revision number."""
     revisions = sorted(known, key=number_of)
     data = {"spec": {"template": {**owner["spec"]["template"], "$patch": "replace"}}}
     last = number_of(revisions[-1]) if revisions else 0
@@ -61,34 +62,37 @@ async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], coll
 
 
 async def truncate_history(client: Client, owner: Obj, known: Iterable[Obj], live: Collection[str]) -> None:
-    """Delete the oldest revisions beyond `revisionHistoryLimit`; those named in `live` are in use and do not count."""
+    """Delete the oldest ControllerRevisions that exceed `revisionHistoryLimit`. Those named in `live` are exempt."""
     limit = owner["spec"].get("revisionHistoryLimit")
     spare = sorted((each for each in known if each["metadata"]["name"] not in live), key=number_of)
     surplus = spare[: max(0, len(spare) - (LIMIT if limit is None else limit))]
     if surplus:
-        # One that is gone already is as well; others come up again.
+        # The next reconciliation retries failed deletions.
         await client.batch(
             [delete_request(RESOURCE, each["metadata"]["namespace"], each["metadata"]["name"]) for each in surplus]
         )
 
 
 def template_of(revision: Obj) -> Obj:
-    """The pod template that a revision wrote down."""
+    """Return the Pod template that a ControllerRevision stores."""
     return {name: value for name, value in revision["data"]["spec"]["template"].items() if name != "$patch"}
 
 
 def number_of(revision: Obj) -> int:
-    """0 for one that has none yet."""
+    """Return the number of a ControllerRevision, or 0 if it has none."""
     return int(revision.get("revision") or 0)
 
 
 def hash_of(obj: Obj) -> str:
-    """The hash of a revision, or of the one that a pod was made from."""
+    """Return the `controller-revision-hash` label of a Pod or ControllerRevision."""
     return labels_of(obj).get(HASH_LABEL, "")
 
 
 def _has_data(revision: Obj, data: Obj) -> bool:
-    """An update corrects a stale `serviceAccount` from 0.2.0, which must not start a rollout."""
+    """Return whether a ControllerRevision stores the template in `data`.
+
+    A stale `serviceAccount` field in data from 0.2.0 is ignored, so that correcting it starts no rollout.
+    """
     if revision.get("data") == data:
         return True
     match revision.get("data"):
@@ -98,7 +102,7 @@ def _has_data(revision: Obj, data: Obj) -> bool:
 
 
 def _new_revision(owner: Obj, data: Obj, number: int, collisions: int) -> Obj:
-    """The revision takes the owner's annotations: `kubectl rollout history` reads the change cause there."""
+    """Build a ControllerRevision. It inherits the owner's annotations, which hold the change cause."""
     meta: dict[str, Any] = owner["metadata"]
     digest = template_hash(data, collisions)
     label = STATEFUL_SET_HASH_LABEL if owner["kind"] == "StatefulSet" else HASH_LABEL

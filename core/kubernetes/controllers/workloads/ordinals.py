@@ -1,7 +1,9 @@
-"""The identity of a StatefulSet's pods: what follows from an ordinal. Pure functions.
+"""Builds the Pod and the PersistentVolumeClaims for an ordinal of a StatefulSet.
 
-Name, host name, the claims' names and two labels; the subdomain is the headless Service of the set, so DNS knows the pod
-as `web-0.SERVICE.NAMESPACE.svc`. Reference: `pkg/controller/statefulset/stateful_set_utils.go`.
+The ordinal determines the Pod's name, hostname, identity labels and claim names. Its subdomain is the headless Service,
+which gives it a DNS name such as `web-0.SERVICE.NAMESPACE.svc`.
+
+Upstream: `pkg/controller/statefulset/stateful_set_utils.go`.
 """
 
 from core.kubernetes.controllers.workloads.history import HASH_LABEL
@@ -12,7 +14,7 @@ POD_NAME_LABEL, POD_INDEX_LABEL = "statefulset.kubernetes.io/pod-name", "apps.ku
 
 
 def ordinal_of(owner: Obj, pod: Obj) -> int | None:
-    """The ordinal in the pod's name; None when the name is not one of this set's."""
+    """Return the ordinal in the Pod's name, or None if the name does not belong to this StatefulSet."""
     parent, _, number = pod["metadata"]["name"].rpartition("-")
     if parent != owner["metadata"]["name"] or not (number.isascii() and number.isdigit()):
         return None
@@ -20,7 +22,7 @@ def ordinal_of(owner: Obj, pod: Obj) -> int | None:
 
 
 def pod_for(owner: Obj, ordinal: int, template: Obj, revision: str) -> Obj:
-    """The pod of `ordinal` as `template` describes it, controlled by the set."""
+    """Build the StatefulSet's Pod for an ordinal from `template`, with its stable identity and volumes."""
     meta, template_meta = owner["metadata"], template.get("metadata") or {}
     name = f"{meta['name']}-{ordinal}"
     metadata = {key: template_meta[key] for key in ("annotations", "finalizers") if template_meta.get(key)}
@@ -49,12 +51,12 @@ def pod_for(owner: Obj, ordinal: int, template: Obj, revision: str) -> Obj:
 
 
 def claims_for(owner: Obj, ordinal: int) -> list[Obj]:
-    """The claims of the pod of `ordinal`."""
+    """Build the PersistentVolumeClaims for an ordinal from the StatefulSet's `volumeClaimTemplates`."""
     return [_claim(owner, each, ordinal) for each in owner["spec"].get("volumeClaimTemplates") or ()]
 
 
 def claim_name(owner: Obj, claim: Obj, ordinal: int) -> str:
-    """`data-web-0`: the same for each successor of the pod, which is how it finds its volume again."""
+    """Return the name of an ordinal's claim, such as `data-web-0`. It is stable, so a replacement Pod gets the same data."""
     return f"{claim['metadata']['name']}-{owner['metadata']['name']}-{ordinal}"
 
 

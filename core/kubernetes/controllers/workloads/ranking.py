@@ -1,9 +1,19 @@
-"""Which pods go first when there are too many: the order of the real `ActivePodsWithRanks` (controller_utils.go).
+"""Chooses the Pods to delete when a ReplicaSet or ReplicationController scales down.
 
-A pod comes before another if, by the first difference: it is not assigned to a node; its phase is earlier (Pending before
-Unknown before Running); it is not ready; its annotation `controller.kubernetes.io/pod-deletion-cost` is lower; more pods
-of the same workload share its node; it became ready later; it restarted more; it is younger. Times are compared on a
-logarithmic scale, as the real one does since 1.21, so that among pods of about one age the choice falls by uid.
+The first criterion that differs decides. A Pod is deleted earlier if:
+
+1. It is not assigned to a node.
+2. Its phase is earlier: Pending, then Unknown, then Running.
+3. It is not ready.
+4. Its `controller.kubernetes.io/pod-deletion-cost` is lower.
+5. More Pods of the same workload share its node.
+6. It became ready more recently.
+7. It has restarted more often.
+8. It is newer.
+
+Times are compared on a logarithmic scale, and the UID decides among Pods of a similar age.
+
+Upstream: `ActivePodsWithRanks` in `pkg/controller/controller_utils.go`.
 """
 
 from collections import Counter
@@ -23,7 +33,7 @@ PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 
 
 def pods_to_delete(pods: list[Obj], count: int, related: Iterable[Obj], now: float) -> list[Obj]:
-    """The `count` pods to delete first. `neighbours` are all pods that make a node crowded for this workload."""
+    """Return the `count` Pods to delete in a scale-down. Nodes that run many of the `related` Pods lose theirs first."""
     if count >= len(pods):
         return list(pods)
     colocated = Counter(node_of(pod) for pod in related)
@@ -31,7 +41,7 @@ def pods_to_delete(pods: list[Obj], count: int, related: Iterable[Obj], now: flo
 
 
 def rank(pod: Obj, colocated: int, now: float) -> tuple[Any, ...]:
-    """The smaller, the earlier it goes."""
+    """Return a Pod's sort key for a scale-down, lowest first. `colocated` is the number of related Pods on its node."""
     ready = is_ready(pod)
     ready_for: float = 0.0
     if ready:
@@ -53,12 +63,12 @@ def rank(pod: Obj, colocated: int, now: float) -> tuple[Any, ...]:
 
 
 def magnitude(seconds: float) -> float:
-    """Ages count by their power of two; a zero time comes first."""
+    """Return the base-2 logarithm of a duration, rounded down, so that similar ages compare as equal."""
     return int(log10(seconds) / log10(2)) if seconds >= 1 else -inf
 
 
 def deletion_cost(pod: Obj) -> int:
-    """An unreadable cost counts as none, as the real one treats what validation should have refused."""
+    """Return the Pod's `pod-deletion-cost` annotation, or 0 if it is missing or invalid."""
     text = annotations_of(pod).get(DELETION_COST, "0")
     cost = count(text.removeprefix("-"), COST_MAX) or 0
     return -cost if text.startswith("-") else cost

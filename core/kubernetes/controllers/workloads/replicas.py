@@ -1,4 +1,4 @@
-"""How many pods a workload asks for, and shares of that."""
+"""Reads a workload's desired replicas, and resolves percentages such as `maxSurge: 25%`."""
 
 from math import ceil, floor
 
@@ -6,13 +6,13 @@ from core.lib.kube.objects import Obj
 
 
 def replicas_of(workload: Obj) -> int:
-    """`spec.replicas`, which means 1 where it is left out."""
+    """Return the workload's `spec.replicas`, which defaults to 1."""
     value = workload["spec"].get("replicas")
     return 1 if value is None else int(value)
 
 
 def scaled(value: int | str, total: int, *, up: bool) -> int:
-    """An IntOrString: a number of pods, or a percentage of `total` rounded up or down."""
+    """Resolve an IntOrString: return an integer as it is, and a percentage as that part of `total`, rounded up or down."""
     if isinstance(value, int):
         return value
     share = int(value.removesuffix("%")) * total

@@ -1,8 +1,10 @@
 """The ReplicaSet controller: creates and deletes Pods to keep their number at `spec.replicas`. Owns Pods.
 
-Watches ReplicaSets and pods. Desired: as many active pods as the spec says, all matching the selector; actual: those whose
-controller it is. See `replication` for how the difference is made good. Behaves like the real one's
-`pkg/controller/replicaset/replica_set.go`.
+The controller compares `spec.replicas` with the active Pods that the ReplicaSet owns. `replication.py` has the
+reconciliation, which ReplicationControllers share.
+
+Upstream: `pkg/controller/replicaset`. This controller needs no expectations. After it has created or deleted Pods, it
+leaves the status update to the next reconciliation.
 """
 
 from collections.abc import Iterable
@@ -14,7 +16,7 @@ from core.lib.kube.requests import service_account
 
 
 class ReplicaSetController(Replication):
-    """One key a ReplicaSet."""
+    """Keeps the number of active Pods of each ReplicaSet at `spec.replicas`."""
 
     name = "replicaset"
     user = service_account("kube-system", "replicaset-controller")
@@ -22,7 +24,7 @@ class ReplicaSetController(Replication):
     kind = "ReplicaSet"
 
     def neighbours(self, owner: Obj, pods: list[Obj]) -> list[Obj]:
-        """A rollout scales one ReplicaSet down while its siblings grow, so pods of all of a Deployment's sets count."""
+        """Return the active Pods of all ReplicaSets of the same Deployment, so that a scale-down keeps them spread out."""
         workload = controller_of(owner)
         if workload is None:
             return pods

@@ -1,12 +1,10 @@
-"""What ReplicaSets and ReplicationControllers share: keep as many pods as `spec.replicas` says.
+"""The reconciliation that ReplicaSets and ReplicationControllers share: keep `spec.replicas` Pods active.
 
-In comes the name of a set; its pods are found by the uid of their controller, not by scanning. Desired against actual:
-the difference between `spec.replicas` and the active pods (not ended, not being deleted) is created or deleted, at most
-500 at a time. Creation starts slowly, 1, 2, 4, 8 … at once, so that a template which the API server refuses (a quota,
-a bad field) costs a handful of refused requests and not hundreds. Victims are chosen as `ranking` tells.
+One reconciliation creates or deletes at most 500 Pods. It creates them in batches of 1, 2, 4 and so on (slow start), so
+a template that the API server rejects costs few requests. `ranking.py` chooses the Pods to delete.
 
-The real one keeps "expectations" so as not to create twice while its informers lag behind its own writes; here a
-reconcile never starts before the informers have caught up with what the loop wrote, so there is nothing to expect.
+Upstream: `pkg/controller/replicaset/replica_set.go`, which tracks expectations so that a stale cache causes no
+duplicate Pods. Here, a reconciliation starts only after the informers have caught up with the controller's own writes.
 """
 
 from typing import Any, ClassVar, NamedTuple
@@ -25,32 +23,32 @@ from core.lib.kube.pods import is_ready
 from core.lib.kube.times import timestamp
 from core.lib.language import noted, noted_n
 
-BURST = 500  # pods created or deleted in one go
+BURST = 500  # pods created or deleted in one reconciliation
 
 
 class Failure(NamedTuple):
-    """What went wrong in this reconcile: the reason of the ReplicaFailure condition, and the error."""
+    """A failed attempt to create or delete Pods: the reason for the ReplicaFailure condition, and the API error."""
 
     reason: str
     error: ApiError
 
 
 class Replication(PodOwner):
-    """Subclasses name the resource, and read its selector if it is not a usual one."""
+    """The base class of the controllers for ReplicaSets and ReplicationControllers. It keeps `spec.replicas` Pods active."""
 
     counts_terminating: ClassVar[bool] = True
     """Whether the status has `terminatingReplicas`."""
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
-        """A finished pod is no replica."""
+        """Return whether an orphaned Pod can be adopted, which requires that it is neither finished nor terminating."""
         return is_active(pod)
 
     def neighbours(self, owner: Obj, pods: list[Obj]) -> list[Obj]:
-        """The pods that make a node crowded for `owner`: its own."""
+        """Return the Pods that a scale-down should keep spread across nodes. By default, these are the owner's own Pods."""
         return pods
 
     async def reconcile(self, key: str) -> Result | None:
-        """Adopt and release, else create or delete the difference, else write the numbers."""
+        """Take the first step that is needed: adopt and release Pods, create or delete Pods, or update the status."""
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
             return None
@@ -68,7 +66,7 @@ class Replication(PodOwner):
             self.compare(key, (noted("pods"), len(active), replicas_of(owner)))
             changed, failure = await self._manage_replicas(owner, active)
         if changed and failure is None:
-            # The pods just written wake this loop again, and only then the numbers are worth a write.
+            # The changed Pods enqueue the key again, and that reconciliation writes the status.
             return Result(note=_describe_change(changed))
         status, wait = self._calculate_status(owner, active, found.kept, failure)
         if status != owner.get("status"):
@@ -78,7 +76,7 @@ class Replication(PodOwner):
         return again(wait) if wait else None
 
     async def _manage_replicas(self, owner: Obj, active: list[Obj]) -> tuple[int, Failure | None]:
-        """Create (positive) or delete (negative) the difference; how many, and what failed."""
+        """Create or delete Pods to reach `spec.replicas`. Return the change in their number, and the failure, if any."""
         difference = replicas_of(owner) - len(active)
         if difference > 0:
             created, error = await create_pods(self, owner, [pod_from_template(owner)] * min(difference, BURST))
@@ -92,7 +90,7 @@ class Replication(PodOwner):
     def _calculate_status(
         self, owner: Obj, active: list[Obj], kept: list[Obj], failure: Failure | None
     ) -> tuple[dict[str, Any], float]:
-        """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
+        """Return the owner's status, and the seconds until the next ready Pod becomes available, or else 0."""
         min_ready, template = owner["spec"].get("minReadySeconds") or 0, labels_of(owner["spec"]["template"]).items()
         labeled = ready = available = 0
         waits: list[float] = []
@@ -126,14 +124,14 @@ class Replication(PodOwner):
             return others
         known = condition(owner, "ReplicaFailure")
         if known is not None and known["reason"] == failure.reason:
-            # The message names another pod each time; renewing it would make every attempt a change that asks for the next.
+            # Each message names another Pod, so updating it would trigger another attempt without backoff.
             return [*others, known]
         since = known["lastTransitionTime"] if known else timestamp(self.now)
         return [*others, new_condition("ReplicaFailure", "True", since, failure.reason, failure.error.message)]
 
 
 def pod_from_template(owner: Obj) -> Obj:
-    """The pod that `owner`'s template describes, controlled by it; the API server gives it its name."""
+    """Build a Pod from the owner's template, with a controller reference and a `generateName`."""
     template, meta = owner["spec"]["template"], owner["metadata"]
     template_meta = template.get("metadata") or {}
     metadata = {

@@ -1,8 +1,10 @@
 """The replication manager: reconciles ReplicationControllers, the predecessors of ReplicaSets. Owns Pods.
 
-Watches ReplicationControllers and pods. Desired against actual as for a ReplicaSet; the selector is a plain map, and the
-status has no `terminatingReplicas`. Behaves like the real one's `pkg/controller/replication/replication_controller.go`,
-which is an adapter around the ReplicaSet controller too.
+A ReplicationController works like a ReplicaSet, but its selector is a plain map and its status has no
+`terminatingReplicas`.
+
+Upstream: `pkg/controller/replication`, which converts each object for the ReplicaSet controller. Here, the two
+controllers share a base class.
 """
 
 from core.kubernetes.controllers.pods.ownership import Matches
@@ -13,7 +15,7 @@ from core.lib.kube.selectors import set_selector
 
 
 class ReplicationControllerController(Replication):
-    """One key a ReplicationController: the same, as it was called before there were groups and set-based selectors."""
+    """Keeps the number of active Pods of each ReplicationController at `spec.replicas`."""
 
     name = "replication"
     user = service_account("kube-system", "replication-controller")
@@ -22,5 +24,5 @@ class ReplicationControllerController(Replication):
     counts_terminating = False
 
     def selector(self, owner: Obj) -> Matches:
-        """Plain labels, not a LabelSelector."""
+        """Return a function that tests labels against the ReplicationController's selector, which is a plain map."""
         return set_selector(owner["spec"].get("selector") or {})

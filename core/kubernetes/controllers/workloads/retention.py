@@ -1,8 +1,10 @@
-"""Who takes the claims of a StatefulSet along: `persistentVolumeClaimRetentionPolicy`. Pure functions.
+"""Implements a StatefulSet's `persistentVolumeClaimRetentionPolicy` through owner references.
 
-Nothing is deleted here. A claim that is to go with its set is owned by the set, one that is to go when the set is made
-smaller by the pod that goes; then the garbage collector does the rest. By default nobody owns a claim, and the data
-stays. Reference: `pkg/controller/statefulset/stateful_set_utils.go` (updateClaimOwnerRefForSetAndPod), KEP-1847.
+With `whenDeleted: Delete`, the StatefulSet owns its claims. With `whenScaled: Delete`, a Pod that a scale-down removes
+owns its claims. The garbage collector then deletes them with their owner. By default, claims have no owner and are
+retained.
+
+Upstream: `updateClaimOwnerRefForSetAndPod` in `pkg/controller/statefulset/stateful_set_utils.go` (KEP-1847).
 """
 
 from core.lib.kube.objects import Obj, owner_reference
@@ -11,13 +13,15 @@ DELETE = "Delete"
 
 
 def when_deleted(owner: Obj) -> str:
-    """What becomes of the claims when the set is deleted: Retain or Delete."""
+    """Return the StatefulSet's `whenDeleted` policy for its claims: Retain or Delete."""
     return str((owner["spec"].get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted", "Retain"))
 
 
 def owners(owner: Obj, pod: Obj, claim: Obj, *, is_wanted: bool) -> list[Obj]:
-    """The owner references that the pod's claim is to have; those to others stay. `is_wanted`: the set is big enough for
-    it."""
+    """Return the owner references that a Pod's claim needs under the StatefulSet's retention policy.
+
+    `is_wanted` is false if a scale-down removes the Pod. References to unrelated owners are kept.
+    """
     policy = owner["spec"].get("persistentVolumeClaimRetentionPolicy") or {}
     goes_with_pod = policy.get("whenScaled") == DELETE and not is_wanted
     kept = [

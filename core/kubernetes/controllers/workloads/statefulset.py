@@ -1,16 +1,16 @@
 """The StatefulSet controller: runs Pods with stable names (`web-0`, `web-1`, …) and starts them in order. Owns Pods and
 ControllerRevisions.
 
-Watches StatefulSets, pods, claims and ControllerRevisions. Desired: a pod of each ordinal, each with its own name, its
-own claims, and below the headless Service its own DNS name; actual: the pods it controls, by ordinal. With OrderedReady
-one step at a time: the next pod comes when all before it are ready, the last one goes first, and nothing goes while
-another is unwell. A new template is rolled out from the highest ordinal down to `partition`, `maxUnavailable` pods at a
-time; pods below it are, if lost, made from the old template again. Behaves like the real one's
-`pkg/controller/statefulset/stateful_set_control.go`.
+Each ordinal has one Pod with its own name, DNS name and claims. With OrderedReady, the controller creates a Pod only
+when all lower ordinals are available, and scales down one Pod at a time from the highest. A rolling update goes from
+the highest ordinal down to `partition`, `maxUnavailable` Pods at a time. Pods below the partition are recreated from
+the old template.
 
-A claim is created with its pod, and outlives it, so that the pod of that name finds its data again; unless the set's
-`persistentVolumeClaimRetentionPolicy` says otherwise (`retention.py`). Simplified: identity labels that were changed on a
-running pod are not restored.
+A claim outlives its Pod, so a replacement gets the same data, unless the retention policy deletes the claim
+(`retention.py`).
+
+Upstream: `pkg/controller/statefulset`. This controller does not restore identity labels that were changed on a running
+Pod.
 """
 
 from functools import partial
@@ -40,7 +40,7 @@ RECREATING = "StatefulSet {namespace}/{name} is recreating failed Pod {pod}"
 
 
 class StatefulSetController(PodOwner):
-    """One key a StatefulSet."""
+    """Runs one Pod, with its claims, for each ordinal of each StatefulSet."""
 
     name = "statefulset"
     user = service_account("kube-system", "statefulset-controller")
@@ -48,7 +48,7 @@ class StatefulSetController(PodOwner):
     kind = "StatefulSet"
 
     def start(self) -> None:
-        """Claims are only looked up: nothing is to be done when one changes."""
+        """Watch StatefulSets, Pods and ControllerRevisions. Claims are only cached, and trigger no reconciliation."""
         super().start()
         self.claims = self.watch(CLAIMS, lambda event: None)
         self.revisions = self.watch(
@@ -59,25 +59,25 @@ class StatefulSetController(PodOwner):
         )
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
-        """Only a pod whose name is the set's name with an ordinal."""
+        """Return whether an orphaned Pod can be adopted: its name must be the StatefulSet's name plus an ordinal."""
         return ordinals.ordinal_of(owner, pod) is not None
 
     async def reconcile(self, key: str) -> Result | None:
-        """The first thing that is to be done in the order of the ordinals, then the status."""
+        """Record the StatefulSet's revision, create or delete the next Pods, and update its status."""
         owner: Obj | None = self.sets.by_key(key)
         if owner is None:
             return None
         claimed = self.claim_pods(owner)
         if not claimed.is_settled:
             await adopt_and_release(self.client, "pods", owner, claimed)
-            return None  # the pods wake this loop again
+            return None  # the changed Pods enqueue the key again
         if is_deleting(owner):
             return None
         status = owner.get("status") or {}
         owned = history.claim_revisions(self.revisions, owner)
         if not owned.is_settled:
             await adopt_and_release(self.client, history.RESOURCE, owner, owned)
-            return None  # the revisions wake this loop again
+            return None  # the changed revisions enqueue the key again
         revisions = owned.kept
         update, collisions = await history.ensure_revision(
             self.client, owner, revisions, status.get("collisionCount", 0)
@@ -103,7 +103,7 @@ class StatefulSetController(PodOwner):
         return again(wait) if wait else None
 
     async def _update_claim_owners(self, view: StatefulSetView) -> None:
-        """Let whoever takes a claim along own it: a pod, before it is deleted for good, or the set."""
+        """Update the owner references of each Pod's claims to match the StatefulSet's retention policy."""
         for ordinal, pod in view.pods.items():
             for template in view.spec.get("volumeClaimTemplates") or ():
                 name = ordinals.claim_name(view.owner, template, ordinal)
@@ -115,7 +115,10 @@ class StatefulSetController(PodOwner):
                     )
 
     async def _update_stateful_set(self, view: StatefulSetView) -> None:
-        """As far towards the desired pods as may be gone now; the pods' answer wakes this loop for the next step."""
+        """Create missing Pods, and delete finished, excess and outdated ones.
+
+        With OrderedReady, stop at the first Pod that is not available. Its next change triggers another reconciliation.
+        """
         for ordinal in view.ordinals:
             pod = view.pods.get(ordinal)
             if pod is not None and is_finished(pod) and not is_deleting(pod):
@@ -142,7 +145,7 @@ class StatefulSetController(PodOwner):
                 await self._delete_pod(view.owner, pod)
 
     async def _create_pod(self, view: StatefulSetView, ordinal: int) -> None:
-        """The pod of one ordinal, its claims first. Raises ApiError."""
+        """Create the missing claims of an ordinal, and then its Pod. Raises ApiError."""
         owner, revision = view.owner, view.revision_for(ordinal)
         pod = ordinals.pod_for(owner, ordinal, history.template_of(revision), _name(revision))
         names = {"pod": _name(pod), "name": _name(owner)}
@@ -180,12 +183,12 @@ class StatefulSetController(PodOwner):
         self.events.normal(owner, "SuccessfulDelete", POD_DELETED.format(**names))
 
     def _is_available(self, owner: Obj, pod: Obj) -> bool:
-        """Whether the next step may be taken: it runs, is ready, has been so long enough, and stays."""
+        """Return whether the Pod has been ready for `minReadySeconds`, and is neither finished nor terminating."""
         seconds = owner["spec"].get("minReadySeconds") or 0
         return not is_deleting(pod) and not is_finished(pod) and available_in(pod, seconds, self.now) == 0
 
     def _calculate_status(self, view: StatefulSetView, collisions: int) -> tuple[dict[str, Any], float]:
-        """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
+        """Return the StatefulSet's status, and the seconds until the next ready Pod becomes available, or else 0."""
         seconds = view.spec.get("minReadySeconds") or 0
         ready = available = current = updated = 0
         waits: list[float] = []

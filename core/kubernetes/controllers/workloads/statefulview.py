@@ -1,6 +1,6 @@
-"""What one reconcile of a StatefulSet works on, and which pods a rolling update replaces next. Pure.
+"""Holds a StatefulSet's state during one reconciliation, and selects the Pods that a rolling update replaces next.
 
-Reference: `pkg/controller/statefulset/stateful_set_control.go` (updateStatefulSetAfterInvariantEstablished).
+Upstream: `updateStatefulSetAfterInvariantEstablished` in `pkg/controller/statefulset/stateful_set_control.go`.
 """
 
 from collections.abc import Callable
@@ -15,7 +15,7 @@ from core.lib.language import noted
 
 @dataclass(slots=True)
 class StatefulSetView:
-    """One reconcile's view: the set, its pods by ordinal, and the two templates it may be between."""
+    """A StatefulSet during one reconciliation, with its Pods by ordinal and its current and update ControllerRevisions."""
 
     owner: Obj
     pods: dict[int, Obj]
@@ -24,39 +24,39 @@ class StatefulSetView:
 
     @property
     def spec(self) -> Obj:
-        """Of the StatefulSet."""
+        """The StatefulSet's spec."""
         return dict(self.owner["spec"])
 
     @property
     def is_ordered(self) -> bool:
-        """One pod at a time, and only when the one before is ready; else all at once."""
+        """Whether `podManagementPolicy` is OrderedReady rather than Parallel."""
         return bool(self.spec.get("podManagementPolicy", "OrderedReady") == "OrderedReady")
 
     @property
     def is_rolling(self) -> bool:
-        """Else pods keep their template until you delete them (OnDelete)."""
+        """Whether the update strategy is RollingUpdate rather than OnDelete."""
         strategy = self.spec.get("updateStrategy") or {}
         return bool(strategy.get("type", "RollingUpdate") == "RollingUpdate")
 
     @property
     def first(self) -> int:
-        """The ordinal that counting starts at."""
+        """The StatefulSet's lowest ordinal (`spec.ordinals.start`)."""
         return int((self.spec.get("ordinals") or {}).get("start", 0))
 
     @property
     def ordinals(self) -> range:
-        """Those that should have a pod."""
+        """The ordinals that should have a Pod."""
         return range(self.first, self.first + replicas_of(self.owner))
 
     @property
     def partition(self) -> int:
-        """The ordinal from which on pods get the new template."""
+        """The lowest ordinal that a rolling update moves to the new template."""
         strategy = self.spec.get("updateStrategy") or {}
         return self.first + int((strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
     @property
     def comparisons(self) -> list[tuple[str, int, int]]:
-        """How many pods there are and should be, and while they are replaced, how many of them with the newest template."""
+        """The `(label, current, desired)` counts of all Pods and of up-to-date Pods, which the dashboard shows."""
         desired, newest = replicas_of(self.owner), self.update["metadata"]["name"]
         found = [(noted("pods"), len(self.pods), desired)]
         if self.is_rolling:
@@ -68,7 +68,7 @@ class StatefulSetView:
         return found
 
     def revision_for(self, ordinal: int) -> Obj:
-        """Below the partition pods stay at the revision of before: a canary."""
+        """Return the ControllerRevision for a new Pod: `current` below the partition, and `update` otherwise."""
         return self.current if self.is_rolling and ordinal < self.partition else self.update
 
     @property

@@ -9,14 +9,15 @@ A Job finishes in two steps. It first gets the condition SuccessCriteriaMet or F
 Failed when its last Pod has terminated. A finished Job keeps its Pods, so that you can read their logs.
 
 - `controller.py`: the watches, and one reconciliation
-- `books.py`: sorts and counts the Job's Pods
-- `ends.py`, `policies.py`: decide whether the Job finishes, and why
+- `jobpods.py`: classifies and counts the Job's Pods
+- `conditions.py`, `policies.py`: decide whether the Job finishes, and why
 - `indexes.py`: the completions of an Indexed Job
 - `tracking.py`: the finalizer that ensures each Pod is counted once
 
-Simplified: the failures of an index are counted from its Pods, so deleting those Pods resets the count.
+Upstream: `pkg/controller/job`. Here, the backoff and the failures of an index are computed from the existing Pods, so
+deleting those Pods resets them.
 
-Reference: `pkg/controller/job/job_controller.go` in Kubernetes. Start with: `controller.py`.
+Start with: `controller.py`.
 """
 
 from core.kubernetes.controllers.batch.job.conditions import finished_at, is_finished

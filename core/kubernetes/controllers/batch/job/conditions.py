@@ -1,6 +1,7 @@
-"""Whether a Job is to end now, and why: pure functions over its books.
+"""Decides whether a Job has succeeded or failed, and for what reason.
 
-Failure goes before success, and what was foretold once is kept to: the pods are being stopped for that reason.
+Failure takes precedence over success. Once a Job has the interim condition SuccessCriteriaMet or FailureTarget, the
+outcome is final, because the controller is already stopping its Pods.
 """
 
 from typing import Any
@@ -18,13 +19,16 @@ TOO_MANY_INDEXES = ("MaxFailedIndexesExceeded", "Job has exceeded the specified 
 FAILURE_POLICY = "PodFailurePolicy"
 
 TERMINAL_CONDITIONS = {"SuccessCriteriaMet": "Complete", "FailureTarget": "Failed"}
-"""The condition that foretells the end, and the one that is it."""
+"""Maps each interim condition of a Job to the terminal condition that follows it."""
 
 Status = dict[str, Any]
 
 
 def interim_condition(job_pods: JobPods, status: Status, now: float) -> tuple[str, str, str] | None:
-    """Whether the Job is to end now: the condition that foretells it, its reason and message."""
+    """Return the type, reason and message of the Job's SuccessCriteriaMet or FailureTarget condition.
+
+    Return None if the Job should keep running.
+    """
     for interim in TERMINAL_CONDITIONS:
         known = condition(job_pods.job, interim)
         if known is not None and known["status"] == "True":
@@ -60,7 +64,10 @@ def _failure(job_pods: JobPods, status: Status, now: float) -> tuple[str, str] |
 
 
 def deadline_in(job: Obj, status: Status, now: float) -> float | None:
-    """Seconds until `activeDeadlineSeconds` are over, negative afterwards; None when they do not run."""
+    """Return the seconds until `activeDeadlineSeconds` expires, which are negative afterward.
+
+    Return None if the Job has no deadline, has not started, or is suspended.
+    """
     seconds, start = job["spec"].get("activeDeadlineSeconds"), status.get("startTime")
     if seconds is None or start is None or job["spec"].get("suspend"):
         return None
@@ -68,12 +75,12 @@ def deadline_in(job: Obj, status: Status, now: float) -> float | None:
 
 
 def is_finished(job: Obj) -> bool:
-    """For good: a Job that ended never starts again."""
+    """Return whether the Job has the condition Complete or Failed."""
     return is_true(job, "Complete") or is_true(job, "Failed")
 
 
 def finished_at(job: Obj) -> float:
-    """In virtual seconds since the Unix epoch, for a Job that is finished."""
+    """Return when a finished Job became Complete or Failed, in virtual seconds since the Unix epoch."""
     ends = [
         entry["lastTransitionTime"]
         for entry in job["status"]["conditions"]

@@ -1,4 +1,4 @@
-"""The control loop: watches Jobs and pods, creates and deletes pods, counts those that ended, writes the status."""
+"""Reconciles Jobs: creates and deletes their Pods, counts the finished ones, and updates the status."""
 
 from contextlib import suppress
 
@@ -27,9 +27,9 @@ from core.lib.kube.times import timestamp
 from core.lib.language import noted
 
 JOBS = "jobs.batch"
-BURST = 500  # pods created or deleted in one go
+BURST = 500  # pods created or deleted in one reconciliation
 MANAGED_BY = ("", "kubernetes.io/job-controller")  # `managedBy`
-ORPHAN = "orphan "  # before the key of a pod that no Job controls any longer
+ORPHAN = "orphan "  # the prefix for the key of a pod that no Job controls any longer
 
 COMPLETED = "Job completed"
 SUSPENDED = ("JobSuspended", "Job suspended")
@@ -37,7 +37,7 @@ RESUMED = ("JobResumed", "Job resumed")
 
 
 class JobController(PodOwner):
-    """One key a Job, or a pod that lost its Job and still carries its finalizer."""
+    """Runs the Pods of each Job. A queue key is a Job, or an orphaned Pod that still has the tracking finalizer."""
 
     name = "job"
     user = service_account("kube-system", "job-controller")
@@ -45,18 +45,18 @@ class JobController(PodOwner):
     kind = "Job"
 
     def start(self) -> None:
-        """Pods are indexed by the Job's uid, and by its name for what an earlier Job of it left behind."""
+        """Watch Jobs and Pods. Also index Pods by the name of their Job, to find those that a deleted Job left behind."""
         super().start()
         self.informers("pods", job=by_job)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """A pod that no Job controls any longer must be released, or nobody could ever delete it."""
+        """Enqueue the Pod's Job. Also enqueue an orphaned Pod whose tracking finalizer would block its deletion."""
         super().on_pod(event)
         if event.type != "DELETED" and is_tracked(event.object) and controller_of(event.object) is None:
             self.enqueue(f"{ORPHAN}{event.key}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """Count what ended, see whether that ends the Job, else create or delete pods."""
+        """Check whether the Job has succeeded or failed, create or delete Pods accordingly, and update its status."""
         if key.startswith(ORPHAN):
             await self._sync_orphan_pod(self.pods.by_key(key.removeprefix(ORPHAN)))
             return None
@@ -67,7 +67,7 @@ class JobController(PodOwner):
             return None
         if not (found := self.claim_pods(job)).is_settled:
             await adopt_and_release(self.client, "pods", job, found, TRACKING)
-            return None  # the pods wake this loop again
+            return None  # the changed Pods enqueue the key again
         job_pods = JobPods(job, self.pods.by_index("controller_uid", uid))
         if is_deleting(job):
             await self._remove_finalizers(job_pods.tracked)
@@ -89,7 +89,10 @@ class JobController(PodOwner):
         return again(wait) if wait else None
 
     async def _sync_orphan_pod(self, pod: Obj | None) -> None:
-        """The patch fails if a Job has adopted the pod in the meantime, because that Job needs the finalizer."""
+        """Remove the tracking finalizer from a Pod that has no controller.
+
+        The patch fails if a Job has adopted the Pod in the meantime, because that Job needs the finalizer.
+        """
         if pod is None or controller_of(pod) is not None or not is_tracked(pod):
             return
         request = remove_finalizer_patch(pod)
@@ -100,7 +103,10 @@ class JobController(PodOwner):
     # Pods.
 
     async def _manage_job(self, job_pods: JobPods, status: Status) -> float:
-        """Create or delete pods; seconds after which there is something to look at again."""
+        """Create or delete Pods until the desired number are active.
+
+        Return the seconds until the Job's deadline or the end of a backoff, or 0 if there is neither.
+        """
         job = job_pods.job
         if job_pods.spec.get("suspend"):
             self._set_suspended(job, status, suspended=True)
@@ -125,7 +131,7 @@ class JobController(PodOwner):
         return min(waits, default=0.0)
 
     def _new_pods(self, job_pods: JobPods, count: int) -> tuple[list[Obj], float]:
-        """The pods to create, at most `count`; and the seconds until an index that failed may have its next."""
+        """Build up to `count` Pods for the Job. Also return the seconds until the next index leaves backoff, or 0."""
         pod = pod_from_template(job_pods.job)
         pod["metadata"]["finalizers"] = [*pod["metadata"].get("finalizers", ()), TRACKING]
         if not job_pods.is_indexed:
@@ -144,12 +150,12 @@ class JobController(PodOwner):
         return pods, min(waits, default=0.0)
 
     async def _delete_excess_pods(self, job_pods: JobPods, status: Status, pods: list[Obj]) -> None:
-        """Delete pods that have done nothing wrong: they are not counted as failed."""
+        """Delete Pods without counting them as failed, by removing their tracking finalizer first."""
         await self._remove_finalizers(pods)
         await self._delete_pods(job_pods.job, status, pods)
 
     async def _create_pods(self, job: Obj, status: Status, pods: list[Obj]) -> None:
-        """Count the pods that were created as active, then raise the first error."""
+        """Create Pods, and add them to `status.active`. Raises the first API error afterward."""
         created, error = await create_pods(self, job, pods)
         if created:
             status["active"] = status.get("active", 0) + len(created)
@@ -157,7 +163,7 @@ class JobController(PodOwner):
             raise error
 
     async def _delete_pods(self, job: Obj, status: Status, pods: list[Obj]) -> None:
-        """Count the pods that were deleted as terminating, then raise the first error."""
+        """Delete Pods, and move them from `active` to `terminating` in `status`. Raises the first API error afterward."""
         deleted, error = await delete_pods(self, job, pods)
         status["terminating"] += len(deleted)
         status["ready"] -= sum(map(is_ready, deleted))
@@ -167,30 +173,36 @@ class JobController(PodOwner):
             raise error
 
     async def _remove_finalizers(self, pods: list[Obj]) -> None:
-        """Take the finalizer off. Raises the first error; a pod that is gone needs nothing."""
+        """Remove the tracking finalizer from Pods. Raises the first API error other than NotFound."""
         requests = [remove_finalizer_patch(pod) for pod in pods if is_tracked(pod)]
         for response in await self.client.batch(requests) if requests else ():
             if isinstance(response, ApiError) and not isinstance(response, NotFound):
                 raise response
 
     async def _untrack_stale_pods(self, key: str, uid: str) -> None:
-        """Let go the pods of a Job that is gone, or of an earlier one of this name: nobody counts them any more."""
+        """Remove the tracking finalizer from the Pods of a deleted Job.
+
+        `uid` identifies the Job that has the name `key` now, if any. Its Pods keep the finalizer.
+        """
         stale = [pod for pod in self.pods.by_index("job", key) if is_tracked(pod)]
         stale = [pod for pod in stale if (controller_of(pod) or {}).get("uid") != uid]
         if not stale:
             return
         if not uid:
-            try:  # the informer may only be listing anew
+            try:  # the informer may be in the middle of a relist
                 namespace, _, name = key.partition("/")
                 uid = (await self.client.get(JOBS, namespace, name))["metadata"]["uid"]
             except NotFound:
                 pass
         await self._remove_finalizers([pod for pod in stale if (controller_of(pod) or {}).get("uid") != uid])
 
-    # What is written.
+    # Status.
 
     async def _track_job_status(self, job_pods: JobPods, status: Status, end: str) -> None:
-        """Count the pods that ended, and end the Job when it is to and the last of them has."""
+        """Count the finished Pods, remove their finalizers, and write the Job's status.
+
+        `end` is SuccessCriteriaMet, FailureTarget or empty. If it is set and all Pods have stopped, the Job finishes.
+        """
         job = job_pods.job
         ended = job_pods.to_untrack(is_finishing=bool(end))
         job_pods.record_uncounted(status, has_failed=end == "FailureTarget")
@@ -215,7 +227,7 @@ class JobController(PodOwner):
             self.events.warning(job, reason, message)
 
     def _new_status(self, job_pods: JobPods) -> Status:
-        """The numbers of the status; `active` and the like are left out while they are zero, as the real one does."""
+        """Return a copy of the Job's status with its start time and the current active, ready and terminating counts."""
         status = {name: value for name, value in job_pods.status.items() if name != "active"}
         if "startTime" not in status and not job_pods.spec.get("suspend"):
             status["startTime"] = timestamp(self.now)

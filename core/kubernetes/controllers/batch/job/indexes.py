@@ -1,6 +1,6 @@
-"""Which completions of an Indexed Job are done: sets of numbers, as the status writes them (`0,2-4`). Pure functions.
+"""Parses and formats the completion indexes of an Indexed Job (`0,2-4`), and builds the Pod for an index.
 
-Reference: `pkg/controller/job/{indexed_job_utils,success_policy}.go`.
+Upstream: `pkg/controller/job/indexed_job_utils.go`.
 """
 
 from collections.abc import Collection, Iterable
@@ -12,7 +12,7 @@ INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count"
 
 
 def parse_indexes(text: str, completions: int) -> set[int]:
-    """The numbers of `0,2-4` below `completions`."""
+    """Parse a list of indexes such as `0,2-4`, and return those below `completions`."""
     found: set[int] = set()
     for part in filter(None, text.split(",")):
         first, _, last = part.partition("-")
@@ -21,7 +21,7 @@ def parse_indexes(text: str, completions: int) -> set[int]:
 
 
 def format_indexes(indexes: Iterable[int]) -> str:
-    """`0,2-4`: neighbours of three and more are written as a range, two of them with a comma."""
+    """Format indexes as in `0,2-4`. Three or more consecutive indexes become a range."""
     runs: list[list[int]] = []
     for index in sorted(indexes):
         if runs and runs[-1][-1] == index - 1:
@@ -35,12 +35,12 @@ def format_indexes(indexes: Iterable[int]) -> str:
 
 
 def pending_indexes(completions: int, settled: Collection[int]) -> list[int]:
-    """The indexes that are neither done, nor failed for good, nor at work."""
+    """Return the indexes that still need a Pod. `settled` holds those that have succeeded, have failed or are running."""
     return [index for index in range(completions) if index not in settled]
 
 
 def with_completion_index(job: Obj, pod: Obj, index: int, failures: int | None) -> Obj:
-    """`pod` as the one of an index: it finds its number in a label, its environment and its host name."""
+    """Return a copy of `pod` with its completion index in its name, labels, annotations, environment and hostname."""
     meta, number = pod["metadata"], str(index)
     annotations = meta.get("annotations", {}) | {INDEX: number}
     if failures is not None:

@@ -1,10 +1,10 @@
-"""What became of a Job's pods, and which of them count: pure functions over the Job, its pods and the clock.
+"""Classifies the Pods of a Job, and counts its successes and failures.
 
-A pod that ended is counted once. It carries the finalizer `job-tracking` until it is: its uid is first written into
-`status.uncountedTerminatedPods`, then the finalizer is taken off, then the uid becomes one of the number. Whatever is
-interrupted in between can be seen and finished, and a pod that somebody deletes is counted all the same. An Indexed Job
-counts indexes, so there the index in `completedIndexes` is enough.
-Reference: `pkg/controller/job/job_controller.go`, `pod_failure_policy.go`.
+A finished Pod is counted exactly once, in three steps. The controller adds its UID to `status.uncountedTerminatedPods`,
+removes its `job-tracking` finalizer, and then replaces the UID with an increment of the counter. It can resume after
+any step, and also counts Pods that a user deletes. An Indexed Job records its successes in `completedIndexes` instead.
+
+Upstream: `syncJobCtx` in `pkg/controller/job/job_controller.go`.
 """
 
 from dataclasses import dataclass
@@ -27,95 +27,95 @@ BACKOFF_MAX = 600.0  # MaxJobPodFailureBackOff
 
 @dataclass
 class JobPods:
-    """A Job's pods sorted, and its counts: what the status says and what the pods add to it."""
+    """A Job with its Pods. Its counts combine the stored status with the Pods that have finished since it was written."""
 
     job: Obj
     pods: list[Obj]
 
     @property
     def spec(self) -> dict[str, Any]:
-        """Of the Job."""
+        """The Job's spec."""
         spec: dict[str, Any] = self.job["spec"]
         return spec
 
     @property
     def status(self) -> dict[str, Any]:
-        """As it was last written; {} for a new Job."""
+        """The Job's stored status, which is empty for a new Job."""
         return self.job.get("status") or {}
 
     @property
     def is_indexed(self) -> bool:
-        """Whether each completion has a number, and must succeed itself."""
+        """Whether the Job's `completionMode` is Indexed."""
         return self.spec.get("completionMode") == "Indexed"
 
     @property
     def completions(self) -> int | None:
-        """Pods that have to succeed; None: the first that does ends the Job."""
+        """The Job's `spec.completions`, or None for a work queue Job, which needs only one successful Pod."""
         completions = self.spec.get("completions")
         return None if completions is None else int(completions)
 
     @property
     def limit_per_index(self) -> int | None:
-        """Failures after which an index is given up; None: failures count for the whole Job."""
+        """The Job's `backoffLimitPerIndex`, or None if failures count for the whole Job."""
         return self.spec.get("backoffLimitPerIndex")
 
     @property
     def replaces_failed_only(self) -> bool:
-        """Whether a pod that is being deleted is replaced, and counted, only when it has ended."""
+        """Whether the Job waits for a terminating Pod to reach the phase Failed before it counts and replaces the Pod."""
         return self.spec.get("podReplacementPolicy") == "Failed" or bool(self.spec.get("podFailurePolicy"))
 
     @cached_property
     def active(self) -> list[Obj]:
-        """Neither ended nor being deleted."""
+        """The Job's Pods that are neither finished nor terminating."""
         return [pod for pod in self.pods if is_active(pod)]
 
     @cached_property
     def terminating(self) -> list[Obj]:
-        """Being deleted, and still running."""
+        """The Job's Pods that have a deletion timestamp, but have not finished yet."""
         return [pod for pod in self.pods if is_deleting(pod) and not is_finished(pod)]
 
     @cached_property
     def tracked(self) -> list[Obj]:
-        """Ended or not, they are not counted yet."""
+        """The Job's Pods that still have the `job-tracking` finalizer."""
         return [pod for pod in self.pods if is_tracked(pod)]
 
     @cached_property
     def uncounted(self) -> dict[str, list[str]]:
-        """Uids written down but not counted yet, under `succeeded` and `failed`."""
+        """The Pod UIDs in `status.uncountedTerminatedPods`, under the keys `succeeded` and `failed`."""
         known = self.status.get("uncountedTerminatedPods") or {}
         return {name: list(known.get(name) or ()) for name in ("succeeded", "failed")}
 
     @cached_property
     def new_succeeded(self) -> list[Obj]:
-        """Ended well since the status was written."""
+        """The succeeded Pods that the Job's status does not record yet."""
         return [pod for pod in self.tracked if phase_of(pod) == "Succeeded" and self._is_new(pod)]
 
     @cached_property
     def new_failed(self) -> list[Obj]:
-        """Those that count: what the policy says to ignore is left out."""
+        """The failed Pods that the Job's status does not record yet, except those that `podFailurePolicy` ignores."""
         return [pod for pod in self.tracked if self.has_failed(pod) and self._is_new(pod) and not self._is_ignored(pod)]
 
     @property
     def succeeded(self) -> int:
-        """Pods, or of an Indexed Job indexes, that are done."""
+        """The total number of succeeded Pods, or of succeeded indexes for an Indexed Job."""
         if self.is_indexed:
             return len(self.succeeded_indexes)
         return int(self.status.get("succeeded", 0)) + len(self.uncounted["succeeded"]) + len(self.new_succeeded)
 
     @property
     def failed(self) -> int:
-        """Pods whose failure counts, over the whole life of the Job."""
+        """The total number of failed Pods that count toward `backoffLimit`."""
         return int(self.status.get("failed", 0)) + len(self.uncounted["failed"]) + len(self.new_failed)
 
     @cached_property
     def succeeded_indexes(self) -> set[int]:
-        """Indexes with a pod that succeeded."""
+        """The completion indexes for which a Pod has succeeded."""
         known = parse_indexes(self.status.get("completedIndexes", ""), self.completions or 0)
         return known | {index for pod in self.new_succeeded if (index := self.index_of(pod)) is not None}
 
     @cached_property
     def failed_indexes(self) -> set[int]:
-        """Indexes given up, each having failed more often than `backoffLimitPerIndex`."""
+        """The completion indexes that have exceeded `backoffLimitPerIndex` or matched a FailIndex rule."""
         limit = self.limit_per_index
         if limit is None:
             return set()
@@ -130,36 +130,39 @@ class JobPods:
         return found - self.succeeded_indexes
 
     def to_untrack(self, *, is_finishing: bool) -> list[Obj]:
-        """The pods that need not be tracked any longer; `is_over`: the Job has come to its end, and so have all."""
+        """Return the Pods whose tracking finalizer can be removed: the finished ones, or all if the Job is finishing."""
         return [pod for pod in self.tracked if is_finishing or self._has_ended(pod)]
 
     def has_failed(self, pod: Obj) -> bool:
-        """Also a pod on its way out, since it may never get as far as to say so."""
+        """Return whether a Pod counts as failed.
+
+        A terminating Pod does, because it may never report a final phase, unless the Job replaces only failed Pods.
+        """
         if phase_of(pod) == "Failed":
             return True
         return not self.replaces_failed_only and is_deleting(pod) and phase_of(pod) != "Succeeded"
 
     def index_of(self, pod: Obj) -> int | None:
-        """None for a pod whose annotation names no index of this Job: somebody else made it."""
+        """Return the Pod's completion index, or None if its annotation is missing or out of range."""
         index = count(annotations_of(pod).get(INDEX, ""))
         return index if index is not None and index < (self.completions or 0) else None
 
     def desired_active(self) -> int:
-        """How many pods should be at work."""
+        """Return how many Pods should be active, given `parallelism` and the remaining completions."""
         parallelism = int(self.spec.get("parallelism", 1))
         if self.completions is None:
-            # A work queue: the first success means that the work is done, so nobody new comes.
+            # A work queue: the first success means that the work is done, so no more Pods start.
             return len(self.active) if self.succeeded else parallelism
         return min(parallelism, max(0, self.completions - self.succeeded))
 
     def is_complete(self) -> bool:
-        """Whether enough have succeeded, and none is at work any more."""
+        """Return whether enough Pods have succeeded and none is still active."""
         if self.completions is None:
             return self.succeeded > 0 and not self.active
         return self.succeeded >= self.completions and not self.active
 
     def restarts(self) -> int:
-        """Restarts of containers in pods at work: what counts as a failure when pods restart them by themselves."""
+        """Return the container restarts of all pending and running Pods. They count as failures under OnFailure."""
         return sum(
             entry.get("restartCount", 0)
             for pod in self.pods
@@ -169,7 +172,7 @@ class JobPods:
         )
 
     def failure_rule(self) -> Match | None:
-        """The first failed pod whose failure fails the Job as a whole."""
+        """Return the first match of a failed Pod with a FailJob rule of `podFailurePolicy`, or None."""
         for pod in self.pods:
             match = match_pod_failure_policy(self.spec, pod) if phase_of(pod) == "Failed" else None
             if match is not None and match.action == "FailJob":
@@ -177,15 +180,18 @@ class JobPods:
         return None
 
     def failures_at(self, index: int) -> int:
-        """How often the pods of an index have failed, as far as the last of them knows."""
+        """Return how often a completion index has failed, according to the annotations of its failed Pods."""
         return max(map(self.failures_of, self._failed_at(index)), default=0)
 
     def failures_of(self, pod: Obj) -> int:
-        """How often the pod's index has failed, this pod included unless the policy says to ignore it."""
+        """Return how often a failed Pod's index has failed, including this Pod unless `podFailurePolicy` ignores it."""
         return (count(annotations_of(pod).get(INDEX_FAILURES, "")) or 0) + (not self._is_ignored(pod))
 
     def backoff(self, now: float, index: int | None = None) -> float:
-        """Seconds until the next pod (of `index`) may follow those that failed since the last success."""
+        """Return the remaining seconds of backoff before a failed Pod of the Job, or of `index`, can be replaced.
+
+        The delay doubles with each failure since the last success. A result of 0 or less means no wait.
+        """
         failed = self._failed_at(index) if index is not None else [pod for pod in self.pods if self.has_failed(pod)]
         last_success = 0.0
         if index is None:
@@ -194,7 +200,10 @@ class JobPods:
         return max(ends) + backoff(BACKOFF, BACKOFF_MAX, len(ends)) - now if ends else 0.0
 
     def record_uncounted(self, status: dict[str, Any], *, has_failed: bool) -> None:
-        """Write the uids of newly ended pods into a status; `has_failed`: the Job has, so every pod not done has too."""
+        """Add the newly finished Pods to `uncountedTerminatedPods` in `status`, and update the lists of indexes.
+
+        If the Job `has_failed`, its unfinished Pods are recorded as failed.
+        """
         cut_short = [pod for pod in self.tracked if has_failed and self._is_new(pod) and not self._has_ended(pod)]
         uncounted = {
             "succeeded": self.uncounted["succeeded"]
@@ -210,7 +219,7 @@ class JobPods:
 
     @staticmethod
     def flush_uncounted(status: dict[str, Any]) -> None:
-        """The uids written down become numbers: their pods are not tracked any longer."""
+        """Add the Pods in `uncountedTerminatedPods` to the `succeeded` and `failed` counters, and clear that field."""
         for name, uids in status["uncountedTerminatedPods"].items():
             status[name] = status.get(name, 0) + len(uids)
         status["uncountedTerminatedPods"] = {}
@@ -224,7 +233,7 @@ class JobPods:
         return phase_of(pod) == "Succeeded" or self.has_failed(pod)
 
     def _is_new(self, pod: Obj) -> bool:
-        """Not written down yet, and of an index that counts."""
+        """Return whether the Pod is not in `uncountedTerminatedPods` yet and, in an Indexed Job, has a valid index."""
         if any(uid_of(pod) in uids for uids in self.uncounted.values()):
             return False
         return not self.is_indexed or self.index_of(pod) is not None
@@ -238,7 +247,7 @@ class JobPods:
 
 
 def finish_time(pod: Obj) -> float:
-    """When the last of its containers and sidecars ended; its creation if that is all there is to go by."""
+    """Return when the Pod's last container or sidecar terminated, or the Pod's creation time if none has."""
     ends = [
         ended["finishedAt"]
         for _, entry in lasting_containers(pod)
@@ -248,5 +257,5 @@ def finish_time(pod: Obj) -> float:
 
 
 def uid_of(pod: Obj) -> str:
-    """By which the status names pods that are being counted."""
+    """Return the Pod's UID."""
     return str(pod["metadata"]["uid"])

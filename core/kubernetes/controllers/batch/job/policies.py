@@ -1,6 +1,6 @@
-"""When a Job has failed or succeeded before all its pods have: which rule of its policies is met. Pure functions.
+"""Evaluates the `podFailurePolicy` and the `successPolicy` of a Job.
 
-Reference: `pkg/controller/job/pod_failure_policy.go`, `success_policy.go`.
+Upstream: `pod_failure_policy.go` and `success_policy.go` in `pkg/controller/job`.
 """
 
 from dataclasses import dataclass
@@ -16,14 +16,14 @@ SUCCESS_POLICY = ("SuccessPolicy", "Matched rules at index {rule}")
 
 @dataclass(frozen=True, slots=True)
 class Match:
-    """The rule of the `podFailurePolicy` that a failed pod meets."""
+    """The action of the `podFailurePolicy` rule that a failed Pod matches, and a message that describes the match."""
 
     action: str
     message: str
 
 
 def match_pod_failure_policy(spec: dict[str, Any], pod: Obj) -> Match | None:
-    """The first rule of the Job's `podFailurePolicy` that the pod's end meets."""
+    """Return the first `podFailurePolicy` rule that matches the Pod's exit codes or conditions, or None."""
     meta, status = pod["metadata"], pod.get("status") or {}
     name = f"{meta['namespace']}/{meta['name']}"
     for number, rule in enumerate((spec.get("podFailurePolicy") or {}).get("rules") or ()):
@@ -48,7 +48,7 @@ def _matches(codes: dict[str, Any], ended: dict[str, Any]) -> bool:
 
 
 def match_success_policy(spec: dict[str, Any], succeeded: set[int]) -> tuple[str, str] | None:
-    """Reason and message of the first rule of `successPolicy` that is met."""
+    """Return the reason and message for the first `successPolicy` rule that the succeeded indexes satisfy, or None."""
     for number, rule in enumerate((spec.get("successPolicy") or {}).get("rules") or ()):
         required = rule.get("succeededIndexes")
         counting = succeeded if required is None else succeeded & parse_indexes(required, spec["completions"])

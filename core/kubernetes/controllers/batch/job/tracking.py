@@ -1,4 +1,4 @@
-"""The finalizer by which each pod of a Job is counted once, whoever deletes it."""
+"""The `job-tracking` finalizer, which keeps a Job's Pod from disappearing before the controller has counted it."""
 
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import PatchType, Request
@@ -7,12 +7,12 @@ TRACKING = "batch.kubernetes.io/job-tracking"
 
 
 def is_tracked(pod: Obj) -> bool:
-    """Whether the pod has still to be counted."""
+    """Return whether the Pod has the `job-tracking` finalizer."""
     return TRACKING in (pod["metadata"].get("finalizers") or ())
 
 
 def remove_finalizer_patch(pod: Obj) -> Request:
-    """The patch that takes the finalizer off, whatever else has happened to the pod meanwhile."""
+    """Build the patch request that removes a Pod's tracking finalizer, regardless of its resource version."""
     meta = pod["metadata"]
     patch = {"metadata": {"uid": meta["uid"], "$deleteFromPrimitiveList/finalizers": [TRACKING]}}
     return Request("patch", "pods", meta["namespace"], meta["name"], body=patch, patch_type=PatchType.STRATEGIC)

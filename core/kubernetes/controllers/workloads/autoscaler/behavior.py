@@ -1,9 +1,9 @@
-"""How fast the number of pods may change: stabilization windows, and policies of so many pods, or percent, a period.
+"""Limits how fast a HorizontalPodAutoscaler (HPA) scales, by its stabilization windows and scaling policies.
 
-An autoscaler remembers what was recommended, and how it scaled, for as long as its windows reach back; lost with its
-process, as in life, and then it begins with the number that it finds. Without a `behavior` it goes up by as much as
-there is, or to four, and down only to the most that was recommended in the last five minutes.
-Reference: `pkg/controller/podautoscaler/horizontal.go` (normalizeDesiredReplicas, convertDesiredReplicasWithBehaviorRate).
+Without `spec.behavior`, one step can double the replicas or raise them to four, and can lower them only to the highest
+recommendation of the last five minutes. As in Kubernetes, a restart of the controller loses the history.
+
+Upstream: `normalizeDesiredReplicas` in `pkg/controller/podautoscaler/horizontal.go`.
 """
 
 from dataclasses import dataclass, field
@@ -35,7 +35,7 @@ Reason = tuple[str, str]
 
 
 class TimestampedReplicas(NamedTuple):
-    """A number of pods that was recommended, or by which the workload was scaled, at a time."""
+    """An entry in an HPA's history: a time, and the number of replicas recommended, added or removed then."""
 
     at: float
     replicas: int
@@ -43,25 +43,25 @@ class TimestampedReplicas(NamedTuple):
 
 @dataclass(slots=True)
 class History:
-    """What an autoscaler remembers: recommendations, and by how many pods it scaled up and down."""
+    """An HPA's recent recommendations, scale-ups and scale-downs."""
 
     recommended: list[TimestampedReplicas] = field(default_factory=list)
     added: list[TimestampedReplicas] = field(default_factory=list)
     removed: list[TimestampedReplicas] = field(default_factory=list)
 
     def store_scale_event(self, before: int, after: int, now: float) -> None:
-        """It was scaled."""
+        """Record that the target was scaled from `before` to `after` replicas."""
         changes = self.added if after > before else self.removed
         changes.append(TimestampedReplicas(now, abs(after - before)))
 
     def prune(self, before: float) -> None:
-        """Nobody asks for what was before that."""
+        """Drop the recommendations and scale events that are older than the time `before`."""
         for entries in (self.recommended, self.added, self.removed):
             entries[:] = [entry for entry in entries if entry.at >= before]
 
 
 class NormalizedReplicas(NamedTuple):
-    """The number to go to now; whether it was `stabilized`, and whether it is `limited`, each with its reason."""
+    """The replica count after stabilization and limits, with the reasons for AbleToScale and ScalingLimited."""
 
     replicas: int
     stabilized: Reason
@@ -70,7 +70,7 @@ class NormalizedReplicas(NamedTuple):
 
 
 def normalize_replicas(spec: Obj, history: History, current: int, desired: int, now: float) -> NormalizedReplicas:
-    """How far to go from `current` towards `wanted` now; `wanted` is remembered as a recommendation."""
+    """Apply the HPA's stabilization windows and limits to `desired`, and record `desired` as a recommendation."""
     behavior = spec.get("behavior")
     stable = _stabilize(behavior, history, current, desired, now)
     history.recommended.append(TimestampedReplicas(now, desired))
@@ -80,7 +80,10 @@ def normalize_replicas(spec: Obj, history: History, current: int, desired: int, 
 
 
 def _stabilize(behavior: Obj | None, history: History, current: int, desired: int, now: float) -> int:
-    """Not more than the least that was recommended in the window for going up, not less than the most in that for down."""
+    """Return the replica count after stabilization.
+
+    A scale-up goes only to the lowest recommendation in its window, and a scale-down only to the highest in its window.
+    """
     if behavior is None:
         return max([desired, *(one.replicas for one in history.recommended if one.at >= now - WINDOW_DOWN)])
     up = now - float(behavior["scaleUp"].get("stabilizationWindowSeconds", 0))
@@ -91,7 +94,7 @@ def _stabilize(behavior: Obj | None, history: History, current: int, desired: in
 
 
 def _apply_limits(spec: Obj, history: History, current: int, desired: int, now: float) -> tuple[int, Reason]:
-    """Within the bounds of the spec, and no faster than the policies say."""
+    """Limit `desired` by `minReplicas`, `maxReplicas` and the scaling policies. Return the count and the reason."""
     behavior, minimum, maximum = spec.get("behavior"), spec.get("minReplicas", 1), spec["maxReplicas"]
     if desired > current or behavior is None:
         up_limit = max(UP_FACTOR * current, UP_LEAST)
@@ -109,7 +112,7 @@ def _apply_limits(spec: Obj, history: History, current: int, desired: int, now: 
 
 
 def _scale_limit(rules: Obj, history: History, current: int, now: float, *, up: bool) -> int:
-    """As far as the policies allow, each counted from where its period began."""
+    """Return the highest (`up`) or lowest replica count that the scaling policies allow now."""
     choice = rules.get("selectPolicy", "Max")
     if choice == "Disabled":
         return current

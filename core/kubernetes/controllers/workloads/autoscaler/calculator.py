@@ -1,9 +1,9 @@
-"""The sum of the autoscaler: use, divided by what it should be, times the pods that it was measured of, rounded up.
+"""Calculates an autoscaler's replica count: the ratio of usage to target, times the measured Pods, rounded up.
 
-Most of it is about pods that cannot be counted. One that is not ready yet would pull the average down just when more
-pods are needed, so its processor time is left out; one without metrics is taken to be as the more careful answer wants
-it: busy when there would be fewer pods, idle when there would be more. All amounts are thousandths, as Kubernetes
-counts: of a core, of a byte. Reference: `pkg/controller/podautoscaler/replica_calculator.go`.
+The CPU usage of a Pod that is not ready yet is left out. A Pod without metrics is assumed to be busy for a scale-down
+and idle for a scale-up, which dampens the change. All amounts are in thousandths of a core or of a byte.
+
+Upstream: `pkg/controller/podautoscaler/replica_calculator.go`.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -29,12 +29,12 @@ NO_CONTAINER = "container {container} not found in Pod {pod}"
 
 
 class CalculationError(Exception):
-    """No number can be proposed; the message says why, in the words of the real one."""
+    """A replica count cannot be calculated, for example because metrics or resource requests are missing."""
 
 
 @dataclass(frozen=True, slots=True)
 class PodMetric:
-    """What a pod, or one container of it, uses: thousandths, measured at `at` over `window` seconds."""
+    """The resource usage of a Pod or container in milli-units, measured at the time `at` over `window` seconds."""
 
     value: int
     at: float
@@ -43,9 +43,9 @@ class PodMetric:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """What pods should use on average of `resource`: `utilization` percent of their requests, or `average` thousandths.
+    """The target of a resource metric: `utilization` as a percentage of the requests, or else `average` in milli-units.
 
-    container    '' for the pod as a whole;  down, up  how far off it may be before anything is done
+    `container` is empty for the whole Pod. `down` and `up` are the tolerances for scaling in each direction.
     """
 
     resource: str
@@ -56,13 +56,13 @@ class Target:
     up: float = TOLERANCE
 
     def is_met(self, ratio: float) -> bool:
-        """Whether the use is near enough to what it should be."""
+        """Return whether the ratio of usage to target is within the tolerances, so that no scaling is needed."""
         return 1 - self.down <= ratio <= 1 + self.up
 
 
 @dataclass(frozen=True, slots=True)
 class Usage:
-    """Of the pods that count: their average, in percent of their requests if that is the target, and its `ratio` to it."""
+    """The average usage of the measured Pods: in milli-units, as a percentage of requests, and as a ratio to the target."""
 
     average: int
     utilization: int | None
@@ -72,7 +72,7 @@ class Usage:
 def calculate_replicas(
     target: Target, current: int, pods: list[Obj], measured: Mapping[str, PodMetric], now: float
 ) -> tuple[int, Usage]:
-    """How many pods there should be for the target to be met, and what they use now. Raises Unknowable."""
+    """Return the replica count that would meet the target, and the current usage. Raises CalculationError."""
     if not pods:
         raise CalculationError(NO_PODS)
     ready, unready, missing = _group_pods(target, pods, measured, now)
@@ -99,7 +99,10 @@ def _with_assumed_usage(
     missing: list[str],
     requests: dict[str, int],
 ) -> dict[str, int]:
-    """`known`, and what pods that could not be measured are taken to use."""
+    """Return the `known` usage by Pod, plus conservative values for the Pods that could not be measured.
+
+    For a scale-up, unready Pods and those without metrics count as idle. For a scale-down, the latter count as busy.
+    """
     if ratio == 1:
         return known
     if ratio > 1:
@@ -124,8 +127,10 @@ def _usage(target: Target, known: Mapping[str, int], requests: Mapping[str, int]
 def _group_pods(
     target: Target, pods: Iterable[Obj], measured: Mapping[str, PodMetric], now: float
 ) -> tuple[list[str], list[str], list[str]]:
-    """The names of the pods that count, of those that are not ready for it, and of those without metrics. Pods that have
-    ended or are about to are none of them."""
+    """Return the names of the ready Pods, the unready Pods, and those without metrics.
+
+    Skip finished and terminating Pods.
+    """
     ready: list[str] = []
     unready: list[str] = []
     missing: list[str] = []
@@ -145,7 +150,7 @@ def _group_pods(
 
 
 def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
-    """Whether its processor time tells nothing yet: a program that starts is busier than one that works."""
+    """Return whether to ignore a Pod's CPU sample because the Pod was still starting when it was taken."""
     found, started = condition(pod, "Ready"), pod["status"].get("startTime")
     if found is None or not started:
         return True
@@ -160,7 +165,7 @@ def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
 
 
 def _calculate_requests(target: Target, pods: Iterable[Obj]) -> Iterator[tuple[str, int]]:
-    """What each pod, or its container, requests. Raises Unknowable where one says nothing."""
+    """Yield each Pod's name and its request for the target's resource. Raises CalculationError if a request is missing."""
     resource = target.resource
     for pod in pods:
         name, of_pod = pod["metadata"]["name"], (pod["spec"].get("resources") or {}).get("requests")

@@ -1,9 +1,8 @@
-"""The autoscaler's control loop. Owns the number of pods of what it scales, and the status of HorizontalPodAutoscalers.
+"""Reconciles HorizontalPodAutoscalers (HPAs): reads the metrics, scales the target, and updates the status.
 
-Watches HorizontalPodAutoscalers. Desired: as many replicas as the most demanding metric proposes, within the bounds and
-the pace of the spec; actual: what the target's Scale says. Metrics are no objects that could be watched, so it looks
-every 15 s; and only while there is an autoscaler. Behaves like the real one's
-`pkg/controller/podautoscaler/horizontal.go`.
+Metrics cannot be watched, so the controller polls them every 15 s for each HPA.
+
+Upstream: `pkg/controller/podautoscaler/horizontal.go`.
 """
 
 from dataclasses import dataclass
@@ -54,12 +53,12 @@ ALL_BELOW, ABOVE = "All metrics below target", "{metric} above target"
 
 
 class SyncError(Exception):
-    """Nothing can be decided now; what is wrong is in the conditions and Events already."""
+    """An HPA cannot scale its target in this reconciliation. Its conditions and Events already report the reason."""
 
 
 @dataclass(slots=True)
 class Sync:
-    """One look at an autoscaler: its new status takes shape here. `resource`: of what it scales."""
+    """The state of one reconciliation of an HPA: the status being built, and the `resource` of the scale target."""
 
     hpa: Obj
     now: float
@@ -68,40 +67,40 @@ class Sync:
 
     @property
     def namespace(self) -> str:
-        """Its own, and that of what it scales."""
+        """The namespace of the HPA and its scale target."""
         return key_of(self.hpa).namespace
 
     def set_current_replicas(self, replicas: int) -> None:
-        """How many there are; none is not written, as in Go."""
+        """Set `currentReplicas` in the new status. As in Kubernetes, the field is omitted when it is zero."""
         self.status.pop("currentReplicas", None)
         if replicas:
             self.status["currentReplicas"] = replicas
 
     def set(self, kind: str, status: bool, reason: str, message: str) -> None:
-        """A condition."""
+        """Set a condition in the HPA's new status."""
         entry = new_condition(kind, str(status), timestamp(self.now), reason, message)
         self.status["conditions"] = with_condition(self.status.get("conditions"), entry)
 
 
 class AutoscalerController(Reconciler):
-    """One key an autoscaler. Memory that may be lost: what each recommended and did lately, and which pods it chose."""
+    """Scales the target of each HorizontalPodAutoscaler. Recent recommendations are in memory, and a restart loses them."""
 
     name = "horizontalpodautoscaler"
     user = service_account("kube-system", "horizontal-pod-autoscaler")
 
     @property
     def component(self) -> str:
-        """How it signs its Events."""
+        """The source component of this controller's Events."""
         return "horizontal-pod-autoscaler"
 
     def start(self) -> None:
-        """A new autoscaler waits for the next round like all others; its own writes are no news."""
+        """Watch HorizontalPodAutoscalers, starting with an empty scaling history."""
         self.histories: dict[str, History] = {}
-        self.selected_pods: dict[str, frozenset[str]] = {}  # key → names of the pods by its selector
+        self.selected_pods: dict[str, frozenset[str]] = {}  # key → UIDs of the Pods that its selector matches
         self.autoscalers = self.watch(AUTOSCALERS, self.on_autoscaler)
 
     def on_autoscaler(self, event: WatchEvent) -> None:
-        """All are looked at on full quarters of a minute."""
+        """Enqueue an HPA for the next 15-second sync, or drop its history if it was deleted."""
         key = str(event.key)
         if event.type == "DELETED":
             self.histories.pop(key, None)
@@ -113,7 +112,7 @@ class AutoscalerController(Reconciler):
         return PERIOD - self.now % PERIOD
 
     async def reconcile(self, key: str) -> Result | None:
-        """Scale if it is time, and write what was found; then again in the next round."""
+        """Scale the HPA's target if necessary, update the HPA's status, and requeue it for the next sync period."""
         hpa: Obj | None = self.autoscalers.by_key(key)
         if hpa is None or is_deleting(hpa):
             return None
@@ -129,7 +128,10 @@ class AutoscalerController(Reconciler):
         return again(self._until_next_sync(), note)
 
     async def _scale(self, sync: Sync, history: History) -> str:
-        """Decide, and do it; what was done, for the journal. Raises GivenUp."""
+        """Compute the desired replicas and scale the target.
+
+        Return a description of the change, if any. Raises SyncError.
+        """
         scale, spec = await self._get_scale(sync), sync.hpa["spec"]
         current, minimum, maximum = scale["spec"].get("replicas", 0), spec.get("minReplicas", 1), spec["maxReplicas"]
         history.prune(sync.now - HISTORY_SECONDS)
@@ -160,7 +162,7 @@ class AutoscalerController(Reconciler):
         return NEW_SIZE.format(replicas=desired, reason=reason)
 
     async def _get_scale(self, sync: Sync) -> Obj:
-        """The target's Scale. Raises GivenUp."""
+        """Read the scale subresource of the HPA's target. Raises SyncError."""
         reference = sync.hpa["spec"]["scaleTargetRef"]
         group, kind = reference.get("apiVersion", "").rpartition("/")[0], reference["kind"]
         row = discover(self.informers).find_by_group_kind(group, kind)
@@ -177,7 +179,7 @@ class AutoscalerController(Reconciler):
         return scale
 
     async def _compute_replicas(self, sync: Sync, scale: Obj, current: int) -> tuple[Proposal, list[Obj]]:
-        """The largest proposal of all metrics, and what each says. Raises GivenUp."""
+        """Return the highest replica proposal among the HPA's metrics, and the status of each metric. Raises SyncError."""
         response, specs = (
             await self._get_metrics(sync, scale["status"].get("selector", "")),
             sync.hpa["spec"]["metrics"],
@@ -204,7 +206,7 @@ class AutoscalerController(Reconciler):
         return best, statuses
 
     async def _get_metrics(self, sync: Sync, selector: str) -> MetricsResponse:
-        """The pods and their metrics. Raises GivenUp for a selector that cannot be used."""
+        """List the target's Pods and their metrics. Raises SyncError if the selector is empty or overlaps another HPA's."""
         if not selector:
             self.events.warning(sync.hpa, "SelectorRequired", SELECTOR_REQUIRED)
             sync.set("ScalingActive", False, *NO_SELECTOR)
@@ -232,7 +234,7 @@ class AutoscalerController(Reconciler):
         return MetricsResponse(pods["items"], metrics if isinstance(metrics, ApiError) else metrics["items"])
 
     async def _update_scale(self, sync: Sync, scale: Obj, desired: int, reason: str) -> None:
-        """Write the Scale, again if somebody was faster. Raises GivenUp."""
+        """Set the replicas in the target's scale subresource, and retry on conflicts. Raises SyncError."""
         name = scale["metadata"]["name"]
         for tries_left in reversed(range(UPDATE_TRIES)):
             try:

@@ -1,8 +1,9 @@
-"""What each metric of an autoscaler proposes: a number of pods, what is written of it in the status, or why it has none.
+"""Computes the replica count that each metric of a HorizontalPodAutoscaler (HPA) proposes.
 
-The metrics Resource and ContainerResource are read from metrics.k8s.io. Of the other kinds, custom.metrics.k8s.io and
-external.metrics.k8s.io would tell; nobody serves these here, and the refusals are those of a cluster without an adapter.
-Reference: `pkg/controller/podautoscaler/horizontal.go` (computeReplicasForMetric), `metrics/client.go`.
+Resource and ContainerResource metrics come from `metrics.k8s.io`. Custom and external metrics fail with the errors of a
+cluster that has no metrics adapter.
+
+Upstream: `computeReplicasForMetric` in `pkg/controller/podautoscaler/horizontal.go`.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -40,7 +41,7 @@ NO_EXTERNAL = (
 
 @dataclass(frozen=True, slots=True)
 class MetricsResponse:
-    """What metrics.k8s.io said of the pods that the selector chooses: their metrics, or the error."""
+    """The Pods of a scale target, with their metrics from `metrics.k8s.io` or the error that the request returned."""
 
     pods: list[Obj]
     metrics: list[Obj] | ApiError
@@ -48,7 +49,7 @@ class MetricsResponse:
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """`name`: of the metric, as conditions and Events call it;  status  its entry in `currentMetrics`."""
+    """The replica count that one metric proposes, with the metric's display name and its entry for `currentMetrics`."""
 
     replicas: int
     name: str
@@ -56,9 +57,10 @@ class Proposal:
 
 
 class MetricError(Exception):
-    """A metric proposes nothing: `reason` is that of the condition and the Event, the message what they say.
+    """One metric of an HPA could not be evaluated.
 
-    inside   what the list of all metrics says of it
+    `reason` and the message go into a condition and an Event. `inside` is the text for the summary of all invalid
+    metrics.
     """
 
     def __init__(self, reason: str, why: str, inside: str) -> None:
@@ -70,7 +72,7 @@ class MetricError(Exception):
 def proposal_for(
     metric: Obj, spec: Obj, current: int, response: MetricsResponse, namespace: str, now: float
 ) -> Proposal:
-    """Of one entry in `spec.metrics`. Raises Failed."""
+    """Return the replica proposal for one entry of the HPA's `spec.metrics`. Raises MetricError."""
     kind = metric["type"]
     if kind == "Resource":
         source, container = metric["resource"], ""
@@ -108,7 +110,7 @@ def _target(source: Obj, container: str, behavior: Obj) -> Target:
 
 
 def _metrics_by_pod(target: Target, response: MetricsResponse) -> Mapping[str, PodMetric]:
-    """By pod, what the metrics say of the resource. Raises Unknowable."""
+    """Return the usage of the target's resource by Pod name. Raises CalculationError if there are no metrics."""
     resource, metrics = target.resource, response.metrics
     if isinstance(metrics, ApiError):
         raise CalculationError(NOT_FETCHED.format(resource=resource, why=metrics.message))
@@ -133,7 +135,7 @@ def _format_quantity(resource: str, thousandths: int) -> str:
 
 
 def _no_adapter_error(metric: Obj, namespace: str) -> MetricError:
-    """What a cluster says of a metric that no adapter tells it."""
+    """Return the error for a Pods, Object or External metric in a cluster without a metrics adapter."""
     kind = metric["type"]
     source = metric[kind.lower()]
     name = source["metric"]["name"]

@@ -12,7 +12,10 @@ undo`.
 - `revisions.py`: revision numbers and the history limit
 - `status.py`, `progress.py`: the status and its conditions
 
-Reference: `pkg/controller/deployment` in Kubernetes. Start with: `controller.py`.
+Upstream: `pkg/controller/deployment`. This controller ignores the deprecated rollback annotation, and deletes old
+ReplicaSets only when the rollout is complete, even if the Deployment is paused.
+
+Start with: `controller.py`.
 """
 
 from core.kubernetes.controllers.workloads.deployment.controller import DeploymentController

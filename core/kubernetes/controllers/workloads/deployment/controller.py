@@ -1,4 +1,4 @@
-"""The control loop: watches Deployments, ReplicaSets, and pods (for Recreate), and takes one step of a rollout at a time."""
+"""Reconciles Deployments: watches them with their ReplicaSets and Pods, and advances each rollout by one step."""
 
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.reconciler import by_controller_uid
@@ -22,13 +22,13 @@ SELECTS_ALL = "This deployment is selecting all pods. A non-empty selector is re
 
 
 class DeploymentController(Reconciler):
-    """One key a Deployment. It remembers nothing between two steps."""
+    """Rolls out each Deployment by scaling its ReplicaSets. It keeps no state between reconciliations."""
 
     name = "deployment"
     user = service_account("kube-system", "deployment-controller")
 
     def start(self) -> None:
-        """ReplicaSets are found by their controller's uid, and those without one by namespace, to adopt."""
+        """Watch Deployments, ReplicaSets and Pods. Index ReplicaSets by their controller's UID, and orphans by namespace."""
         self.deployments = self.watch("deployments.apps")
         self.sets = self.watch(
             "replicasets.apps",
@@ -39,7 +39,7 @@ class DeploymentController(Reconciler):
         self.pods = self.watch("pods", self.on_pod, controller_uid=by_controller_uid)
 
     def on_set(self, event: WatchEvent) -> None:
-        """Wake the owner; of a set that nobody owns, whoever could adopt it."""
+        """Enqueue the ReplicaSet's Deployment. For an orphan, enqueue every Deployment that could adopt it."""
         self.enqueue_owner("Deployment")(event)
         if event.type != "DELETED" and controller_of(event.object) is None:
             for key, deployment in self.deployments.objects.items():
@@ -47,7 +47,7 @@ class DeploymentController(Reconciler):
                     self.enqueue(key, event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
-        """Recreate waits for the last old pod to be gone."""
+        """Enqueue the Deployment of a deleted Pod if it uses the Recreate strategy, which waits for the old Pods to go."""
         if event.type != "DELETED":
             return
         owner = controller_of(event.object)
@@ -60,7 +60,7 @@ class DeploymentController(Reconciler):
             self.enqueue(f"{event.key.namespace}/{workload['name']}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
-        """One step: adopt and release sets, else resize some, then tell in the status how far the rollout is."""
+        """Adopt and release ReplicaSets, or else take the next step of the rollout and update the Deployment's status."""
         deployment: Obj | None = self.deployments.by_key(key)
         if deployment is None:
             return None
@@ -76,7 +76,7 @@ class DeploymentController(Reconciler):
         )
         if not claimed.is_settled:
             await adopt_and_release(self.client, "replicasets.apps", deployment, claimed)
-            return None  # the sets wake this loop again
+            return None  # the changed ReplicaSets enqueue the key again
         new = find_new_replica_set(deployment["spec"]["template"], claimed.kept)
         old = sorted((entry for entry in claimed.kept if entry is not new), key=revision_number)
         rollout = Rollout(self.client, self.events, self.pods, self.now, deployment, new, old)

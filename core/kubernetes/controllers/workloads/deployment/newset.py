@@ -1,7 +1,7 @@
-"""The set with the current template: found among those there are, or made.
+"""Finds or creates a Deployment's new ReplicaSet, which is the one with the current Pod template.
 
-Its name and the label `pod-template-hash` come from a hash of the template, so that two sets never want the same pods,
-and so that a reconcile which is repeated after a crash asks for the same set again instead of a second one.
+Its name and its `pod-template-hash` label contain a hash of the template. Two ReplicaSets therefore never select the
+same Pods, and a retry after a crash creates no duplicate.
 """
 
 from collections.abc import Iterable
@@ -28,13 +28,13 @@ HASH_LABEL = "pod-template-hash"
 
 
 def find_new_replica_set(template: Obj, sets: Iterable[Obj]) -> Obj | None:
-    """The set with the Deployment's current template, its hash label aside; the oldest if there are several."""
+    """Return the oldest ReplicaSet whose Pod template equals `template`, ignoring the hash label, or None."""
     plain = without_hash(template)
     return next((entry for entry in sorted(sets, key=by_age) if without_hash(entry["spec"]["template"]) == plain), None)
 
 
 def without_hash(template: Obj) -> Obj:
-    """What the user wrote of a set's template: the label that we added is no difference."""
+    """Return a Pod template without the `pod-template-hash` label, normalized for comparison."""
     metadata = dict(template.get("metadata") or {})
     metadata.pop("creationTimestamp", None)
     labels = {name: value for name, value in (metadata.get("labels") or {}).items() if name != HASH_LABEL}
@@ -42,7 +42,10 @@ def without_hash(template: Obj) -> Obj:
 
 
 async def ensure_new_replica_set(rollout: Rollout) -> bool:
-    """See to it that there is a set with the current template; False when it has to wait."""
+    """Create or update the ReplicaSet with the current template. Return whether the rollout can continue.
+
+    It cannot if the ReplicaSet's name is taken or the namespace is terminating.
+    """
     if rollout.new is not None:
         await sync_revision(rollout)
         return True
@@ -72,7 +75,7 @@ async def ensure_new_replica_set(rollout: Rollout) -> bool:
 
 
 def build_replica_set(rollout: Rollout) -> Obj:
-    """The ReplicaSet for the current template, with the hash that keeps its pods apart from those of other ones."""
+    """Build the ReplicaSet for the Deployment's current template, with its hash label, revision and initial replicas."""
     deployment = rollout.deployment
     meta, spec = deployment["metadata"], deployment["spec"]
     digest = template_hash(spec["template"], (deployment.get("status") or {}).get("collisionCount"))
@@ -107,9 +110,9 @@ def build_replica_set(rollout: Rollout) -> Obj:
 
 
 async def _handle_name_collision(rollout: Rollout, name: str) -> None:
-    """The name is taken: by our own set which the informers do not show yet, or by a hash that collides.
+    """Increment `status.collisionCount` after a ReplicaSet's name was taken, so that the next attempt uses another hash.
 
-    Then `status.collisionCount` grows, which goes into the next hash.
+    Do nothing if the existing ReplicaSet is the desired one, and the informer has not shown it yet.
     """
     deployment = rollout.deployment
     taken = await rollout.client.get("replicasets.apps", deployment["metadata"]["namespace"], name)

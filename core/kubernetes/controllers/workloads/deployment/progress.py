@@ -1,8 +1,9 @@
-"""What a Deployment says of itself: its status and the conditions Available, Progressing, ReplicaFailure. Pure functions.
+"""Calculates a Deployment's status, with the conditions Available, Progressing and ReplicaFailure.
 
-Progressing is True while the numbers move and when the rollout is done, and False when nothing has moved for
-`progressDeadlineSeconds`. Nothing else happens then: a stuck rollout is only reported. Reference:
-`pkg/controller/deployment/progress.go`, `sync.go`.
+Progressing becomes False after `progressDeadlineSeconds` without progress. The controller only reports this, and does
+not roll back.
+
+Upstream: `progress.go` and `sync.go` in `pkg/controller/deployment`.
 """
 
 from typing import Any
@@ -32,13 +33,13 @@ Condition = dict[str, Any]
 
 
 def has_deadline(deployment: Obj) -> bool:
-    """Without one nothing is said of progress: the condition is left out altogether."""
+    """Return whether the Deployment has a progress deadline. Without one, it gets no Progressing condition."""
     seconds = deployment["spec"].get("progressDeadlineSeconds")
     return seconds is not None and seconds != NO_DEADLINE
 
 
 def calculate_status(deployment: Obj, limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, Any]:
-    """The numbers of the status, zeros left out as the real one does, and the conditions that follow from them."""
+    """Return a Deployment's status with the replica counts of its ReplicaSets, and its existing conditions."""
     sets = [*old, new] if new else old
     status: dict[str, Any] = {}
     generation = deployment["metadata"].get("generation", 0)
@@ -67,9 +68,9 @@ def _status(entry: Obj, name: str) -> int:
 def set_condition(
     status: dict[str, Any], kind: str, value: str, reason: str, message: str, now: float, *, refresh: bool = False
 ) -> None:
-    """Set one condition in a status of our own making.
+    """Set a Deployment condition in `status`, in place.
 
-    One that says the same already stays as it is; `refresh` renews its time and message nevertheless.
+    An existing condition with the same status and reason stays unchanged, unless `refresh` is true.
     """
     known = condition({"status": status}, kind)
     if known and known["status"] == value and known["reason"] == reason and not refresh:
@@ -79,14 +80,14 @@ def set_condition(
 
 
 def set_available(status: dict[str, Any], limit: Limits, now: float) -> None:
-    """Set Available, by the least number of pods that the strategy lets be available."""
+    """Set the Available condition by whether at least `replicas - maxUnavailable` Pods are available."""
     enough = status.get("availableReplicas", 0) >= limit.min_available
     value, reason, message = AVAILABLE if enough else UNAVAILABLE
     set_condition(status, "Available", value, reason, message, now)
 
 
 def set_paused(deployment: Obj, status: dict[str, Any], now: float) -> None:
-    """A paused rollout makes no progress and misses no deadline either: say so when it begins and ends."""
+    """Update the Progressing condition when the Deployment is paused or resumed, so that a pause misses no deadline."""
     known = condition({"status": status}, "Progressing")
     if not has_deadline(deployment) or (known and known["reason"] == DEADLINE_REASON):
         return
@@ -98,7 +99,7 @@ def set_paused(deployment: Obj, status: dict[str, Any], now: float) -> None:
 
 
 def set_progressing(deployment: Obj, status: dict[str, Any], new: Obj | None, now: float) -> None:
-    """Judge the rollout by the fresh `status` against the one the Deployment has."""
+    """Set the Progressing condition to complete, progressing or timed out, by comparing `status` with the stored status."""
     if not has_deadline(deployment):
         status["conditions"] = without_condition(status.get("conditions"), "Progressing")
         return
@@ -120,7 +121,7 @@ def set_progressing(deployment: Obj, status: dict[str, Any], new: Obj | None, no
 
 
 def is_complete(deployment: Obj, status: dict[str, Any]) -> bool:
-    """Whether every pod is of the new template, available, and none is left of an old one."""
+    """Return whether the rollout is complete: all replicas are updated and available, and no old ones remain."""
     desired = replicas_of(deployment)
     numbers = [status.get(name, 0) for name in ("updatedReplicas", "replicas", "availableReplicas")]
     return numbers == [desired] * 3 and status.get("observedGeneration", 0) >= deployment["metadata"].get(
@@ -129,7 +130,7 @@ def is_complete(deployment: Obj, status: dict[str, Any]) -> bool:
 
 
 def has_progressed(before: dict[str, Any], after: dict[str, Any]) -> bool:
-    """Whether anything that a rollout wants has happened since."""
+    """Return whether the status `after` has more updated, ready or available Pods than `before`, or fewer old Pods."""
 
     def old_pods(status: dict[str, Any]) -> int:
         return int(status.get("replicas", 0) - status.get("updatedReplicas", 0))
@@ -139,19 +140,19 @@ def has_progressed(before: dict[str, Any], after: dict[str, Any]) -> bool:
 
 
 def has_timed_out(deployment: Obj, known: Condition | None, now: float) -> bool:
-    """Once it has missed its deadline it stays so, until something moves."""
+    """Return whether the rollout has exceeded its progress deadline. `known` is its Progressing condition."""
     if known is None or known["reason"] == COMPLETE_REASON:
         return False
     return known["reason"] == DEADLINE_REASON or overdue_in(deployment, known, now) <= 0
 
 
 def overdue_in(deployment: Obj, known: Condition, now: float) -> float:
-    """Seconds until the deadline of a rollout that last moved at the condition's time."""
+    """Return the seconds until the progress deadline, counted from the last update of the Progressing condition `known`."""
     return parse_timestamp(known["lastUpdateTime"]) + float(deployment["spec"]["progressDeadlineSeconds"]) - now
 
 
 def set_replica_failure(status: dict[str, Any], new: Obj | None, old: list[Obj], now: float) -> None:
-    """Pass on what keeps a ReplicaSet from creating pods; the new one's trouble first."""
+    """Copy a ReplicaSet's ReplicaFailure condition to `status`, preferring the new one's, or remove it if none has one."""
     for entry in ([new] if new else []) + old:
         found = condition(entry, "ReplicaFailure")
         if found is not None:

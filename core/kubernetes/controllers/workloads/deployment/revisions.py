@@ -1,7 +1,7 @@
-"""The numbers that `kubectl rollout history` and `undo` go by, and how much of the history is kept.
+"""Maintains the revision numbers of a Deployment's ReplicaSets, and enforces `revisionHistoryLimit`.
 
-Each set carries the revision at which its template was last the current one, and before it those that it had. Going back to
-an old template makes its set the newest again, under the next number.
+`kubectl rollout history` and `undo` read these numbers from annotations. A rollback reuses the old ReplicaSet with the
+next number, and keeps its earlier numbers in the `revision-history` annotation.
 """
 
 from core.kubernetes.client.calls import delete_request
@@ -32,22 +32,22 @@ OWN_ANNOTATIONS = frozenset(
 
 
 def revision_number(obj: Obj) -> int:
-    """0 for one that has none, or none that can be read."""
+    """Return the revision annotation of a Deployment or ReplicaSet, or 0 if it is missing or invalid."""
     return count(annotations_of(obj).get(REVISION, "")) or 0
 
 
 def next_revision(rollout: Rollout) -> int:
-    """One more than any old set has, so that the current set is always the highest."""
+    """Return the revision for the new ReplicaSet: one more than the highest revision of the old ones."""
     return saturated(max(map(revision_number, rollout.old), default=0) + 1)
 
 
 def copied_annotations(deployment: Obj) -> dict[str, str]:
-    """The annotations that a set takes over, `kubernetes.io/change-cause` among them."""
+    """Return the Deployment's annotations that its new ReplicaSet inherits, such as `kubernetes.io/change-cause`."""
     return {name: value for name, value in annotations_of(deployment).items() if name not in OWN_ANNOTATIONS}
 
 
 async def sync_revision(rollout: Rollout) -> None:
-    """Bring the new set's revision, inherited annotations and minReadySeconds up to date."""
+    """Update the revision, inherited annotations and `minReadySeconds` of the new ReplicaSet, if it exists."""
     new, deployment = rollout.new, rollout.deployment
     if new is None:
         return
@@ -73,7 +73,7 @@ async def sync_revision(rollout: Rollout) -> None:
 
 
 async def set_deployment_revision(rollout: Rollout) -> None:
-    """Write the revision of the current set on the Deployment, where clients look for it."""
+    """Copy the revision annotation of the new ReplicaSet to the Deployment."""
     assert rollout.new is not None
     revision, deployment = annotations_of(rollout.new).get(REVISION), rollout.deployment
     if revision is None or annotations_of(deployment).get(REVISION) == revision:
@@ -84,7 +84,7 @@ async def set_deployment_revision(rollout: Rollout) -> None:
 
 
 def append_revision(history: str, revision: int) -> str:
-    """The list `1,3,…` with one more at its end; the oldest go when it would pass HISTORY_MAX."""
+    """Append a revision to a comma-separated history. Drop the oldest entries if the text exceeds `HISTORY_MAX`."""
     entries = [*history.split(","), str(revision)] if history else [str(revision)]
     while len(",".join(entries)) > HISTORY_MAX:
         entries.pop(0)
@@ -92,7 +92,7 @@ def append_revision(history: str, revision: int) -> str:
 
 
 async def cleanup_deployment(rollout: Rollout) -> None:
-    """Delete the old sets beyond `revisionHistoryLimit`."""
+    """Delete the old ReplicaSets that exceed `revisionHistoryLimit`."""
     limit = rollout.deployment["spec"].get("revisionHistoryLimit")
     if limit is None:
         return
@@ -102,11 +102,11 @@ async def cleanup_deployment(rollout: Rollout) -> None:
         options = {"propagationPolicy": "Background", "preconditions": {"uid": meta["uid"]}}
         requests.append(delete_request("replicasets.apps", meta["namespace"], meta["name"], **options))
     if requests:
-        await rollout.client.batch(requests)  # one that is gone already is as well; others come up at the next step
+        await rollout.client.batch(requests)  # the next reconciliation retries failed deletions
 
 
 def surplus_history(old: list[Obj], limit: int) -> list[Obj]:
-    """The old sets beyond the revisions to keep, oldest revision first: only those that are empty and settled."""
+    """Return the oldest ReplicaSets that exceed the history limit, except those that are not fully scaled down."""
     candidates = [entry for entry in old if not is_deleting(entry)]
     surplus = max(0, len(candidates) - limit)
     ordered = sorted(candidates, key=lambda entry: (revision_number(entry), by_age(entry)))[:surplus]

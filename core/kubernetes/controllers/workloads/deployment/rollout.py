@@ -1,7 +1,7 @@
-"""One look at a Deployment: itself, its sets, and the hands to write with.
+"""Holds a Deployment and its ReplicaSets during one reconciliation, and scales those ReplicaSets.
 
-What informers show is old as soon as one has written. So every write puts its answer back into the look, and whoever comes
-next in the same reconcile sees the true sizes.
+A write makes the informer's copy stale. Each write therefore stores the API server's response in the `Rollout`, so that
+later steps see the current replicas.
 """
 
 from dataclasses import dataclass, field
@@ -18,7 +18,10 @@ SCALED = "Scaled {direction} replica set {name} from {before} to {after}"
 
 @dataclass(slots=True)
 class Rollout:
-    """`new` is the set with the current template, None until there is one; `old` the others, oldest revision first."""
+    """A Deployment and its ReplicaSets during one reconciliation.
+
+    `new` is the ReplicaSet with the current template, if it exists. `old` holds the others, oldest revision first.
+    """
 
     client: Client
     events: Recorder
@@ -29,7 +32,7 @@ class Rollout:
     old: list[Obj]
     limit: Limits = field(init=False)
     stored_status: dict[str, Any] | None = field(init=False)
-    """As it was when the look began: what is not different at the end is not written."""
+    """The Deployment's status at the start of the reconciliation, to skip a write that changes nothing."""
 
     def __post_init__(self) -> None:
         self.limit = limits(self.deployment)
@@ -37,17 +40,20 @@ class Rollout:
 
     @property
     def sets(self) -> list[Obj]:
-        """All of them, the new one last."""
+        """All ReplicaSets of the Deployment, with the new one last."""
         return [*self.old, self.new] if self.new else list(self.old)
 
     @property
     def active(self) -> list[Obj]:
-        """The sets that want pods."""
+        """The ReplicaSets whose `spec.replicas` is above zero."""
         return [entry for entry in self.sets if replicas_of(entry)]
 
     @property
     def comparisons(self) -> list[tuple[str, int, int]]:
-        """What the sets want and what they are to want when the rollout is over; while it is paused, only together."""
+        """The `(label, current, desired)` replicas of the new and old ReplicaSets, which the dashboard shows.
+
+        A paused Deployment has only the total.
+        """
         new, old = replicas_of(self.new) if self.new else 0, sum(map(replicas_of, self.old))
         if self.deployment["spec"].get("paused"):
             return [(noted("replicas of all ReplicaSets"), new + old, self.limit.replicas)]
@@ -55,7 +61,7 @@ class Rollout:
         return [*rows, (noted("replicas of old ReplicaSets"), old, 0)] if self.old else rows
 
     async def scale_replica_set(self, entry: Obj, size: int) -> bool:
-        """Give one set its size, and note on it what the Deployment wanted then; whether the size changed."""
+        """Set a ReplicaSet's replicas and its replica annotations. Return whether the number of replicas changed."""
         before, limits = replicas_of(entry), replica_annotations(self.limit)
         resized, stale = size != before, not limits.items() <= annotations_of(entry).items()
         if not resized and not (stale and before):
@@ -71,19 +77,19 @@ class Rollout:
         return resized
 
     def replace(self, updated: Obj) -> None:
-        """Take in a set as the server answered it."""
+        """Replace the local copy of a ReplicaSet with the version that the API server returned."""
         name = updated["metadata"]["name"]
         if self.new and self.new["metadata"]["name"] == name:
             self.new = updated
         self.old = [updated if entry["metadata"]["name"] == name else entry for entry in self.old]
 
     def record_scaling_event(self, name: str, before: int, after: int) -> None:
-        """The Event that `kubectl describe deployment` shows for each step."""
+        """Record a ScalingReplicaSet Event on the Deployment."""
         direction = "up" if after > before else "down"
         text = SCALED.format(direction=direction, name=name, before=before, after=after)
         self.events.normal(self.deployment, "ScalingReplicaSet", text)
 
 
 def strategy_of(deployment: Obj) -> str:
-    """`RollingUpdate` or `Recreate`."""
+    """Return the Deployment's strategy type: `RollingUpdate` or `Recreate`."""
     return str((deployment["spec"].get("strategy") or {}).get("type") or "RollingUpdate")

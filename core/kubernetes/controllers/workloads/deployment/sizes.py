@@ -1,8 +1,9 @@
-"""The arithmetic of a rollout: how many pods each ReplicaSet of a Deployment should have. Pure functions.
+"""Calculates how many replicas each ReplicaSet of a Deployment should have during a rollout.
 
-At every moment at most `replicas + maxSurge` pods exist and at least `replicas - maxUnavailable` of them are available.
-The new set grows as far as the first rule lets it, the old ones shrink as far as the second does. Reference:
-`pkg/controller/deployment/util/deployment_util.go`, `rolling.go`.
+The new ReplicaSet grows while the total stays within `replicas + maxSurge`. The old ones shrink while at least
+`replicas - maxUnavailable` Pods stay available.
+
+Upstream: `rolling.go` and `util/deployment_util.go` in `pkg/controller/deployment`.
 """
 
 from math import floor
@@ -17,7 +18,7 @@ MAXIMUM = "deployment.kubernetes.io/max-replicas"
 
 
 class Limits(NamedTuple):
-    """What a Deployment's strategy allows, in pods."""
+    """A Deployment's `replicas`, `maxSurge` and `maxUnavailable`, as numbers of Pods."""
 
     replicas: int
     surge: int
@@ -25,17 +26,17 @@ class Limits(NamedTuple):
 
     @property
     def max_total(self) -> int:
-        """Pods that may exist at a moment, old and new together."""
+        """The maximum number of Pods during a rollout: `replicas + maxSurge`."""
         return self.replicas + self.surge
 
     @property
     def min_available(self) -> int:
-        """Pods that must be available at every moment."""
+        """The minimum number of available Pods during a rollout: `replicas - maxUnavailable`."""
         return self.replicas - self.unavailable
 
 
 def limits(deployment: Obj) -> Limits:
-    """Percentages become pods here; Recreate allows neither surge nor absence, and never asks."""
+    """Resolve a Deployment's `maxSurge` and `maxUnavailable` to numbers of Pods. Both are 0 for the Recreate strategy."""
     replicas = replicas_of(deployment)
     strategy = deployment["spec"].get("strategy") or {}
     if strategy.get("type", "RollingUpdate") != "RollingUpdate":
@@ -50,22 +51,21 @@ def limits(deployment: Obj) -> Limits:
 
 
 def available_of(replica_set: Obj) -> int:
-    """Ready for `minReadySeconds`, as the ReplicaSet itself last counted."""
+    """Return the ReplicaSet's `status.availableReplicas`."""
     return int((replica_set.get("status") or {}).get("availableReplicas") or 0)
 
 
 def size_of_new(limit: Limits, new: int, total: int) -> int:
-    """Replicas the new set may have, given that it has `new` and all sets together `total`."""
+    """Return the replicas that the new ReplicaSet can scale to, if it has `new` and all ReplicaSets have `total`."""
     if new >= limit.replicas:
         return limit.replicas
     return new + max(0, min(limit.max_total - total, limit.replicas - new))
 
 
 def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, int]:
-    """Replicas the old sets may go down to, by name: those that change. Oldest sets first.
+    """Return the reduced replicas, by name, of the old ReplicaSets that can scale down now. The oldest shrink first.
 
-    Pods that are not available anyway go first: they cost no availability, and a rollout must not hang behind a broken
-    old version.
+    Unavailable replicas go before available ones, so that a broken old version cannot block the rollout.
     """
     sets = [*old, new] if new else old
     total = sum(map(replicas_of, sets))
@@ -94,9 +94,9 @@ def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, in
 
 
 def proportional_sizes(deployment: Obj, limit: Limits, active: list[Obj]) -> dict[str, int]:
-    """Replicas by name when a Deployment is scaled in the middle of a rollout: each active set keeps its share.
+    """Return the replicas of each active ReplicaSet, by name, when a Deployment is scaled during a rollout.
 
-    The largest set takes what rounding leaves over.
+    Each ReplicaSet keeps its proportion, and the largest gets the remainder from rounding.
     """
     allowed = limit.max_total if limit.replicas else 0
     missing = allowed - sum(map(replicas_of, active))
@@ -115,7 +115,10 @@ def proportional_sizes(deployment: Obj, limit: Limits, active: list[Obj]) -> dic
 
 
 def _proportion(entry: Obj, deployment: Obj, limit: Limits, missing: int, added: int) -> int:
-    """How many of the `missing` replicas (`added` are given away already) fall to one set; negative to take away."""
+    """Return how many replicas proportional scaling adds to one ReplicaSet, or a negative number to remove some.
+
+    `missing` is the change for the whole Deployment, of which other ReplicaSets have already received `added`.
+    """
     replicas, left = replicas_of(entry), missing - added
     if not replicas or not left:
         return 0
@@ -129,16 +132,16 @@ def _proportion(entry: Obj, deployment: Obj, limit: Limits, missing: int, added:
 
 
 def by_age(obj: Obj) -> tuple[str, str]:
-    """Sort key: oldest first; those of one second by name."""
+    """Sort key: order objects by creation time, and then by name."""
     return obj["metadata"]["creationTimestamp"], obj["metadata"]["name"]
 
 
 def replica_annotations(limit: Limits) -> dict[str, str]:
-    """What is noted on each set, so that a later change of `replicas` is recognised and shared in proportion."""
+    """Return a ReplicaSet's `desired-replicas` and `max-replicas` annotations, which proportional scaling reads."""
     return {DESIRED: str(limit.replicas), MAXIMUM: str(limit.max_total)}
 
 
 def is_saturated(new: Obj, limit: Limits) -> bool:
-    """Whether the new set is what was wanted when it was last sized, and all of it is available."""
+    """Return whether the new ReplicaSet has all of the Deployment's desired replicas, and all are available."""
     desired = annotations_of(new).get(DESIRED, "")
     return replicas_of(new) == limit.replicas == available_of(new) and desired == str(limit.replicas)

@@ -1,4 +1,4 @@
-"""Writing the status, and when to look again: `progress` says what is true, this module says it to the server."""
+"""Writes the Deployment status that `progress.py` calculates, and schedules the check of the progress deadline."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from core.lib.kube.objects import condition, is_deleting
 
 
 async def sync_status(rollout: Rollout) -> Result | None:
-    """Write the status if it says something new; come back when the progress deadline runs out."""
+    """Update the Deployment's status if it has changed, and requeue an unfinished rollout for its progress deadline."""
     deployment, paused = rollout.deployment, bool(rollout.deployment["spec"].get("paused"))
     status = current_status(rollout)
     progress.set_available(status, rollout.limit, rollout.now)
@@ -29,12 +29,12 @@ async def sync_status(rollout: Rollout) -> Result | None:
 
 
 def current_status(rollout: Rollout) -> dict[str, Any]:
-    """The status with fresh numbers and the conditions it had."""
+    """Return the Deployment's status with current replica counts and its existing conditions."""
     return progress.calculate_status(rollout.deployment, rollout.limit, rollout.new, rollout.old)
 
 
 def note_progress(rollout: Rollout, value: str, reason: str, message: str) -> None:
-    """Set the condition Progressing on the Deployment as this look holds it; `report` writes it."""
+    """Set the Progressing condition on the local copy of the Deployment. `sync_status` writes it later."""
     status = dict(rollout.deployment.get("status") or {})
     status["conditions"] = list(status.get("conditions") or ())
     progress.set_condition(status, "Progressing", value, reason, message, rollout.now)

@@ -1,6 +1,8 @@
-"""Which set is resized next. Each function takes one step and leaves the rest to the reconcile that it wakes.
+"""Implements the RollingUpdate and Recreate strategies of a Deployment, and proportional scaling.
 
-Reference: `pkg/controller/deployment/{rolling,recreate,sync}.go`.
+Each function takes one step. The resulting change to a ReplicaSet triggers the next reconciliation.
+
+Upstream: `rolling.go`, `recreate.go` and `sync.go` in `pkg/controller/deployment`.
 """
 
 from collections.abc import Awaitable, Callable
@@ -21,7 +23,7 @@ from core.lib.kube.pods import is_finished
 
 
 async def rollout_rolling(rollout: Rollout) -> None:
-    """The new set up if it may grow, otherwise the old ones down."""
+    """Take one step of a rolling update: scale the new ReplicaSet up if possible, or else scale the old ones down."""
     if not await ensure_new_replica_set(rollout):
         return
     assert rollout.new is not None
@@ -35,7 +37,7 @@ async def rollout_rolling(rollout: Rollout) -> None:
 
 
 async def rollout_recreate(rollout: Rollout) -> None:
-    """All old pods away, and only when the last of them is gone the new ones."""
+    """Advance a Recreate rollout: scale the old ReplicaSets to zero, and the new one up once their Pods are gone."""
     resized = [await rollout.scale_replica_set(entry, 0) for entry in list(rollout.old)]
     if any(resized) or _old_pods_running(rollout):
         await sync_revision(rollout)
@@ -52,7 +54,7 @@ STRATEGIES: dict[str, Callable[[Rollout], Awaitable[None]]] = {
 
 
 async def scale(rollout: Rollout) -> None:
-    """The user changed `replicas`, or the rollout is paused: each set keeps its share, and none is made."""
+    """Scale the existing ReplicaSets in proportion, without advancing the rollout, for a scaled or paused Deployment."""
     single = _find_active_or_latest(rollout)
     if single is not None:
         await rollout.scale_replica_set(single, rollout.limit.replicas)
@@ -67,13 +69,13 @@ async def scale(rollout: Rollout) -> None:
 
 
 def is_scaling_event(rollout: Rollout) -> bool:
-    """Whether `replicas` changed since the sets were last sized."""
+    """Return whether the Deployment's `replicas` has changed since its active ReplicaSets were last scaled."""
     desired = str(rollout.limit.replicas)
     return any(annotations_of(entry).get(DESIRED, desired) != desired for entry in rollout.active)
 
 
 def _find_active_or_latest(rollout: Rollout) -> Obj | None:
-    """The one set that scaling means: the active one, or the latest when none is. None in the middle of a rollout."""
+    """Return the only ReplicaSet with replicas, or the latest if none has any. Return None if several have replicas."""
     active = rollout.active
     if len(active) > 1:
         return None
