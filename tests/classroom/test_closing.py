@@ -28,7 +28,7 @@ WAYS = {"none": 2, "end the class": 1, "collect": 10, "hand in": 10}  # each tri
 @pytest.fixture(autouse=True)
 def inline_checks(four_tasks, monkeypatch):
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
-    monkeypatch.setattr(checks, "submit", lambda _, check: check())
+    monkeypatch.setattr(checks, "submit", lambda _, check, **options: check())
 
 
 def link_to_platform(line_item="scores"):

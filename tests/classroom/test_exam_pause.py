@@ -84,7 +84,7 @@ def test_terminal_reads_its_input_only_after_the_pause(work):
 
 
 def test_the_api_is_closed_between_the_end_and_the_copy_of_the_work(work, monkeypatch):
-    monkeypatch.setattr(checks, "submit", lambda *_: None)
+    monkeypatch.setattr(checks, "submit", lambda *_, **options: None)
     work.open()
     cluster = Cluster.objects.get()
     token = issue_token(cluster, "kubernetes-admin", ["system:masters"], WallClock().wall())

@@ -5,12 +5,12 @@ import pytest
 from core.models import Classroom, Cluster, Exam, ExamTask
 from core.models.exam_pause import is_in_locked_exam
 from core.simulator.engine.creation import clusters
+from core.simulator.jobs.protocol import JobDied
 from core.teaching.classroom import assignments
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.exams import early_checks, ending, timing
 from core.teaching.labs.exams.running import open_task
-from core.teaching.labs.runner.jobs import JobDied
 from core.terminal.workstation.command_log import record_command
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import fail, four_tasks, outcomes

@@ -10,6 +10,7 @@ import pytest
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Classroom, Enrollment, Exam, ExamTask
 from core.simulator.engine.clock import ManualClock
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.classroom import assignments
 from core.teaching.labs.authoring import uploads
 from core.teaching.labs.drills import jobs
@@ -17,7 +18,6 @@ from core.teaching.labs.drills.script import read_scripts
 from core.teaching.labs.exams import early_checks, ending, plans
 from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.loading.registry import DRILLS, lab_named
-from core.teaching.labs.runner.jobs import JobStalled
 from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.classroom.test_policy import Assigned
 from tests.classroom.test_staff import login, shared, upload

@@ -286,7 +286,7 @@ def test_an_exam_is_graded_from_its_submission_after_a_crash(monkeypatch):
     work = Assigned("exam/cka")
     work.open()
     work_on("alpha")
-    monkeypatch.setattr(checks, "submit", lambda _, grade: grade())
+    monkeypatch.setattr(checks, "submit", lambda _, grade, **options: grade())
     with failing("UPDATE", Killed), pytest.raises(Killed):
         ending.end(Exam.objects.get())
     assert ExamTask.objects.get().outcome == "waiting"
@@ -421,7 +421,7 @@ def test_the_export_omits_the_verdicts_of_a_reopened_exam():
 def test_what_staff_do_after_an_exam_does_not_affect_its_check(monkeypatch):
     work, queued = Assigned("exam/cka"), []
     work.open()
-    monkeypatch.setattr(checks, "submit", lambda _, grade: queued.append(grade))
+    monkeypatch.setattr(checks, "submit", lambda _, grade, **options: queued.append(grade))
     ending.end(Exam.objects.get())
     cluster = Cluster.objects.get()
     forks.go_back(cluster, by=author(cluster, "grace"))

@@ -5,6 +5,7 @@ import shutil
 import pytest
 
 from core.models import FrozenSubmission, GradeChange, Student
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.classroom import runs
 from core.teaching.classroom.submissions import closing
 from core.teaching.labs.drills import jobs
@@ -12,7 +13,6 @@ from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading import registry
 from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.jobs import JobFailed
 from tests.classroom.test_frozen_submissions import Killed, check, failing, hand_in, one_task, review, work_on
 from tests.classroom.test_policy import GOAL, QUESTION, Assigned, folder, home, in_hours
 from tests.drills.test_tasks import NAME, PARTIAL

@@ -108,7 +108,7 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
     Exam.objects.update(deadline=F("started"))
     assert ("The exam has ended" if has_diagnosis else "has no diagnosis") in candidate.diagnose()
     with monkeypatch.context() as stopped_server:
-        stopped_server.setattr(checks, "submit", lambda *_: None)
+        stopped_server.setattr(checks, "submit", lambda *_, **options: None)
         ending.end_due_exams()
     candidate.repair()
     ending.end_due_exams()
@@ -142,7 +142,7 @@ def test_request_leaves_the_copies_to_the_timer_while_another_thread_copies(four
     candidate.open(2)
     monkeypatch.setattr(ending, "BATCH", 1)
     monkeypatch.setattr(ending, "wake", lambda: steps.append("wake"))
-    monkeypatch.setattr(checks, "submit", lambda *_: steps.append("check"))
+    monkeypatch.setattr(checks, "submit", lambda *_, **options: steps.append("check"))
     monkeypatch.setattr(early_checks, "snapshot_of", lambda each: steps.append("copy") or snapshot_of(each))
     with ThreadPoolExecutor(1) as other:
         other.submit(ending._collecting.acquire).result()

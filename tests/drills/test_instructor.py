@@ -74,7 +74,7 @@ def repair_as_instructor(world, values):
 
 def test_starting_over_during_a_queued_check_does_not_hide_the_instructor(learner, monkeypatch):  # noqa: F811
     queued = []
-    monkeypatch.setattr(checks, "submit", lambda _, check: queued.append(check))
+    monkeypatch.setattr(checks, "submit", lambda _, check, **options: queued.append(check))
     repair_as_instructor(world_of(learner.run), learner.values)
     learner.do("check")
     learner.do("over")

@@ -4,11 +4,12 @@ import resource
 
 import pytest
 
+from core.simulator.jobs.client import JobClient
 from core.teaching.labs.drills import jobs, overload, verdict
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner.jobs import using
 from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.server import run_proofs
 from core.teaching.labs.runner.work import metered
 from tests.drills.test_runs import NAME, SEED, broken_cluster
 
@@ -42,5 +43,6 @@ def test_a_check_always_takes_the_same_work(drill):
 
 
 def test_only_proofs_get_more_cpu_time():
-    assert jobs.call(resource.getrlimit, resource.RLIMIT_CPU) == (30, 30)
-    assert jobs.call(run_proofs, resource.getrlimit, resource.RLIMIT_CPU) == (120, 120)
+    assert jobs.call(resource.getrlimit, resource.RLIMIT_CPU)[0] == 30
+    with using(JobClient("proofs")):
+        assert jobs.call(resource.getrlimit, resource.RLIMIT_CPU)[0] == 120

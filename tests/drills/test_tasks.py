@@ -121,7 +121,7 @@ def test_stored_files_do_not_follow_later_changes(learner, monkeypatch):
 
 def test_practice_does_not_overwrite_the_answers_of_a_running_exam(learner, client, monkeypatch):
     monkeypatch.setattr(plans, "plan_of", lambda *_: plans.Plan([DrawnTask(NAME, "networking", SEED)], 10))
-    monkeypatch.setattr(checks, "submit", lambda *_: None)
+    monkeypatch.setattr(checks, "submit", lambda *_, **options: None)
     practice, page = learner.run, client.post("/exams/cka-short/").url
     Home.objects.exclude(exam=None).delete()  # an exam of 0.2.0 uses the learner's own
     client.post(f"{page}tasks/1")

@@ -5,18 +5,19 @@ import threading
 from dataclasses import replace
 from functools import cache
 from queue import Queue
-from types import SimpleNamespace
 
 import pytest
 from django.test import Client
 
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
-from core.simulator.processes.cpu_shares import CpuShares
-from core.simulator.processes.fork_client import NoResult
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobCanceled, Request, Requester
+from core.simulator.jobs.queue import Job, JobQueue
 from core.teaching.classroom import assignments, courses
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.game_days import proofs, starting
+from core.teaching.labs.game_days.own_application import session
 from core.teaching.labs.game_days.own_application.jobs import measure_application
 from core.teaching.labs.game_days.own_application.session import ApplicationSession
 from core.teaching.labs.loading.loader import read_lab
@@ -26,7 +27,6 @@ from core.teaching.labs.runner import checks
 from core.teaching.labs.runner.script import read_script
 from core.teaching.labs.runner.virtual_cluster import START
 from core.teaching.labs.runs.lab_run import LabSession
-from core.web.reports import client as report_client
 from tests.game_days.test_runs import Learner
 from tests.soak import cases
 
@@ -195,7 +195,6 @@ def test_invalid_step_is_reported(tmp_path, old, new, message):
 def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypatch):
     settings.LABS = [edited(tmp_path, LIMITS, "  drain: 0\n").parent]
     monkeypatch.setattr(starting, "first_state", lambda *_: empty())
-    monkeypatch.setattr(report_client, "shares", CpuShares(float("inf"), report_client.BURST))
     classroom = assignments.add(courses.create(), "game-day", "own", assignments.Schedule())
     client.post("/join/", {"code": classroom.code, "name": "Ada"})
     learner = Learner(client, client.post(f"/me/assignments/{classroom.pk}/open").url)
@@ -218,7 +217,10 @@ def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypa
     (row,) = Client().get(f"/class/{classroom.code}/").context["ranking"]
     assert (row["best"], row["result"].is_met) == (2, True)
 
-    report_client.Requester(f"student {student.enrollment_id}", is_limited=True).charge(10_000)
+    queue = JobQueue()
+    queue.add(Job(Request("report", Requester(f"student {student.enrollment_id}", is_limited=True)), None))
+    queue.finish(queue.start_next(0), 10_000, 0)
+    monkeypatch.setattr(session, "check_admission", lambda *request: queue.check_admission(Request(*request), 0))
     assert "used your share" in learner.do("start-experiment")
 
 
@@ -227,18 +229,18 @@ def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypa
 def test_long_run_delays_no_check_and_stops_when_it_is_deleted(monkeypatch):
     started, finish = Queue(), threading.Event()
 
-    def results(request, timeout, is_wanted):
-        started.put(is_wanted)
+    def results(client, get_arguments):
+        started.put(client.is_wanted)
         finish.wait(120)
-        raise NoResult
+        raise JobCanceled
 
     monkeypatch.setattr(starting, "first_state", lambda *_: hardened())
-    monkeypatch.setattr(report_client, "forks", SimpleNamespace(results=results))
     lab = read_lab(FOLDER)
     run = starting.start_game_day(lab)
+    monkeypatch.setattr(JobClient, "results", results)
     ApplicationSession(LabSession(run, lab), lab.experiment).start()
-    all_checks = threading.Barrier(checks.AT_ONCE + 1, timeout=30)
-    others = range(-checks.AT_ONCE, 0)
+    all_checks = threading.Barrier(checks.SLOTS + 1, timeout=30)
+    others = range(-checks.SLOTS, 0)
     try:
         is_wanted = started.get(timeout=120)
         for other in others:

@@ -16,6 +16,7 @@ from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runner import jobs as runner_jobs
 from core.teaching.labs.runs.attempts import Attempt
 from core.teaching.labs.runs.progress import Progress, progress_of
 from core.web.common.access.visitor import Visitor
@@ -129,9 +130,9 @@ def test_a_game_day_counts_by_its_objective_and_leads_on(client):
 
 
 @pytest.mark.parametrize(("name", "precedes_task"), [("basics-pods", False), ("basics-namespaces", True)])
-def test_the_last_step_before_a_task_starts_the_fork_server(client, monkeypatch, name, precedes_task):
+def test_the_last_step_before_a_task_starts_the_job_server(client, monkeypatch, name, precedes_task):
     starts = []
-    monkeypatch.setattr(jobs.forks, "start", lambda: starts.append(name))
+    monkeypatch.setattr(runner_jobs, "prepare", lambda: starts.append(name))
     url = client.post(CONTINUE, {"item": name}).url
     client.get(url)
     assert not starts

@@ -44,8 +44,8 @@ def state():
 
 @pytest.fixture
 def calls(monkeypatch):
-    found, call = [], jobs.call
-    monkeypatch.setattr(jobs, "call", lambda *arguments: found.append(arguments) or call(*arguments))
+    found, call = [], jobs.call_deferred
+    monkeypatch.setattr(jobs, "call_deferred", lambda *arguments: found.append(arguments) or call(*arguments))
     return found
 
 

@@ -5,7 +5,7 @@ import sys
 
 SCRIPT = """
 import os, signal
-from core.simulator.processes.fork_map import fork_map
+from core.simulator.jobs.fork_map import fork_map
 
 reader, writer = os.pipe()
 jobs = [lambda: os.read(reader, 1), lambda: os._exit(1), lambda: os.write(writer, b"x"), signal.pause, signal.pause]

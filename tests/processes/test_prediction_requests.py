@@ -12,7 +12,7 @@ def test_an_estimate_is_stored_at_once_and_survives_a_cancelled_extension(monkey
     def estimates(*arguments, **options):
         yield {"until": 360}
         assert stored == [{"until": 360}]
-        raise prediction_client.NoForecast(prediction_client.NO_RESULT)
+        raise prediction_client.NoForecast("canceled")
 
     monkeypatch.setattr(prediction_client, "estimates", estimates)
     monkeypatch.setattr(prediction_requests.storage, "store_estimate", lambda _, report: stored.append(report))

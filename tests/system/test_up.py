@@ -144,12 +144,12 @@ def test_first_page_lists_the_demo():
         eventually(lambda: "created the cluster `demo`" in machine.log() and "kubectl:" in machine.log())
 
 
-def test_forked_prediction_server_uses_its_own_database_and_is_replaced():
+def test_forked_job_server_uses_its_own_database_and_is_replaced():
     with Machine("--no-demo") as machine:
         machine.create_cluster("one", workers=1, profile="instant")
         web = machine.children()["web"]
         (server,) = Path(f"/proc/{web}/task/{web}/children").read_text().split()
-        assert "prediction_server" in Path(f"/proc/{server}/cmdline").read_text()
+        assert "jobs.server" in Path(f"/proc/{server}/cmdline").read_text()
         forked = machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
         assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]
         os.kill(int(server), signal.SIGKILL)

@@ -4,6 +4,7 @@ import os
 from collections.abc import Generator, Sequence
 from contextlib import closing
 from dataclasses import replace
+from functools import partial
 
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.faults import chaos_mesh
@@ -16,7 +17,8 @@ from core.analysis.resilience.results import Options, Progress, Row
 from core.analysis.resilience.verdicts import row_of
 from core.lib.language import noted
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.simulator.processes.fork_map import can_fork, fork_map
+from core.simulator.jobs.child import is_fork_safe
+from core.simulator.jobs.fork_map import can_fork, fork_map
 
 WORKERS_MAX = 4
 ABORTED = Measurement(flaw=noted("The simulation failed, or exceeded its limit of CPU time or memory."))
@@ -51,12 +53,17 @@ def _run_key(target: Target) -> str:
 def _measurements(
     state: Checkpoint, application: Application, targets: Sequence[Target], workers: int
 ) -> Generator[Measurement | None, None, None]:
-    if workers > 1 and can_fork():
+    measure_copy = partial(_measure_copy, state, application)
+    processes = min(workers, os.cpu_count() or 1)
+    if workers <= 1 or not can_fork():
+        yield from map(measure_copy, targets)
+    elif is_fork_safe():
         with temporary_copy(state) as original:
-            workers = min(workers, os.cpu_count() or 1)
-            yield from fork_map(lambda target: measure(original, application, target), targets, workers)
-        return
-    for target in targets:
-        with temporary_copy(state) as runner:
-            measured = measure(runner, application, target)
-        yield measured
+            yield from fork_map(partial(measure, original, application), targets, processes)
+    else:
+        yield from fork_map(measure_copy, targets, processes)
+
+
+def _measure_copy(state: Checkpoint, application: Application, target: Target) -> Measurement:
+    with temporary_copy(state) as runner:
+        return measure(runner, application, target)

@@ -132,15 +132,15 @@ def check_settings() -> Result:
 
 
 def check_trial_job() -> Result:
-    """Run a job in the fork server that sets up and checks exercises."""
+    """Run a job as the set-up of an exercise would."""
     try:
         jobs.call(operator.add, 1, 2)
     except jobs.JobFailed:
         raise CommandError(
-            "the fork server returned no result, so labs and drills cannot start; read any error above, and check"
+            "the job server returned no result, so labs and drills cannot start; read any error above, and check"
             " the machine's load and the limits in `ulimit -a`"
         ) from None
-    return Result("ok", "the fork server ran a job")
+    return Result("ok", "the job server ran a job")
 
 
 CHECKS: dict[str, Callable[[], Result]] = {

@@ -17,7 +17,7 @@ from core.analysis.resilience.cli import arguments, files, text
 from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
 from core.analysis.resilience.results import Options, Progress, Report, Row
 from core.simulator.engine.files import write_file
-from core.simulator.processes.fork_server import set_up_django
+from core.simulator.jobs.child import set_up_django
 
 MISSED, BAD_INPUT = 1, 2  # exit codes
 SUFFIXES = {DIFF: ".patch", KUSTOMIZE: ".yaml", KUBECTL: ".sh"}
@@ -74,7 +74,7 @@ class Command(BaseCommand):
 
     def run_faults(self, manifests: Manifests, options: Options, *, prints_rows: bool) -> Report:
         set_up_django()
-        gc.enable()  # unlike a fork server's child, this process makes many copies
+        gc.enable()  # unlike most jobs, this process makes many copies
         header = [text.HEADER]
         try:
             with closing(analyze(manifests, options)) as items:

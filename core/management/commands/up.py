@@ -246,12 +246,12 @@ def run_role(role: str) -> None:
     if role == "web":
         from django.db import connections
 
-        from core.analysis.incidents.predictions import prediction_client
+        from core.simulator.jobs import launcher
         from core.simulator.processes import web
         from core.teaching.classroom.pinning import pin_missing
         from core.teaching.labs.exams.timing import credit_restart
 
-        prediction_client.fork_server()
+        launcher.fork_standby()
         pin_missing()
         credit_restart()
         connections.close_all()

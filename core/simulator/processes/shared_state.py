@@ -34,9 +34,9 @@ class SharedState:
         """Add one to a counter, which expires `seconds` after its first increment."""
         self._run(lambda commands: commands.set(key, 0, nx=True, ex=ceil(seconds)).incr(key))
 
-    def flag(self, key: str, seconds: float) -> None:
-        """Set a key to 1 for the next `seconds`."""
-        self._run(lambda commands: commands.set(key, 1, ex=ceil(seconds)))
+    def flag(self, key: str, seconds: float, value: int = 1) -> None:
+        """Set a key for the next `seconds`."""
+        self._run(lambda commands: commands.set(key, value, ex=ceil(seconds)))
 
     def get(self, key: str) -> int:
         """Return a counter, or whether a flag is set or a job is claimed."""

@@ -33,7 +33,7 @@ class Kind:
     activity   a subclass of `runs.activities.Activity`, if a class can assign it
     urls       a module with `urlpatterns`
     practice   a function that takes a request, and returns more context for the page that lists the drills
-    warm_up    a function that the runner's server calls once, so that its children inherit imports and caches
+    warm_up    a function that the job server calls once, so that its children inherit imports and caches
     """
 
     name: str

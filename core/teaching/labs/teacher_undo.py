@@ -18,8 +18,8 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults import NothingToDo, UnknownTarget, act
 from core.simulator.faults.experiments.steps import steps_of
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs import attribution
-from core.teaching.labs.runner.jobs import JobFailed
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.teacher_faults import NODE_RECOVERY, TeacherFaults
 from core.teaching.labs.teacher_writes import Name, TeacherWrites

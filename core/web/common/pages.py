@@ -36,10 +36,10 @@ ViewFunction = Callable[..., HttpResponseBase]
 _lanes: dict[ViewFunction, ThreadPoolExecutor] = {}
 
 
-def in_a_lane(view: ViewFunction) -> ViewFunction:
+def in_a_lane(view: ViewFunction, threads: int = LANE) -> ViewFunction:
     """A view that a whole class asks for again and again has a few threads of its own, and no others. Python runs each
     in turn: forty of them would leave pictures and kubectl a fortieth, and two hundred no thread for the teacher."""
-    _lanes[view] = ThreadPoolExecutor(LANE, view.__name__)
+    _lanes[view] = ThreadPoolExecutor(threads, view.__name__)
     return view
 
 

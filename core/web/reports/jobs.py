@@ -1,11 +1,10 @@
-"""The queue of runs: first come, first served, and one for each person at a time.
+"""Runs reports as jobs, one for each person at a time.
 
 The web process that starts a run claims it, and stores its results as they arrive, so any process can show or cancel it.
 A run that has lost its claim has failed.
 """
 
 import logging
-import os
 import threading
 from contextlib import closing
 from dataclasses import asdict, replace
@@ -18,38 +17,34 @@ from core.lib.language import noted
 from core.models import Cluster, ClusterObject, Prediction, Programme, ResilienceRun
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.simulator.processes.fork_client import NoProgress
+from core.simulator.jobs.client import JobClient, check_admission
+from core.simulator.jobs.protocol import NO_RESULT, JobFailed, JobRefused, Requester
 from core.simulator.processes.shared_state import shared
-from core.web.reports import client, runs
-from core.web.reports.client import JobError, Requester
+from core.web.reports import runs
 from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
 
 logger = logging.getLogger(__name__)
 
-AT_ONCE = min(os.cpu_count() or 1, 4)
-QUEUE_MAX = 60  # runs of one web process, which holds their files in memory
-QUEUE_POLL = 2.0  # wall seconds between checks that a queued run was not canceled
 OBJECTS_MAX = 10_000  # of a cluster that is copied
 
+QUEUED = noted("Your report is number {position:d} in the queue")
 INTERRUPTED = noted("the server stopped during this run; run it again")
 ALREADY_RUNNING = noted("you already have a running report; wait for it, or cancel it")
 HIDDEN = noted("a report could reveal what this exercise hides, so it is unavailable for now")
 TOO_LARGE = noted("this cluster has more than {most:d} objects; upload the files of one application instead")
 
-threads: dict[int, threading.Thread] = {}  # by run, in the order of the queue
+threads: dict[int, threading.Thread] = {}  # by run
 _uploads: dict[int, dict[str, bytes]] = {}  # by run
-_changed = threading.Condition()
+_lock = threading.RLock()
 
 
 def start(scope: Scope, requester: Requester, files: dict[str, bytes], options: Options) -> ResilienceRun:
-    """Queue a run of the files, or else of the cluster. A repeated request gets the same run. Raises JobError."""
-    with _changed:
+    """Queue a run of the files, or else of the cluster. A repeated request gets the same run. Raises JobRefused."""
+    with _lock:
         fail_interrupted()
         if not runs.running().filter(requester=requester.key).exists():
-            requester.check_share()
-            if len(threads) >= QUEUE_MAX:
-                raise JobError(NoProgress.MESSAGE)
+            check_admission("report", requester)
         try:
             with transaction.atomic():
                 run = runs.create(scope, requester.key, list(files), options)
@@ -64,7 +59,7 @@ def start(scope: Scope, requester: Requester, files: dict[str, bytes], options: 
 
 def fail_interrupted() -> None:
     """End the runs whose web process has stopped."""
-    with _changed:
+    with _lock:
         for run in runs.running().exclude(pk__in=list(threads)):
             if not shared().get(_claim(run)):
                 runs.fail(run, Assumption(INTERRUPTED))
@@ -73,54 +68,49 @@ def fail_interrupted() -> None:
 def _repeated(scope: Scope, requester: Requester, files: dict[str, bytes], options: Options) -> ResilienceRun:
     run = scope.runs().filter(requester=requester.key, state=runs.State.RUNNING).first()
     if run is None or run.files != sorted(files) or Report.from_json(run.report).options != options:
-        raise JobError(ALREADY_RUNNING)
+        raise JobRefused(ALREADY_RUNNING)
     if files and _uploads.get(run.pk) != files:
-        raise JobError(ALREADY_RUNNING)
+        raise JobRefused(ALREADY_RUNNING)
     return run
 
 
 def _run(run: ResilienceRun, requester: Requester, files: dict[str, bytes]) -> None:
     try:
-        if _wait_in_queue(run):
-            runs.update(run, progress=asdict(Progress(0, 0, noted("Starting the simulation"))))
-            _store_results(run, requester, _copy_of(run.cluster) if run.cluster and not files else files)
-    except JobError as error:
+        _store_results(run, requester, files)
+    except JobFailed as error:
         runs.fail(run, Assumption(str(error)))
     except Exception:
         logger.exception("The resilience run %s failed", run.pk)
-        runs.fail(run, Assumption(client.NO_RESULT))
+        runs.fail(run, Assumption(NO_RESULT))
     finally:
         connections.close_all()
-        with _changed:
+        with _lock:
             shared().release(_claim(run))
             del threads[run.pk], _uploads[run.pk]
-            _changed.notify_all()
-
-
-def _wait_in_queue(run: ResilienceRun) -> bool:
-    """Return True when the run may start, or False when it was canceled."""
-    while _is_wanted(run):
-        connections.close_all()  # a class that waits would use up those of PostgreSQL
-        with _changed:
-            if _changed.wait_for(lambda: run.pk in list(threads)[:AT_ONCE], QUEUE_POLL):
-                break
-    return _is_wanted(run)
 
 
 def _copy_of(cluster: Cluster) -> Checkpoint:
     if hidden_in(cluster.pk):
-        raise JobError(HIDDEN)
+        raise JobRefused(HIDDEN)
     if ClusterObject.objects.filter(cluster=cluster).count() > OBJECTS_MAX:
-        raise JobError(TOO_LARGE.format(most=OBJECTS_MAX))
+        raise JobRefused(TOO_LARGE.format(most=OBJECTS_MAX))
     return checkpoint.take(cluster, without=frozenset({Programme, Prediction}), past=0)
 
 
-def _store_results(run: ResilienceRun, requester: Requester, source: dict[str, bytes] | Checkpoint) -> None:
+def _store_results(run: ResilienceRun, requester: Requester, files: dict[str, bytes]) -> None:
     report = Report.from_json(run.report)
     rows: dict[str, Row] = {}
-    workers = 1 if requester.is_limited else min(AT_ONCE, 2)
-    request = ("report", source, report.options, workers)
-    with closing(client.results(requester, request, lambda: _is_wanted(run))) as results:
+
+    def show_position(position: int) -> None:
+        text = QUEUED.format(position=position) if position else noted("Starting the simulation")
+        runs.update(run, progress=asdict(Progress(0, 0, text)))
+
+    def get_arguments() -> tuple[object, ...]:
+        source = _copy_of(run.cluster) if run.cluster and not files else files
+        return source, report.options, 1 if requester.is_limited else 2
+
+    client = JobClient("report", requester, runs.running().filter(pk=run.pk).exists, show_position)
+    with closing(client.results(get_arguments)) as results:
         for result in results:
             match result:
                 case Progress():
@@ -134,12 +124,6 @@ def _store_results(run: ResilienceRun, requester: Requester, source: dict[str, b
                     runs.finish(run, result)
                 case list():
                     runs.fail(run, *result)
-            if not _is_wanted(run):
-                return
-
-
-def _is_wanted(run: ResilienceRun) -> bool:
-    return runs.running().filter(pk=run.pk).exists()
 
 
 def _claim(run: ResilienceRun) -> str:

@@ -14,13 +14,14 @@ from django.views.decorators.http import require_GET, require_POST
 from core.analysis.resilience.results import Options, Report
 from core.lib.language import language, retold, tr
 from core.models import Cluster, ResilienceRun
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed, Requester
 from core.web.common.access.rights import Permission
-from core.web.common.access.visitor import visitor_of
+from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.pages import in_a_lane
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
-from core.web.reports import client, document, forms, jobs, runs
-from core.web.reports.client import JobError, Requester
+from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
 from core.web.reports.table import Column, Result, context_of
@@ -37,7 +38,7 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
     jobs.fail_interrupted()
     stored = list(scope.runs())
     run = _numbered(stored, request.GET.get("run")) or next(reversed(stored), None)
-    busy = runs.running().filter(requester=Requester.of(request.visitor).key).first()
+    busy = runs.running().filter(requester=_requester(request.visitor).key).first()
     context: dict[str, Any] = {
         "cluster": scope.cluster,
         "runs": stored,
@@ -60,8 +61,8 @@ def start(request: HttpRequest, name: str = "") -> HttpResponse:
     scope = _scope(request, name)
     try:
         files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
-        run = jobs.start(scope, Requester.of(visitor_of(request)), files, forms.options_of(request))
-    except (forms.BadForm, JobError) as error:
+        run = jobs.start(scope, _requester(visitor_of(request)), files, forms.options_of(request))
+    except (forms.BadForm, JobFailed) as error:
         messages.error(request, retold(str(error)))
         return redirect(_url(scope.cluster))
     return redirect(_url(scope.cluster, run))
@@ -113,13 +114,19 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     if run is None or run.baseline is None or experiment is None:
         return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
     baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
-    requester = Requester.of(visitor_of(request))
+    client = JobClient("replay", _requester(visitor_of(request)))
     try:
-        requester.check_share()
-        (content,) = client.results(requester, ("recording", baseline, experiment, language()))
-    except JobError as error:
+        (content,) = client.results(lambda: (baseline, experiment, language()))
+    except JobFailed as error:
         return _no_replay(retold(str(error)), HTTPStatus.CONFLICT)
     return framed(HttpResponse(content), REPLAY_POLICY)
+
+
+def _requester(visitor: Visitor) -> Requester:
+    """Return whose share a visitor's jobs use. As for pages, only a host has no limit."""
+    if visitor.enrollment:
+        return Requester(f"student {visitor.enrollment.pk}", is_limited=True)
+    return Requester(f"user {visitor.user.pk}" if visitor.user else "local", is_limited=not visitor.is_host)
 
 
 def _no_replay(message: str, status: HTTPStatus) -> HttpResponse:

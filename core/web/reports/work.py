@@ -1,6 +1,6 @@
-"""The jobs that run in a child of `server.py`, in its own database."""
+"""The functions of the jobs `report` and `replay`. Each runs in its own process and database."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from io import BytesIO
 
@@ -57,6 +57,3 @@ def _packed(state: Checkpoint) -> StoredBaseline:
 def _unpacked(stored: StoredBaseline) -> Checkpoint:
     _, state = clusterfile.read(BytesIO(stored.baseline))
     return replace(state, cluster=state.cluster.with_values(signing_key=stored.signing_key))
-
-
-JOBS: Mapping[str, Callable[..., Iterator[object]]] = {"report": report, "recording": recording}

@@ -4,14 +4,13 @@ from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
-from core.teaching.labs.drills import jobs
+from core.simulator.jobs.client import JobClient
 from core.teaching.labs.drills.causes import covering_seeds
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.proofs import cached_expectations
 from core.teaching.labs.drills.setup import set_up_drill
 from core.teaching.labs.drills.verdict import judge
 from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.runner.server import run_proofs
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed
 from tests.drills.solutions.parsing import script_of
 
@@ -27,8 +26,8 @@ def grade(folder, solutions, seed=1):
     causes = read_lab(folder).drill.scripts.causes
     seeds = covering_seeds(causes, seed) or [seed]
     for cause, group in groupby(solutions, lambda each: each.cause):
-        job = (run_proofs, grade_variant, folder, seeds[causes.index(cause) if cause else 0], list(group))
-        for result in jobs.forks.results(job, jobs.PROOF_TIMEOUT):
+        job = (grade_variant, folder, seeds[causes.index(cause) if cause else 0], list(group))
+        for result in JobClient("proofs").results(lambda job=job: job):
             yield result if isinstance(result, Result) else Result(False, str(result), [])
 
 

@@ -1,7 +1,7 @@
-"""The life of a run in the dashboard. The tests supply the results of the fork server's children."""
+"""The life of a run in the dashboard. The tests supply the results of its jobs."""
 
 import queue
-from math import inf
+import threading
 
 import pytest
 from django.contrib.auth.models import User
@@ -9,14 +9,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from core.analysis.resilience.results import Assumption, Options, Progress
 from core.models import Programme, ResilienceRun, Student
-from core.simulator.processes.cpu_shares import SHARE, CpuShares
-from core.simulator.processes.fork_client import NoResult
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import NO_RESULT, JobCanceled, JobDied, Request
+from core.simulator.jobs.queue import BURST, Job, JobQueue
+from core.simulator.processes.cpu_shares import SHARE
 from core.teaching.classroom import courses, retention
-from core.web.reports import client as job_client
 from core.web.reports import forms, jobs, runs
 from core.web.reports.stored_baseline import StoredBaseline
 from tests.classroom.people import gather
 from tests.classroom.test_doors import is_refused
+from tests.machine import eventually
 from tests.resilience.web.samples import NODE, ONE_REPLICA, THREE_REPLICAS
 from tests.world import World
 
@@ -26,24 +28,45 @@ PAGE = "/resilience/"
 
 
 class Children:
+    """Stands in for the job server, with its real queue and one slot for reports."""
+
     def __init__(self):
         self.requests = []
         self.queue = queue.Queue()
+        self.jobs = JobQueue(slots=2)
+        self.lock = threading.Lock()
+        self.now = 0.0
 
-    def results(self, request, timeout, is_wanted):
-        self.requests.append(request)
-        while is_wanted():
-            try:
-                result = self.queue.get(timeout=0.01)
-            except queue.Empty:
-                continue
-            try:
-                if result[0] is NoResult:
-                    break
-                yield result
-            finally:
-                self.queue.task_done()
-        raise NoResult
+    def check_admission(self, kind, requester):
+        self.jobs.check_admission(Request(kind, requester), self.now)
+
+    def results(self, client, get_arguments):
+        self.check_admission(client.kind, client.requester)
+        job, used = Job(Request(client.kind, client.requester, client.since), None), 0
+        with self.lock:
+            self.jobs.add(job)
+            self.jobs.start_next(self.now)
+            client.on_position(len(self.jobs.waiting))
+        eventually(lambda: job in self.jobs.running, 60, 0.01)
+        try:
+            self.requests.append(get_arguments())
+            while client.is_wanted():
+                try:
+                    result, cpu_seconds = self.queue.get(timeout=0.01)
+                except queue.Empty:
+                    continue
+                used += cpu_seconds
+                try:
+                    if isinstance(result, Exception):
+                        raise result
+                    yield result
+                finally:
+                    self.queue.task_done()
+            raise JobCanceled
+        finally:
+            with self.lock:
+                self.jobs.finish(job, used, self.now)
+                self.jobs.start_next(self.now)
 
     def send(self, *results, cpu_seconds=0.0):
         """Return when the results are stored."""
@@ -61,9 +84,10 @@ def wait_for_jobs():
 
 @pytest.fixture(autouse=True)
 def children(monkeypatch, transactional_db):
-    monkeypatch.setattr(job_client, "forks", Children())
-    monkeypatch.setattr(job_client, "shares", CpuShares(inf, job_client.BURST))
-    yield job_client.forks
+    children = Children()
+    monkeypatch.setattr(JobClient, "results", lambda *arguments: children.results(*arguments))
+    monkeypatch.setattr(jobs, "check_admission", children.check_admission)
+    yield children
     ResilienceRun.objects.all().delete()
     wait_for_jobs()
 
@@ -81,7 +105,7 @@ def upload(browser, page=PAGE, content=b"kind: Pod", **fields):
 def test_rows_appear_as_they_arrive(client, children):
     upload(client, paths="base/web.yaml", rate="20")
     children.send(StoredBaseline(b"x", ""), Progress(1, 9, "Draining"), NODE)
-    assert children.requests[0][1:3] == ({"base/web.yaml": b"kind: Pod"}, Options(rate=20))
+    assert children.requests[0][:2] == ({"base/web.yaml": b"kind: Pod"}, Options(rate=20))
     page = client.get(PAGE).text
     assert all(text in page for text in ("Draining", "350 s", "Cancel", "Watch it", "report-poll"))
     assert "survives" not in page
@@ -126,9 +150,9 @@ def test_a_killed_process_leaves_nothing_running(client, children):
     runs.create(runs.Scope(None, None), "local", ["web.yaml"], Options())
     assert jobs.INTERRUPTED in client.get(PAGE).text
     upload(client)
-    children.send(NoResult)
+    children.send(JobDied(NO_RESULT))
     wait_for_jobs()
-    assert job_client.NO_RESULT in client.get(PAGE).text
+    assert NO_RESULT in client.get(PAGE).text
 
 
 def test_runs_are_bounded_and_bad_input_deletes_none(client, children, monkeypatch):
@@ -167,17 +191,18 @@ def test_a_copy_reveals_nothing_that_an_exercise_hides(client, children):
     experiment.save()
     client.post("/clusters/demo/resilience/start", {"source": "cluster"})
     children.send(ONE_REPLICA)
-    ((_, state, _, _),) = children.requests
+    ((state, _, _),) = children.requests
     assert Programme not in state.parts
 
 
 def test_runs_wait_in_a_queue_and_are_private(people, children, monkeypatch):
-    monkeypatch.setattr(jobs, "AT_ONCE", 1)
-    monkeypatch.setattr(jobs, "QUEUE_MAX", 2)
+    monkeypatch.setattr("core.simulator.jobs.queue.QUEUE_MAX", 1)
     ada, bob, grace = (people.browsers[name] for name in ("ada", "bob", "grace"))
     upload(ada)
-    assert "Waiting for a free core" in upload(bob, "/clusters/his/resilience/")
-    assert "too busy" in upload(grace)
+    eventually(lambda: children.requests)
+    upload(bob, "/clusters/his/resilience/")
+    eventually(lambda: "number 1 in the queue" in bob.get("/clusters/his/resilience/").text)
+    assert "simulations are waiting; try again in 10 s" in upload(grace)
     bob.post(f"{PAGE}cancel", {"run": 1})
     children.send(StoredBaseline(b"x", ""), ONE_REPLICA, THREE_REPLICAS)
     for other in (bob, grace):
@@ -192,15 +217,15 @@ def test_runs_wait_in_a_queue_and_are_private(people, children, monkeypatch):
     assert not ResilienceRun.objects.exists()
 
 
-def test_a_student_has_a_share_and_the_runs_go_with_the_class(people, children, monkeypatch):
-    monkeypatch.setattr(job_client, "monotonic", lambda: 0.0)
+def test_a_student_has_a_share_and_the_runs_go_with_the_class(people, children):
     eve, page = people.browsers["eve"], f"/clusters/{Student.objects.get().cluster.name}/resilience/"
     upload(eve, page)
-    children.send(StoredBaseline(b"x", ""), ONE_REPLICA, cpu_seconds=job_client.BURST)
-    wait = round(job_client.BURST / SHARE)
+    children.send(StoredBaseline(b"x", ""), ONE_REPLICA, cpu_seconds=BURST)
+    wait_for_jobs()
+    wait = round(BURST / SHARE)
     assert f"try again in {wait} s" in upload(eve, page)
     assert f"try again in {wait} s" in eve.get(f"{page}replay.html?run=1&fault=node").text
-    monkeypatch.setattr(job_client, "monotonic", lambda: wait)
+    children.now = wait
     assert "Cancel" in upload(eve, page)
     courses.delete(people.classroom.course)
     wait_for_jobs()

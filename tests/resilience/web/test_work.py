@@ -1,4 +1,4 @@
-"""The jobs of the fork server, run in this process."""
+"""The functions of the report jobs, run in this process."""
 
 import gzip
 import json

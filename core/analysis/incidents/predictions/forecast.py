@@ -11,12 +11,12 @@ from dataclasses import dataclass
 
 from core.analysis.incidents.impact import Impact
 from core.analysis.incidents.impact.queries import cost_of
-from core.analysis.incidents.impact.serialization import is_recovered, report_of
+from core.analysis.incidents.impact.serialization import ImpactReport, is_recovered, report_of
 from core.journal.events import Intervened
 from core.journal.reading import since
 from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.simulator.faults import act
+from core.simulator.faults import NothingToDo, UnknownTarget, act
 
 NAME = "forecast"
 ACTIONS_MAX = 1000  # that are read from a copy's journal
@@ -37,6 +37,14 @@ class PlannedFault:
     def is_done_by(self, event: Intervened) -> bool:
         """Return whether the event records this fault. A link can be named from either end."""
         return event.verb == self.verb and {event.target, event.peer} == {self.target, self.peer}
+
+
+def predict(state: Checkpoint, fault: PlannedFault, ahead: float | None, budget: float) -> Iterator[ImpactReport | str]:
+    """Yield the impact report of each estimate, or a message that says why the fault cannot be injected."""
+    try:
+        yield from map(report_of, estimates(state, fault, ahead=ahead, budget=budget))
+    except (NothingToDo, UnknownTarget) as error:
+        yield str(error)
 
 
 def last_estimate(

@@ -21,7 +21,7 @@ def restored(state: Checkpoint, *, is_watched: bool = False) -> Runner:
 
 @contextmanager
 def temporary_copy(state: Checkpoint) -> Iterator[Runner]:
-    """Like `restored`, but free the copy afterward. A report makes dozens, and fork servers collect no garbage."""
+    """Like `restored`, but free the copy afterward. A report makes dozens, and garbage collection may be off."""
     runner = restored(state)
     try:
         yield runner

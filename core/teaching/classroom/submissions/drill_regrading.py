@@ -11,6 +11,7 @@ from typing import Any
 
 from core.models import Classroom, DrillEvent, FrozenSubmission, GradeChange, LabRun, Student
 from core.simulator.engine.history.clusterfile import BadFile, read
+from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import scores
 from core.teaching.classroom.grade_history import Reason, locked, logging_regrade
 from core.teaching.labs.drills.results import result_of
@@ -21,7 +22,6 @@ from core.teaching.labs.frozen.reports import reports_of
 from core.teaching.labs.frozen.session import FrozenSession, exercise_of
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runner import checks
-from core.teaching.labs.runner.jobs import JobFailed, JobStalled
 
 logger = logging.getLogger(__name__)
 
@@ -53,7 +53,7 @@ def mark(submission_ids: list[int], edition: str, request: GradeChange) -> None:
 def queue_checks() -> None:
     """Queue the marked submissions, apart from the checks that students ask for."""
     for student_id in set(FrozenSubmission.objects.filter(awaits_regrade=True).values_list("student", flat=True)):
-        checks.submit(-student_id, partial(_regrade, student_id), is_slow=True)
+        checks.submit(-student_id, partial(_regrade, student_id), kind="background-check")
 
 
 def _attempts(**filters: object) -> list[Attempt]:

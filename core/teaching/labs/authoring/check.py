@@ -8,12 +8,12 @@ from django.db import transaction
 
 from core.models.turns import turn
 from core.simulator.engine.creation import clusters
-from core.simulator.processes.fork_client import NoResult
-from core.simulator.processes.fork_server import CPU_MAX
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.kinds import CPU_MAX
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.kinds import part_of
 from core.teaching.labs.loading.loader import CARD
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runner import jobs
 from core.teaching.labs.runner.jobs import Note
 from core.web.dashboard import gallery
 
@@ -47,8 +47,8 @@ class Check:
             yield Note(proofs.NOT_PLAYED, False)
         if has_solution or any(step.setup for step in self.lab.steps):
             try:
-                yield from jobs.forks.results((proofs.prove, folder.resolve()), jobs.TIMEOUT)
-            except NoResult:
+                yield from JobClient("check").results(lambda: (proofs.prove, folder.resolve()))
+            except JobFailed:
                 yield Note(f"{proofs.SOLUTION if has_solution else CARD}:1: {STOPPED}")
 
 

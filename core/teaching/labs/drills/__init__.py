@@ -17,7 +17,7 @@
     workarounds, weaknesses         the guard rails against repairs that only remove the symptom
     proofs                          what `drill check` and the tests prove about a drill
     mutants/                        false solutions that are generated from the repairs
-    jobs, warm_up                   running those in the server of `core.teaching.labs.runner`
+    jobs, warm_up                   running those in the job service
     kind, urls                      the parts that `KIND` registers
     session, results                a learner's run, and its outcome
     goal_list                       the last check of a run, goal by goal

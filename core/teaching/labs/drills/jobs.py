@@ -1,4 +1,4 @@
-"""Runs the set-ups, checks and proofs of drills on the runner. Each function blocks the calling thread."""
+"""Runs the set-ups, checks and proofs of drills as jobs. Each function blocks the calling thread."""
 
 from collections.abc import Iterator
 from math import inf
@@ -6,54 +6,27 @@ from pathlib import Path
 
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.simulator.processes.fork_client import NoResult
+from core.simulator.jobs.client import JobClient
 from core.teaching.labs.drills import proofs, setup, verdict
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.runner.jobs import (
-    AT_ONCE,
-    NO_PROGRESS,
-    NO_RESULT,
-    TIMEOUT,
-    JobFailed,
-    Note,
-    call,
-    forks,
-    set_up_slots,
-)
+from core.teaching.labs.runner.jobs import JobFailed, Note, call, prepare
 from core.teaching.labs.runner.script import Script
-from core.teaching.labs.runner.server import run_proofs
 from core.teaching.labs.runner.work import metered
 
-__all__ = [
-    "AT_ONCE",
-    "NO_PROGRESS",
-    "NO_RESULT",
-    "TIMEOUT",
-    "JobFailed",
-    "call",
-    "forks",
-    "judge",
-    "play",
-    "prove",
-    "set_up",
-    "set_up_slots",
-]
+__all__ = ["JobFailed", "call", "judge", "play", "prepare", "prove", "set_up"]
 
-PROOF_TIMEOUT = 600.0
 LEAD = 120.0  # virtual seconds before the current minute at which a cluster starts; a set-up takes about that long
 
 
 def set_up(drill: DrillLab) -> setup.BrokenCluster:
     """Return the cluster with which a drill opens. Raises JobFailed."""
     start = WallClock().wall() // 60 * 60 - LEAD  # on a full minute, as in the proofs: CronJobs keep their phase
-    with set_up_slots:
-        return call(setup.set_up_drill, drill.lab.beginning, drill.scripts, drill.card.seed, start)
+    return call(setup.set_up_drill, drill.lab.beginning, drill.scripts, drill.card.seed, start)
 
 
 def play(state: Checkpoint, script: Script) -> Checkpoint:
     """Return the state of a cluster after a script, without its history. Raises JobFailed."""
-    with set_up_slots:
-        return call(setup.play, state, script)
+    return call(setup.play, state, script)
 
 
 def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float = inf) -> verdict.Verdict | None:
@@ -65,6 +38,6 @@ def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float
 def prove(folder: Path, seed: int) -> Iterator[Note]:
     """Yield the problems of one variant of a drill, and the transcript of its proofs."""
     try:
-        yield from forks.results((run_proofs, proofs.prove, folder.resolve(), seed), PROOF_TIMEOUT)
-    except NoResult:
+        yield from JobClient("proofs").results(lambda: (proofs.prove, folder.resolve(), seed))
+    except JobFailed:
         yield Note("the proofs crashed, or took too much processor time")

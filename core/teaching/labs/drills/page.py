@@ -27,7 +27,7 @@ from core.teaching.labs.runs.policy import DEBRIEF_HELD
 
 def poll(run: LabRun) -> int | None:
     """Return the place of the run's check in the queue, and keep the server of the checks running."""
-    jobs.forks.start()
+    jobs.prepare()
     if (position := checks.position(run.pk)) is None:
         run.refresh_from_db(fields=["steps"])  # a check may have ended since the row was read
     return position

@@ -8,7 +8,7 @@ from core.models import Cluster, SavedCheckpoint
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.drills.steps import Clue
-from core.teaching.labs.runner.jobs import JobFailed, call, set_up_slots
+from core.teaching.labs.runner.jobs import JobFailed, call
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
 logger = logging.getLogger(__name__)
@@ -33,8 +33,7 @@ def _outputs(cluster_id: int, started: float, path: tuple[Clue, ...]) -> list[st
     """`started` is part of the cache key, because a restored database can reuse an ID."""
     if first := SavedCheckpoint.objects.filter(cluster_id=cluster_id).order_by("id").first():
         try:
-            with set_up_slots:
-                return call(run_path, checkpoints.opened(first), path)
+            return call(run_path, checkpoints.opened(first), path)
         except JobFailed as error:
             logger.warning("cannot run the diagnostic path in cluster %s: %s", cluster_id, error)
     return [""] * len(path)

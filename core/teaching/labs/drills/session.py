@@ -16,6 +16,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.drills import jobs
@@ -163,7 +164,9 @@ class DrillSession:
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
             own._home = home
             counts = not (own.result.has_debrief or own.result.is_abandoned)
-            checks.submit(self.run.pk, partial(own.judge, state, counts=counts))
+            checks.submit(
+                self.run.pk, partial(own.judge, state, counts=counts), requester=requester_of(own.run.cluster)
+            )
 
     def abandon_repair(self) -> None:
         """Give up the points of the repair, to see the choices of the diagnosis. Raises BadAnswer."""

@@ -28,7 +28,7 @@ from core.teaching.labs.runs.progress import Progress, progress_of
 @require_GET
 def drill_list(request: HttpRequest) -> HttpResponse:
     """Show the drills that match the query, with the visitor's progress and exams."""
-    jobs.forks.start()
+    jobs.prepare()
     catalog, filters = drill_catalog(), request.GET.dict()
     drills = practice.listed(visible(request, catalog.labs).values(), progress_of(request))
     domains = practice.by_domain(drills)
@@ -76,7 +76,7 @@ def begin(request: HttpRequest, drill: str) -> HttpResponse:
         problem = retold(str(error))
     except jobs.JobFailed:
         problem = tr(NOT_SET_UP, name=drill)
-    jobs.forks.start()
+    jobs.prepare()
     (one,) = practice.listed([lab], Progress())
     context = {"one": one, "seed": typed, "seed_max": str(SEED_MAX), "problem": problem}
     return render(request, "drills/start.html", context, status=status if problem else 200)

@@ -14,10 +14,12 @@ from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile, Header, read, write
 from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.drills.verdict import Failure, Verdict
 from core.teaching.labs.mismatch import Mismatch
-from core.teaching.labs.runner.jobs import JobFailed
+from core.teaching.labs.runner import jobs
 from core.terminal.workstation.task_files import encode_files
 
 Outcome = ExamTask.Outcome
@@ -56,7 +58,8 @@ def check_early(task: ExamTask) -> None:
     session = DrillSession(task.run, lab, DrillSession(task.run, lab).current_files())
     try:
         snapshot = snapshot_of(task.run.cluster)
-        verdict = session.evaluate(read(io.BytesIO(snapshot))[1])
+        with jobs.using(JobClient("background-check")):
+            verdict = session.evaluate(read(io.BytesIO(snapshot))[1])
     except (JobFailed, BadFile, Cluster.DoesNotExist):
         return
     failures = [[goal, stage, found and list(found), *rest] for goal, stage, found, *rest in verdict.failures]

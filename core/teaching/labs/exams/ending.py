@@ -125,7 +125,7 @@ def _collect(exams: QuerySet[Exam]) -> None:
         tried.update(batch)
         can_continue = _freeze_all(batch)
         for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
-            checks.submit(run_id or -task_id, partial(grading.grade, task_id))
+            checks.submit(run_id or -task_id, partial(grading.grade, task_id), kind="grading")
         if not can_continue or len(batch) < BATCH:
             return
 

@@ -9,12 +9,12 @@ from core.models import Exam, ExamTask, FrozenSubmission, Student
 from core.models.turns import turn
 from core.simulator.engine.history.clusterfile import BadFile, read, read_header
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.labs.drills.session import NOT_EVALUATED, DrillSession, lab_of
 from core.teaching.labs.drills.verdict import OVERLOAD, Verdict
 from core.teaching.labs.exams.early_checks import early_verdict
 from core.teaching.labs.frozen.capture import add_verdict
 from core.teaching.labs.frozen.session import FrozenSession, exercise_of
-from core.teaching.labs.runner.jobs import JobFailed, JobStalled
 from core.teaching.labs.runs.activities import score_changed
 
 logger = logging.getLogger(__name__)

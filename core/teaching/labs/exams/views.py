@@ -52,7 +52,7 @@ def begin(request: HttpRequest, kind: str) -> HttpResponse:
             return redirect("exam", start_exam(FORMATS[kind], seed, owner=visitor_of(request).user, seen=seen).pk)
     except BadCluster as error:
         problem = retold(str(error))
-    jobs.forks.start()
+    jobs.prepare()
     counts = Counter(task.domain for task in plans.blueprint_of(FORMATS[kind]))
     weights = WEIGHTS[FORMATS[kind].curriculum]
     context = {
@@ -75,7 +75,7 @@ def begin(request: HttpRequest, kind: str) -> HttpResponse:
 def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
     """Show the tasks and the timer, or the results."""
     exam = _own_exam(request, exam_id)
-    jobs.forks.start()
+    jobs.prepare()
     result, now, is_host = result_of_exam(exam), WallClock().wall(), visitor_of(request).is_host
     if "progress" in request.GET and not result.is_final:  # a whole class polls this
         return render(request, "drills/exam_results.html", {"exam": exam, "result": result})

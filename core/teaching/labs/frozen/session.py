@@ -5,6 +5,7 @@ from dataclasses import replace
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster, FrozenSubmission, LabRun
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.home_files import checked_files
 from core.teaching.labs.drills.results import DrillResult, result_of
@@ -13,7 +14,6 @@ from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.runner.jobs import JobFailed
 from core.terminal.workstation.task_files import decode_files
 
 

@@ -23,7 +23,7 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
     """Return the context of `game_days/panel.html`, or None at another kind of step. Call it before you judge the step."""
     if not isinstance(session.step, Experiment):
         return None
-    jobs.forks.start()
+    jobs.prepare()
     game_day = GameDaySession(session)
     objective = game_day.step.objective
     if not session.is_read_only:

@@ -23,6 +23,7 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop import control
 from core.simulator.faults import NothingToDo
+from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.game_days import guard_rails
@@ -101,7 +102,7 @@ def queue_measurement(
         with turn():
             unmeasured.update(outcome=asdict(result))
 
-    checks.submit(session.run.pk, store_result, is_slow=is_slow)
+    checks.submit(session.run.pk, store_result, is_slow=is_slow, requester=requester_of(session.run.cluster))
 
 
 class GameDaySession:

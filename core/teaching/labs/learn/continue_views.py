@@ -13,13 +13,13 @@ from core.models import LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.course.topics import DEMO, GAME_DAY, LAB
 from core.teaching.labs.demos.views import start_demo
 from core.teaching.labs.drills.starting import NOT_SET_UP, start_drill
 from core.teaching.labs.game_days.starting import start_game_day
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.views import start_lab
-from core.teaching.labs.runner.jobs import JobFailed
 from core.teaching.labs.runs.progress import Item, progress_of
 from core.teaching.labs.runs.start_lock import start_lock
 from core.web.common.access.rights import Permission

@@ -39,7 +39,7 @@ def topic_page(request: HttpRequest, topic: str) -> HttpResponse:
     if (found := topic_named(topic)) is None:
         names = ", ".join(each.name for each in topics())
         raise Http404(tr("unknown topic {name!r}; choose from: {names}", name=topic, names=names))
-    jobs.forks.start()
+    jobs.prepare()
     overview = Overview(request)
     shown = overview.topics[found.number - 1]
     by_number = {each.number: each for each in topics()}

@@ -27,9 +27,9 @@ class NextItem:
         return added.first_open() or progress.next_item(self.after)
 
     def prepare(self) -> None:
-        """Start the fork server if the item needs it, so that Continue does not wait for it."""
+        """Start the job server if the item needs it, so that Continue does not wait for it."""
         if self.item and self.item.kind in (TASK, DRILL):
-            jobs.forks.start()
+            jobs.prepare()
 
     def _later_added_labs(self) -> list[str]:
         if not self.after or topic_of(self.after):

@@ -262,7 +262,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     question = getattr(session.step, "question", None)
     say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
     if any(step.setup for step in session.lab.steps):
-        jobs.forks.start()
+        jobs.prepare()
     return {
         "cluster": session.run.cluster,
         "lab": session.lab,

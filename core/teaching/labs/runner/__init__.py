@@ -5,7 +5,7 @@
     virtual_cluster                 a cluster that runs inline in virtual time
     work                            counts and limits the work of such clusters
     beginning                       the cluster with which an exercise starts
-    server, jobs, checks            the process in which such clusters run, its client, and the queue of checks
+    jobs, checks                    run such clusters in the job service, while the caller waits or in the background
 
 Start with: `virtual_cluster.py`.
 """

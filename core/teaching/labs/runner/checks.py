@@ -1,60 +1,74 @@
-"""The queue of the checks that learners have asked for: first come, first served, and one for each run at a time.
+"""Runs checks in the background, one for each run at a time. A thread waits for a check's jobs, and stores the result.
 
-Each web process has its own queue, in memory, and claims the runs in it. If the process stops, a waiting check is
-dropped, costs nothing, and can be asked for again.
+The web process claims the run meanwhile. If that process stops, a learner can ask for the check again at no cost, and a
+periodic job resubmits grading from the database.
 """
 
 import logging
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
+from functools import cache
 
 from django.db import connections
 
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import LOCAL, Requester
+from core.simulator.jobs.queue import SLOTS
 from core.simulator.processes.shared_state import shared
-from core.teaching.labs.runner.jobs import AT_ONCE
+from core.teaching.labs.runner import jobs
 
 logger = logging.getLogger(__name__)
 
-_threads = ThreadPoolExecutor(AT_ONCE, "drill-check")
-_slow_threads = ThreadPoolExecutor(AT_ONCE, "slow-check")
-_slow: set[int] = set()
-_pending: dict[int, Future[None]] = {}  # by run, in the order of the queue
+THREADS_MAX = 200  # for each kind of job
+BATCH_KINDS = ("grading", "background-check")  # they come by the thousand, and each thread loads a cluster
+POSITION_SECONDS = 900  # for which other web processes see a position that does not change
+
+_pending: dict[int, Future[None]] = {}  # by run
+_positions: dict[int, int] = {}  # by run
 _lock = threading.Lock()
 
 
-def submit(run_id: int, check: Callable[[], object], *, is_slow: bool = False) -> None:
-    """Queue a check, unless the run already has one. Checks that can take minutes wait only for one another."""
+def submit(
+    run_id: int,
+    check: Callable[[], object],
+    *,
+    is_slow: bool = False,
+    kind: str = "check",
+    requester: Requester = LOCAL,
+) -> None:
+    """Queue a check, unless the run already has one. Checks that can take minutes have their own threads."""
+
+    def set_position(position: int) -> None:
+        if position != _positions.get(run_id, 0):
+            _positions[run_id] = position
+            shared().flag(_position_key(run_id), POSITION_SECONDS, position)
 
     def run() -> None:
         try:
-            check()
+            with jobs.using(JobClient(kind, requester, on_position=set_position)):
+                check()
         except Exception:
             logger.exception("The check of run %s failed", run_id)
         finally:
             connections.close_all()
+            set_position(0)
             with _lock:
                 shared().release(_claim(run_id))
                 del _pending[run_id]
-                _slow.discard(run_id)
+                _positions.pop(run_id, None)
 
     with _lock:
         if run_id not in _pending and shared().claim(_claim(run_id)):
-            if is_slow:
-                _slow.add(run_id)
-            _pending[run_id] = (_slow_threads if is_slow else _threads).submit(run)
+            _pending[run_id] = _threads(kind, is_slow).submit(run)
 
 
 def position(run_id: int) -> int | None:
-    """Return the place of a run's check in the queue, from 1, or None if there is none.
-
-    Return 0 while it runs, and while another process has it.
-    """
+    """Return the place of a run's check in the job queue, from 1. Return 0 while it runs, and None if there is none."""
     with _lock:
         if run_id in _pending:
-            queue = [each for each in _pending if (each in _slow) == (run_id in _slow)]
-            return max(0, queue.index(run_id) + 1 - AT_ONCE)
-    return 0 if shared().get(_claim(run_id)) else None
+            return _positions.get(run_id, 0)
+    return shared().get(_position_key(run_id)) if shared().get(_claim(run_id)) else None
 
 
 def wait(run_id: int) -> None:
@@ -63,5 +77,14 @@ def wait(run_id: int) -> None:
         future.result()
 
 
+@cache
+def _threads(kind: str, is_slow: bool) -> ThreadPoolExecutor:
+    return ThreadPoolExecutor(SLOTS if kind in BATCH_KINDS else THREADS_MAX, f"slow-{kind}" if is_slow else kind)
+
+
 def _claim(run_id: int) -> str:
     return f"check:{run_id}"
+
+
+def _position_key(run_id: int) -> str:
+    return f"check:{run_id}:position"

@@ -1,21 +1,21 @@
-"""Runs set-ups, checks and proofs in children of `server.py`. Each function blocks the calling thread."""
+"""Runs the set-ups, checks and proofs of exercises as jobs. Each function blocks the calling thread."""
 
-import os
-import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
+from contextvars import ContextVar
+from types import SimpleNamespace
 from typing import Any, NamedTuple, TypeVar
 
-from core.lib.language import noted
-from core.simulator.processes.fork_client import ForkClient, NoProgress, NoResult
-from core.teaching.labs.runner import server
+from django.utils.module_loading import import_string
+
+from core.simulator.jobs import client
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed as JobFailed
+from core.teaching.labs.kinds import paths_of
 
 T = TypeVar("T")
 
-AT_ONCE = min(os.cpu_count() or 1, 4)  # set-ups, and as many checks
-TIMEOUT = 120.0  # wall seconds without progress; the start of the server on a busy machine counts
-
-NO_RESULT = noted("the simulation ended without a result; see the server log")
-NO_PROGRESS = NoProgress.MESSAGE
+_client: ContextVar[JobClient | None] = ContextVar("job_client", default=None)
 
 
 class Note(NamedTuple):
@@ -25,31 +25,54 @@ class Note(NamedTuple):
     is_problem: bool = True
 
 
-forks = ForkClient(server.__name__)
-set_up_slots = threading.BoundedSemaphore(AT_ONCE)
-
-
-class JobFailed(Exception):
-    """The exercise has an error, or its process has crashed. The message is for the author, and may name the cause."""
-
-
-class JobDied(JobFailed):
-    """The process ended without a result, as it does at its limit on CPU time or memory."""
-
-
-class JobStalled(JobFailed):
-    """The process got no CPU time. That says nothing about the job, which can be repeated."""
+@contextmanager
+def using(job_client: JobClient) -> Iterator[None]:
+    """Give the jobs in this block the kind and the requester of `job_client`. Others are set-ups."""
+    token = _client.set(job_client)
+    try:
+        yield
+    finally:
+        _client.reset(token)
 
 
 def call(function: Callable[..., T], *arguments: Any) -> T:
-    """Return the result of a module-level function, which runs in a child. Raises JobFailed."""
-    try:
-        (result,) = forks.results((function, *arguments), TIMEOUT)
-    except NoProgress:
-        raise JobStalled(NO_PROGRESS) from None
-    except NoResult:
-        raise JobDied(NO_RESULT) from None
+    """Return the result of a module-level function, which runs as a job. Raises JobFailed."""
+    return call_deferred(function, lambda: arguments)
+
+
+def call_deferred(function: Callable[..., T], get_arguments: Callable[[], tuple[Any, ...]]) -> T:
+    """Like `call`, but get the arguments after the wait in the queue."""
+    job_client = _client.get() or JobClient("set-up")
+    result: T
+    (result,) = job_client.results(lambda: (function, *get_arguments()))
     if isinstance(result, Exception):
         raise JobFailed(str(result))
-    found: T = result
-    return found
+    return result
+
+
+def prepare() -> None:
+    """Have the job server ready, so that the next set-up or check does not wait for its start."""
+    client.prepare("set-up")
+
+
+def warm_up() -> None:
+    """In the job server: run the warm-up of each kind of exercise."""
+    for path in paths_of("warm_up").values():
+        import_string(path)()
+
+
+def run_job(function: Callable[..., Any], *arguments: Any) -> Iterator[Any]:
+    """In a job: yield the function's results, or the error that says why the exercise cannot be run."""
+    from core.teaching.labs.expressions import BadExpression
+    from core.teaching.labs.runner.virtual_cluster import ScriptFailed
+
+    try:
+        result = function(*arguments)
+        yield from result if isinstance(result, Iterator) else [result]
+    except (ScriptFailed, BadExpression) as error:
+        yield error
+
+
+# Aliases for programs that were written for an earlier release.
+forks = SimpleNamespace(start=prepare, results=lambda request, *_: JobClient("proofs").results(lambda: request))
+set_up_slots = nullcontext()

@@ -1,6 +1,6 @@
 """Runs the set-up of a step on a copy of the student's cluster, and replaces the cluster with the result.
 
-The copy runs in virtual time, in a child of the runner's server. The result and the step's record are stored in one
+The copy runs in virtual time, as a job. The result and the step's record are stored in one
 transaction, so a set-up happens completely and once, or not at all.
 """
 
@@ -17,6 +17,8 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.setups import Setup
@@ -61,8 +63,9 @@ def run_setup(run: LabRun, lab: Lab, step: Step) -> bool:
         if not is_due(run, step):
             return False
         try:
-            with jobs.set_up_slots:  # the copy is made after the wait, so it has what the student did meanwhile
-                state, error = jobs.call(play, take(run.cluster), step.setup), ""
+            with jobs.using(JobClient("set-up", requester_of(run.cluster))):
+                # The copy is made after the wait, so it has what the student did meanwhile.
+                state, error = jobs.call_deferred(play, lambda: (take(run.cluster), step.setup)), ""
         except jobs.JobFailed as failure:
             logger.warning("cannot set up the step %r of the lab %s: %s", step.id, lab.name, failure)
             state, error = None, str(failure)

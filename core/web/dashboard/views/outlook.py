@@ -1,6 +1,7 @@
 """Serves the report of what is wrong, and tests or undoes the cause of an incident."""
 
 import re
+from functools import partial
 
 from django.http import HttpRequest, HttpResponse
 from django.utils.html import escape
@@ -9,11 +10,13 @@ from django.views.decorators.http import require_GET
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
+from core.simulator.jobs.queue import QUEUE_MAX, SLOTS
 from core.terminal.kubectl.client import Client
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.notifications import said
+from core.web.common.pages import in_a_lane
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import break_or_heal, person
 from core.web.dashboard.views.commands import changed, command
@@ -37,6 +40,7 @@ def outlook(request: HttpRequest, name: str) -> HttpResponse:
     return told(lambda: report_of(moment_asked(request, cluster), may_work=may_work, seen=seen), cluster)
 
 
+@partial(in_a_lane, threads=SLOTS + QUEUE_MAX + 1)  # a class that waits for its tests must not block other pages
 @command
 def try_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Undo the cause `target` on a copy, and return the result as text. With `?notify`, it is also a notification."""

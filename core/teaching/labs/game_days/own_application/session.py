@@ -2,20 +2,21 @@
 
 from functools import partial
 
-from core.lib.language import noted, phrase
-from core.models import ExperimentRun, SavedCheckpoint, Student
+from core.lib.language import noted, retold
+from core.models import ExperimentRun, SavedCheckpoint
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.client import check_admission
+from core.simulator.jobs.protocol import JobRefused
+from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.game_days.application_result import ApplicationResult
 from core.teaching.labs.game_days.own_application import guard_rails
-from core.teaching.labs.game_days.own_application.jobs import LOCAL, measure_application
+from core.teaching.labs.game_days.own_application.jobs import measure_application
 from core.teaching.labs.game_days.own_application.step import Resilience
 from core.teaching.labs.game_days.session import NOT_READY, add_run, best_of, outcome_of, queue_measurement
 from core.teaching.labs.runs.lab_run import LabSession
-from core.web.reports.client import JobError, Requester
 
-SHARE_USED = phrase("Your runs have used your share of this server. Try again in a few minutes.")
 NOT_MEASURED = noted("The run could not be measured. Try again, or deploy fewer workloads.")
 
 
@@ -44,9 +45,9 @@ class ApplicationSession:
         if self.obstacles():
             raise BadAnswer(NOT_READY)
         try:
-            self._requester().check_share()
-        except JobError:
-            raise BadAnswer(SHARE_USED) from None
+            check_admission("report", requester_of(self.cluster))  # a run that has started is never refused
+        except JobRefused as error:
+            raise BadAnswer(retold(str(error))) from None
         saved = checkpoints.keep(self.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
         began = self.session.moment.now
         self._queue(add_run(self.session.run, self.runs, began=began, checkpoint=saved.pk, is_over=True))
@@ -59,13 +60,6 @@ class ApplicationSession:
         if (best := best_of(self.runs)) and (result := outcome_of(best)):
             self.session.store_result(result.spent if result.is_met else None, tries=self.runs[-1].number)
 
-    def _requester(self) -> Requester:
-        if student := Student.owning(self.cluster.pk):
-            return Requester(f"student {student.enrollment_id}", is_limited=True)
-        if owner := self.cluster.owner:
-            return Requester(f"user {owner.pk}", is_limited=not owner.is_staff)
-        return LOCAL
-
     def _queue(self, run: ExperimentRun) -> None:
         failure = ApplicationResult(self.step.max_outage, problems=[NOT_MEASURED])
         queue_measurement(self.session, run, partial(self._measure, run), failure, is_slow=True)
@@ -73,4 +67,4 @@ class ApplicationSession:
     def _measure(self, run: ExperimentRun, state: Checkpoint) -> ApplicationResult:
         first = checkpoints.opened(SavedCheckpoint.objects.filter(cluster=self.cluster).earliest("id"))
         is_wanted = ExperimentRun.objects.filter(pk=run.pk).exists
-        return measure_application(state, first, self.session.lab, self._requester(), is_wanted)
+        return measure_application(state, first, self.session.lab, requester_of(self.cluster), is_wanted)
