@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench import api, classroom, figures, lesson, neighbors, pods, shop, sizing, start
+from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, shop, sizing, start
 from bench.budgets import RELEASE_BUDGETS
 from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
@@ -27,7 +27,10 @@ ON_REQUEST = (
     "join",
     "shop",
     "neighbors",
-)  # they need PostgreSQL, or a release with terminals and the shop
+    "drills",
+    "exams",
+    "job-servers",
+)  # they need PostgreSQL, or a release with the features that they measure
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
@@ -43,6 +46,8 @@ BENCHMARKS = {
     "copying": figures.COPYING,
     "many": figures.MANY,
     "wake": figures.WAKE,
+    "drills": figures.DRILLS,
+    "exams": figures.EXAMS,
 }
 
 
@@ -58,6 +63,7 @@ def main() -> None:
         "join": partial(_alternate, lesson.join_figures),
         "shop": partial(_alternate, shop.figures),
         "neighbors": partial(alternate, measure=partial(neighbors.figures, list(neighbors.LOADS))),
+        "job-servers": partial(alternate, measure=_job_server_figures),
         "idle": _idle_samples,
         **{name: partial(alternate, measure=partial(figures.measure, wanted)) for name, wanted in BENCHMARKS.items()},
     }
@@ -132,6 +138,12 @@ def _class_figures(machine: Machine) -> Figures:
         if machine.cwd == ROOT:
             sizing.start_shells_and_traffic(running)
             yield "class_mib_per_student_with_shells", rss_mib(machine) / count
+
+
+def _job_server_figures(folder: Path) -> Figures:
+    with Instance(folder=folder) as machine:
+        pods.running_demo(machine)
+        yield from job_servers.figures(machine)
 
 
 def _postgresql_figures(folder: Path) -> Figures:
