@@ -5,12 +5,12 @@ import resource
 import pytest
 
 from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.work import metered
 from core.teaching.labs.drills import jobs, overload, verdict
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runner.jobs import using
 from core.teaching.labs.runner.script import read_script
-from core.teaching.labs.runner.work import metered
 from tests.drills.test_runs import NAME, SEED, broken_cluster
 
 pytestmark = pytest.mark.long

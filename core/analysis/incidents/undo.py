@@ -32,10 +32,10 @@ from core.lib.kube.requests import Request
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.linux.kernel.encoding import to_text
 from core.models import LOAD, Cluster
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo, UnknownTarget
+from core.simulator.jobs.runner import Runner
 
 STEP, AHEAD = 15, 360  # virtual seconds; the longest back-off of a container is five minutes
 STEP_BUDGET = 20.0  # wall seconds

@@ -13,7 +13,7 @@ from core.analysis.resilience.results import Incident
 from core.journal.traffic import counted_between
 from core.lib.language import ENGLISH, LANGUAGES, speaking
 from core.models import Cluster
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 
 def incident_of(runner: Runner, subjects: Collection[str] = ()) -> Incident | None:

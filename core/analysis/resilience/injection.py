@@ -9,8 +9,8 @@ from core.lib.kube.objects import key_of
 from core.lib.kube.rates import RATE_MAX, Stages, peak_rate
 from core.lib.kube.requests import PatchType, Request
 from core.lib.kube.users import RESOURCES, USERS, users_of
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.runner import Runner
 
 
 def start(runner: Runner, experiment: Experiment) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from core.analysis.resilience.baseline.settling import objects_of
 from core.analysis.resilience.manifests import BadInput
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 from tests.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
 
 pytestmark = pytest.mark.django_db

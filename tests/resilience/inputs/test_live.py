@@ -8,10 +8,10 @@ from core.analysis.resilience.baseline.deployment import START
 from core.analysis.resilience.manifests import BadInput
 from core.analysis.resilience.results import Options
 from core.models import Cluster
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults.active import faults_in
+from core.simulator.jobs.runner import Runner
 from tests.resilience.inputs.samples import lines_with, read, web
 
 pytestmark = pytest.mark.django_db

@@ -14,9 +14,9 @@ from core.analysis.incidents.impact.queries import cost_of
 from core.analysis.incidents.impact.serialization import ImpactReport, is_recovered, report_of
 from core.journal.events import Intervened
 from core.journal.reading import since
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults import NothingToDo, UnknownTarget, act
+from core.simulator.jobs.runner import Runner
 
 NAME = "forecast"
 ACTIONS_MAX = 1000  # that are read from a copy's journal

@@ -11,7 +11,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, clone, key_of
 from core.lib.kube.requests import PatchType, Request
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.building import order
 from core.terminal.kubectl.cli.kustomize.items import Item
 from core.terminal.kubectl.manifest import documents

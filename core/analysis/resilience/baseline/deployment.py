@@ -19,9 +19,9 @@ from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configma
 from core.lib.kube.objects import clone
 from core.lib.kube.pods import containers_of
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner, copy_name
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters
+from core.simulator.jobs.runner import Runner, copy_name
 
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z; a fixed time makes reports repeatable
 

@@ -16,7 +16,7 @@ from core.lib.kube.times import parse_timestamp
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import noted
 from core.linux.programs.assumptions import is_deliberately_wrong
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 NOTICE = "cluster-viz:"
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")

@@ -16,7 +16,7 @@ from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.kubernetes.runtime.unknown_images import may_have_tag
 from core.lib.kube.objects import Obj
 from core.linux.programs.assumptions import is_deliberately_wrong
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 REGISTRY = "stand-in.local"
 VARIABLE = re.compile(r"[$<{%]|^ko://|[A-Z_]{3}")  # that a build or a script replaces

@@ -8,7 +8,7 @@ from core.analysis.resilience.results import Assumption
 from core.lib.kube.ingresses import INGRESSES, service_backends
 from core.lib.kube.objects import Obj, key_of
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 ACTION = "use-annotation"  # as a port name, it selects an action of the AWS Load Balancer Controller
 

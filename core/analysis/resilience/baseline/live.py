@@ -24,12 +24,12 @@ from core.lib.kube.requests import Request
 from core.lib.kube.resources import CRDS
 from core.lib.language import noted
 from core.models import LOAD, Cluster, Programme
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults import NothingToDo, UnknownTarget
 from core.simulator.faults.active import faults_in
+from core.simulator.jobs.runner import Runner
 
 ADD_ON_NAMESPACES = ("kube-system", "kube-flannel", "ingress-nginx", "chaos-mesh", "local-path-storage")
 GATEWAY_API = "gateway.networking.k8s.io"

@@ -16,7 +16,7 @@ from core.lib.kube.pods import resources_of
 from core.lib.kube.quantities import counts
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 NODES_MAX = 20

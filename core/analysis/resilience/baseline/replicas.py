@@ -7,7 +7,7 @@ from core.analysis.resilience.manifests.model import BadInput, Document
 from core.lib.kube.objects import key_of
 from core.lib.language import noted
 from core.models.limits import GUEST
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 PODS_MAX = int(GUEST.pods)
 CONTAINERS_MAX = 5 * PODS_MAX

@@ -25,7 +25,7 @@ from core.lib.kube.resources import REGISTRY
 from core.lib.kube.storage import CLAIMS
 from core.lib.kube.wellknown import ZONE
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 RELATED = ("services", "poddisruptionbudgets.policy", AUTOSCALERS, CLAIMS)
 

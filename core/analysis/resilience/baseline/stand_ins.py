@@ -5,7 +5,7 @@ from core.analysis.resilience.baseline.plan import Plan, spec_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import milli
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 MILLIS_PER_REQUEST = 2  # twice what a stand-in uses

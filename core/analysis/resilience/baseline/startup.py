@@ -14,7 +14,7 @@ from core.analysis.resilience.measuring.application import RESOURCES
 from core.lib.kube.objects import Obj, clone, is_deleting, key_of
 from core.lib.kube.pods import containers_of, is_finished, is_ready, is_sidecar, phase_of, workload_of
 from core.lib.kube.requests import Request
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 POLL = 5  # virtual seconds
 QUIET_MAX = 330  # seconds without progress, beyond the delays of probes; longer than the kubelet's longest backoff

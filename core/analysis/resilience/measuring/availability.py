@@ -8,7 +8,7 @@ from core.analysis.resilience.measuring.application import RESOURCES, name_of
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers, workload_of
 from core.linux.kernel.task import Pod
-from core.simulator.engine.analysis.runner import Runner
+from core.simulator.jobs.runner import Runner
 
 
 class PodState(NamedTuple):

@@ -4,9 +4,9 @@ import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.lifecycle import checkpoint, servers
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.runner import Runner
 
 COUNTED_EVERY = 5.0  # virtual seconds; an incident needs counts from the last ten
 

@@ -8,8 +8,8 @@ from core.analysis.resilience.results import Figures
 from core.journal.events import Outcome
 from core.lib.kube.pods import workload_of
 from core.linux.kernel.interfaces import Exchange
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.nodes.request_counts import outcome_of
+from core.simulator.jobs.runner import Runner
 
 GAP_REQUESTS = 10  # fewer successful requests between two failures do not show that an outage has ended
 

@@ -16,8 +16,8 @@ from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, la
 from core.lib.kube.pods import containers_of, grace_period, is_awaited, node_of, workload_of
 from core.lib.kube.selectors import matches
 from core.lib.language import noted
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.faults import NothingToDo
+from core.simulator.jobs.runner import Runner
 
 QUIET = 15  # seconds without a failure or a missing Pod that end a run
 STALLED = 120  # seconds without a new or removed Pod, beyond the delays in the manifests, after which none is expected

@@ -18,10 +18,10 @@ from core.linux.kernel.task import Task
 from core.linux.programs.assumptions import is_unknown_image
 from core.linux.programs.omitted_files import STAND_INS
 from core.models import LOAD, Fault
-from core.simulator.engine.analysis.runner import Runner
 from core.simulator.engine.injection.chaos import field_of
 from core.simulator.engine.injection.traffic import NOT_HTTP
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.runner import Runner
 
 SECONDS = 20
 RATE_MIN = 5  # requests per second that a Service needs for a short outage to show

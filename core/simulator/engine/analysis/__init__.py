@@ -1,7 +1,6 @@
 """Analyzes a cluster without changing it.
 
-`runner.py` runs a copy in virtual time, `whatif.py` repeats a scheduling decision on changed objects, and `watches.py`
-lists what a component watches.
+`whatif.py` repeats a scheduling decision on changed objects, and `watches.py` lists what a component watches.
 
 Start with: `whatif.py`.
 """

@@ -7,11 +7,11 @@ from pathlib import Path
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.work import metered
 from core.teaching.labs.drills import proofs, setup, verdict
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.runner.jobs import JobFailed, Note, call, prepare
 from core.teaching.labs.runner.script import Script
-from core.teaching.labs.runner.work import metered
 
 __all__ = ["JobFailed", "call", "judge", "play", "prepare", "prove", "set_up"]
 

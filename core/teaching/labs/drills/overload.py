@@ -6,6 +6,7 @@ from math import inf
 
 from core.lib.language import noted
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.work import metered
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.home_files import provided_files
@@ -13,7 +14,6 @@ from core.teaching.labs.drills.script import Script
 from core.teaching.labs.drills.setup import BrokenCluster
 from core.teaching.labs.drills.verdict import OVERLOAD, Expectations, Verdict, judge
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed
-from core.teaching.labs.runner.work import metered
 
 WORK_MAX = 250_000  # units; the check of a typical drill takes 15,000
 FACTOR = 4  # a check can always take this many times the work that the drill's own solution causes

@@ -1,4 +1,4 @@
-"""Runs a game day's experiment on a copy of a cluster, in virtual time. Use it in a child of `runner/server.py`.
+"""Runs a game day's experiment on a copy of a cluster, in virtual time. Use it in a job.
 
 Only the copy decides a run, and nothing that happens to the learner's cluster after the start changes the result.
 """

@@ -3,7 +3,6 @@
     scenario, script, actions       the syntax of a script, and commands such as `run`, `within` and `kill`
     cluster_driver                  applies a command to a live cluster
     virtual_cluster                 a cluster that runs inline in virtual time
-    work                            counts and limits the work of such clusters
     beginning                       the cluster with which an exercise starts
     jobs, checks                    run such clusters in the job service, while the caller waits or in the background
 

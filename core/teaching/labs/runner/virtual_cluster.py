@@ -11,10 +11,11 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN, Request
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster
-from core.simulator.engine.analysis.runner import Runner, copy_name
-from core.simulator.engine.analysis.runner import state_of as state_of
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters
+from core.simulator.jobs.runner import Runner, copy_name
+from core.simulator.jobs.runner import state_of as state_of
+from core.simulator.jobs.work import MeteredDriver
 from core.teaching.labs.cel_context import mark
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.runner.actions import ActionContext, ActionFailed, ActionPending, filled, read_action
@@ -22,7 +23,6 @@ from core.teaching.labs.runner.beginning import Beginning
 from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script, is_action
-from core.teaching.labs.runner.work import MeteredDriver
 from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.shell_result import ShellResult
 

@@ -1,6 +1,6 @@
 """Runs a cluster inline in virtual time: the runner of predictions, undo tests, exercises and resilience reports.
 
-The caller chooses the database, which is usually an in-memory one in a child of a fork server.
+The caller chooses the database, which is usually the in-memory one of a job.
 """
 
 from collections.abc import Iterable, Iterator
