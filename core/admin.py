@@ -153,9 +153,9 @@ class ByComponent(Choice):
     title = parameter_name = "kind"
 
     def known(self) -> Iterable[str]:
-        from core.simulator.engine.roles import LOOPS
+        from core.simulator.engine.components import CONTROL_LOOPS
 
-        return ("apiserver", *LOOPS, "node", "runtime")
+        return ("apiserver", *CONTROL_LOOPS, "node", "runtime")
 
 
 def as_time(seconds: float | None) -> str:
@@ -316,7 +316,7 @@ class JournalEntries(LookOnly):
 
 @admin.register(RoleState)
 class RoleStates(LookOnly):
-    written_by = "the Celery worker that runs the role"
+    written_by = "the Celery worker that runs the cluster"
     list_display = ("role", "cluster", "owner", "epoch", "seen_revision", moment("driven_at", "driven"))
     list_filter = ("cluster", ByRole)
     search_fields = ("owner",)

@@ -13,14 +13,13 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN, PatchType, Request, User
 from core.lib.kube.resources import find_by_kind
 from core.models import Cluster
-from core.simulator.engine import roles
 from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 
 Wish = dict[str, Any]
 Made = ParamSpec("Made")
@@ -30,8 +29,8 @@ _made: dict[str, Checkpoint] = {}
 """Each beginning that a test asked for in this process. The next gets a copy: a hundred requests and the first round of
 sixty control loops, in each of two thousand tests, would take most of their time."""
 
-GENUINE = dict(roles.LOOPS)
-"""What the roles are made of, whatever a test makes of them."""
+GENUINE = dict(CONTROL_LOOPS)
+"""The control loops of each component, before a test replaces any."""
 
 
 def newborn_cluster(name: str, clock: ManualClock, wish: Wish) -> Cluster:
@@ -47,15 +46,15 @@ def settled_cluster(name: str, clock: ManualClock, wish: Wish) -> Cluster:
     """A cluster at the same moment, after its nodes have joined and its control loops have done what there was to do."""
     if (key := f"settled {wish}") not in _made:
         cluster = newborn_cluster(name, clock, wish)
-        with patch.dict(roles.LOOPS, GENUINE):
-            Driver(Host(cluster.pk, ROLES, clock, "test")).drive()
+        with patch.dict(CONTROL_LOOPS, GENUINE):
+            Driver(Host(cluster.pk, clock, "test")).drive()
         _made[key] = checkpoint.take(cluster, now=START)
         cluster.delete()
     return checkpoint.put(_made[key], name)
 
 
 class World:
-    """One cluster with every role. `api(...)` asks as an administrator; `run(seconds)` lets virtual time pass.
+    """One whole cluster. `api(...)` asks as an administrator; `run(seconds)` lets virtual time pass.
 
     newborn     begin before anything has happened in it
     """
@@ -92,7 +91,7 @@ class World:
 
     def _live_in(self, cluster: Cluster, clock: ManualClock) -> None:
         self.cluster, self.clock = cluster, clock
-        self.host = Host(cluster.pk, ROLES, clock, "test")
+        self.host = Host(cluster.pk, clock, "test")
         self.driver = Driver(self.host)
 
     @property

@@ -259,6 +259,7 @@ MOVED = {
     "simulator.processes.prediction_requests": "analysis.incidents.predictions.prediction_requests",
     "simulator.processes.prediction_server": "analysis.incidents.predictions.prediction_server",
     "simulator.processes.rests": "simulator.processes.role_backoff",
+    "simulator.processes.role_backoff": "simulator.processes.cluster_backoff",
     "simulator.processes.seer": "analysis.incidents.predictions.prediction_server",
     "teaching.classroom.access": "web.common.guards.middleware",
     "teaching.classroom.acts": "teaching.classroom.actions",

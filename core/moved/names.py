@@ -480,6 +480,7 @@ RENAMED = {
         "worth_scoring": "num_nodes_to_find",
     },
     "models.cluster_lock": {"locked": "lock_cluster"},
+    "simulator.engine.capacity": {"absent_roles": "moved.worker_roles:absent_roles"},
     "simulator.engine.history.checkpoints": {"is_at_rest": "is_settled", "too_many": "surplus"},
     "simulator.engine.history.forks": {"NothingKept": "NoCheckpoint"},
     "simulator.engine.history.retention": {"mend": "repair_bootstrap", "keep_up": "run_retention"},
@@ -503,6 +504,13 @@ RENAMED = {
     },
     "simulator.engine.loop.drive": {"Deed": "LoopWrite"},
     "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker"},
+    "simulator.engine.roles": {
+        "LOOPS": "moved.worker_roles:LOOPS",
+        "units_of": "moved.worker_roles:units_of",
+        "LoopFactory": "simulator.engine.components:LoopFactory",
+        "NODE_LOCAL": "simulator.engine.components:NODE_LOCAL",
+        "Unit": "simulator.engine.components:Unit",
+    },
     "simulator.faults.experiments.parsing": {
         "ACTS_MAX": "ACTIONS_MAX",
         "UNDONE": "UNDO_VERBS",
@@ -527,8 +535,13 @@ RENAMED = {
         "BURST": "simulator.jobs.queue:BURST",
         "SHARE_USED": "simulator.jobs.queue:SHARE_USED",
     },
+    "simulator.processes.cluster_backoff": {
+        "Rest": "Backoff",
+        "Rests": "ClusterBackoffs",
+        "RoleBackoffs": "ClusterBackoffs",
+    },
+    "simulator.processes.load_monitor": {"absent_roles": "moved.worker_roles:currently_absent_roles"},
     "simulator.processes.prefork": {"aside": "run_in_background", "hatch": "fork_child"},
-    "simulator.processes.role_backoff": {"Rest": "Backoff", "Rests": "RoleBackoffs"},
     "simulator.processes.timers": {"Alarm": "Timers"},
     "simulator.processes.worker_status": {
         "Post": "Assignment",

@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from core.models import Cluster, RoleState, ServerLoad, Student, WaitingStudent
-from core.simulator.engine.roles import NODES, ROLES
+from core.simulator.engine.roles import ROLES
 from core.simulator.processes import load_monitor
 from core.teaching.classroom import roster, student_views
 from core.teaching.labs.loading.registry import lab_named
@@ -34,10 +34,11 @@ class Lecture:
         clusters = Cluster.objects.bulk_create(Cluster(name=f"other-{number}", **clock) for number in range(10))
         RoleState.objects.bulk_create(RoleState(cluster=clusters[0], role=role) for role in ROLES)
 
-    def run(self, seconds, roles=ROLES):
+    def run(self, seconds, has_worker=True):
         for _ in range(seconds // 8):
             self.wall.time += 8
-            RoleState.objects.filter(role__in=roles).update(driven_at=self.wall.time)
+            if has_worker:
+                RoleState.objects.update(driven_at=self.wall.time)
             load_monitor.take_sample()
 
     def join(self, name, browser=None, word="", status=303):
@@ -92,9 +93,8 @@ def test_pages_that_wait_for_a_thread_are_an_overload_too(lecture):
     assert "Slow clocks" not in lecture.warning()
 
 
-@pytest.mark.parametrize("running", [set(), set(ROLES) - {NODES}])
-def test_an_absent_worker_is_no_overload(lecture, running):
-    lecture.run(80, roles=running)
+def test_an_absent_worker_is_no_overload(lecture):
+    lecture.run(80, has_worker=False)
     assert lecture.warning().count("The worker is not running") == 1
     assert "capacity" not in lecture.warning()
     lecture.join("Ada", status=302)

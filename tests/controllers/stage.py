@@ -4,7 +4,7 @@ from core.kubernetes.controllers import REGISTRY
 from core.lib.kube.objects import clone, is_deleting, is_true, labels_of
 from core.lib.kube.requests import Request
 from core.lib.kube.times import timestamp
-from core.simulator.engine import roles
+from core.simulator.engine.components import CONTROL_LOOPS
 from tests.world import World
 
 LABELS = {"app": "web"}
@@ -17,8 +17,8 @@ def make_stage(monkeypatch, only=None):
     """
     wanted = only if only is not None else REGISTRY.keys() - {"leader-election"}
     loops = tuple(loop for name, loop in REGISTRY.items() if name in wanted)
-    monkeypatch.setitem(roles.LOOPS, "controller-manager", (roles.CONTROL_PLANE, loops))
-    monkeypatch.setitem(roles.LOOPS, "scheduler", (roles.CONTROL_PLANE, ()))
+    monkeypatch.setitem(CONTROL_LOOPS, "controller-manager", loops)
+    monkeypatch.setitem(CONTROL_LOOPS, "scheduler", ())
     stage = Stage(workers=0, newborn=True)
     stage.run()
     return stage

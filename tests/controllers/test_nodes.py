@@ -12,7 +12,6 @@ from core.lib.kube.objects import clone, condition, is_deleting, is_true
 from core.lib.kube.times import micro_timestamp, timestamp
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
 from tests.controllers.stage import LABELS, make_stage, pod, replica_set, service
 from tests.world import World
@@ -204,9 +203,8 @@ def test_a_restarted_controller_gives_every_node_its_grace_again(monkeypatch):
     stage.run(30)
     from core.simulator.engine.loop.drive import Driver
     from core.simulator.engine.loop.host import Host
-    from core.simulator.engine.roles import ROLES
 
-    stage.host = Host(stage.cluster.pk, ROLES, stage.clock, "another process")
+    stage.host = Host(stage.cluster.pk, stage.clock, "another process")
     stage.driver = Driver(stage.host)
     stage.run(30)
     assert is_true(stage.get("nodes", "", "a"), "Ready")
@@ -275,7 +273,7 @@ def test_toleration_seconds_count_from_when_the_taint_was_added(claimed):
     world.patch("nodes", "", "worker-1", {"spec": {"taints": [taint]}})
     world.run(5)
     world.patch("nodes", "", "worker-1", {"spec": {"taints": [{"key": "y", "effect": "NoSchedule"}, taint]}})
-    world.driver = Driver(Host(world.cluster.pk, ROLES, world.clock, "another process"))
+    world.driver = Driver(Host(world.cluster.pk, world.clock, "another process"))
     world.host = world.driver.host
     world.run(4.9)
     assert not is_deleting(world.get("pods", "default", "p"))
@@ -302,7 +300,7 @@ def test_a_process_that_drives_the_controller_on_knows_how_long_a_node_has_been_
     world.run(10)
     act(world.cluster, "kill", "node/worker-1", now=world.clock.now)
     world.run(30)
-    world.host = Host(world.cluster.pk, ROLES, world.clock, "another process")
+    world.host = Host(world.cluster.pk, world.clock, "another process")
     world.driver = Driver(world.host)
     world.run(25)
     assert not is_true(world.get("nodes", "", "worker-1"), "Ready")

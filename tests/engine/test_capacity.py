@@ -5,7 +5,7 @@ import pytest
 from core.models import Cluster
 from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Episode, Sample
-from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
+from core.simulator.engine.roles import ROLES
 
 START = 1_000_000.0
 CALM, STRAINED = Sample(40, 0), Sample(40, 40)
@@ -32,7 +32,7 @@ def served(speed: float, wait: float) -> list[bool]:
             now = cluster.virtual_time(due)
             cluster.extend_clock(due, ROLES, now)
             due += (10 - now % 10) / speed + wait
-        slow.append(capacity.is_slow(cluster, (), wall))
+        slow.append(capacity.is_slow(cluster, False, wall))
     return slow
 
 
@@ -78,10 +78,10 @@ def test_wake_ups_that_wait_for_long_are_an_overload_even_if_all_clocks_stop_tog
     assert overloaded_at(*((STRAINED if is_slow else CALM, 3) for is_slow in served(speed, 12)[::3]))
 
 
-def test_a_role_that_runs_no_cluster_is_absent_and_slows_nothing():
+def test_a_worker_that_runs_no_cluster_is_absent_and_slows_nothing():
     cluster, wall = Cluster(clock_base=START, clock_anchor=START), START + 60
     cluster.extend_clock(START, ROLES, START)
-    assert capacity.absent_roles([cluster], {CONTROL_PLANE: wall - 1, NODES: wall - 19}, wall) == []
-    assert capacity.absent_roles([cluster], {CONTROL_PLANE: wall - 1, NODES: START}, wall) == [NODES]
-    assert capacity.absent_roles([cluster], {}, START + 10) == []  # no clock waits yet
-    assert (capacity.is_slow(cluster, [], wall), capacity.is_slow(cluster, [NODES], wall)) == (True, False)
+    assert not capacity.is_worker_absent([cluster], wall - 19, wall)
+    assert capacity.is_worker_absent([cluster], START, wall)
+    assert not capacity.is_worker_absent([cluster], 0.0, START + 10)  # no clock waits yet
+    assert (capacity.is_slow(cluster, False, wall), capacity.is_slow(cluster, True, wall)) == (True, False)

@@ -9,7 +9,6 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.experiments import SHIPPED, text_of
 from tests.world import World, played_once
@@ -58,7 +57,7 @@ def test_another_driver_goes_on_with_it(world):
     start(world, LESSON)
     world.run(25)
     clock = ManualClock(world.now)
-    Driver(Host(world.cluster.pk, ROLES, clock, "another")).drive(until=world.now + 175)
+    Driver(Host(world.cluster.pk, clock, "another")).drive(until=world.now + 175)
     assert faults(world) == ALL
 
 

@@ -26,7 +26,6 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from tests.builders import make_pod
 from tests.world import World
 
@@ -62,7 +61,7 @@ def test_a_copy_goes_on_as_the_original_does():
     Cluster.objects.filter(pk=world.cluster.pk).update(clock_base=world.now, paused=True)
     copy = checkpoint.put(checkpoint.take(world.cluster), "copy")
     clock = ManualClock(world.now)
-    Driver(Host(copy.pk, ROLES, clock, "other")).drive(until=world.now + 30)
+    Driver(Host(copy.pk, clock, "other")).drive(until=world.now + 30)
     world.run(30)
     assert objects(copy).keys() == objects(world.cluster).keys()
     ours, theirs = (objects(cluster)["/registry/pods/default/web"] for cluster in (world.cluster, copy))

@@ -23,7 +23,6 @@ from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.controllers.workloads.test_autoscaler import make_hpa
@@ -133,7 +132,7 @@ def test_what_the_program_itself_wrote_is_never_refused():
 def test_a_file_is_a_cluster_that_goes_on(world):
     copy = unpack(io.BytesIO(pack(world.cluster)), "other")
     world.clock.time = copy.clock_base
-    driver = Driver(Host(copy.pk, ROLES, world.clock, "other"))
+    driver = Driver(Host(copy.pk, world.clock, "other"))
     driver.host.server.cache.catch_up()
     web = driver.host.server.cache.get("pods", "default", "web")
     driver.drive(until=world.now + 60)

@@ -10,7 +10,6 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.loop import control
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.faults import act
 from tests.world import START, World
 
@@ -174,7 +173,7 @@ def test_a_step_takes_the_roles_back_from_a_worker_that_just_finishes():
     world.run(5)
     control.pause(world.cluster)
     control.step(world.cluster)
-    Host(world.cluster.pk, (CONTROL_PLANE,), world.clock, "a worker that saw no pause")
+    Host(world.cluster.pk, world.clock, "a worker that saw no pause")
     world.create("deployments.apps", deployment(1))
     assert "deployment" in " ".join(control.step(world.cluster) for _ in range(4))
 

@@ -14,7 +14,6 @@ from core.models import Fault, Revision
 from core.simulator.engine.injection.node_drain import drain
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import VERBS, NothingToDo, act, targets
 from core.simulator.faults.burdens import RESOURCES
 from tests.engine.test_determinism import deployment
@@ -109,7 +108,7 @@ def break_something(world: World, draw: random.Random) -> str:
     """One random fault, or a crash of the process that drives: everything in its memory is gone."""
     kind = draw.choice(["fault", "fault", "fault", "crash", "write", "machine", "shortage", "drain"])
     if kind == "crash":
-        world.host = Host(world.cluster.pk, ROLES, world.clock, f"owner-{draw.random()}")
+        world.host = Host(world.cluster.pk, world.clock, f"owner-{draw.random()}")
         world.driver = Driver(world.host)
         return "crash"
     if kind == "write":

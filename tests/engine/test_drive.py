@@ -8,7 +8,7 @@ from core.kubernetes.client import Reconciler, again
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import clone
 from core.lib.kube.requests import ADMIN
-from core.simulator.engine import roles
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.faults import act
 from tests.world import START, World
 
@@ -59,8 +59,8 @@ class Broken(Reconciler):
 def world(monkeypatch):
     Copier.log.clear()
     Broken.attempts.clear()
-    monkeypatch.setitem(roles.LOOPS, "controller-manager", (roles.CONTROL_PLANE, (Copier, Broken)))
-    monkeypatch.setitem(roles.LOOPS, "scheduler", (roles.CONTROL_PLANE, ()))
+    monkeypatch.setitem(CONTROL_LOOPS, "controller-manager", (Copier, Broken))
+    monkeypatch.setitem(CONTROL_LOOPS, "scheduler", ())
     return World(workers=0, newborn=True)
 
 

@@ -5,9 +5,9 @@ import pytest
 from core.journal.events import CacheRepaired, EventLost
 from core.journal.reading import newest
 from core.models import Component, Fault
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import LOOPS, ROLES
 from core.simulator.faults import NothingToDo, act
 from core.simulator.faults.watches import WATCH_NOTHING
 from tests.apiserver.objects import pod
@@ -111,7 +111,7 @@ def test_another_driver_has_listed_anew(world: World) -> None:
     do(world, "drop", MANAGER, DEPLOYMENTS)
     scale(world, 3)
     world.run(10)
-    world.host = Host(world.cluster.pk, ROLES, world.clock, "another process")
+    world.host = Host(world.cluster.pk, world.clock, "another process")
     world.driver = Driver(world.host)
     world.run(10)
     assert len(world.all("pods")) == 3
@@ -146,4 +146,4 @@ def test_what_cannot_be_is_refused(world: World, asked: tuple[str, ...], why: st
 def test_every_component_either_watches_or_is_known_not_to() -> None:
     World(workers=1)
     kinds = set(Component.objects.values_list("kind", flat=True)) - {"node"}
-    assert kinds == LOOPS.keys() | WATCH_NOTHING
+    assert kinds == CONTROL_LOOPS.keys() | WATCH_NOTHING

@@ -10,7 +10,6 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import NothingToDo, act
 from tests.world import World
 
@@ -65,7 +64,7 @@ def test_the_leader_goes_on_when_another_of_our_processes_drives_it(world):
     do(world, "kill", "controller-manager")
     world.run(20)
     clock = ManualClock(world.now)
-    host = Host(world.cluster.pk, ROLES, clock, "anew")
+    host = Host(world.cluster.pk, clock, "anew")
     Driver(host).drive(until=world.now + 1)
     assert at_work(host, "controller-manager") == ["controller-manager-2"]
 
@@ -114,7 +113,7 @@ def test_a_late_driver_does_not_hand_the_lease_to_the_standby(world):
     do(world, "restart", "controller-manager")  # the standby is now the first of the two that a new host starts
     world.run(20)
     before = lease_of(world)["holderIdentity"]
-    Driver(Host(world.cluster.pk, ROLES, ManualClock(world.now + 30), "late")).drive(until=world.now + 60)
+    Driver(Host(world.cluster.pk, ManualClock(world.now + 30), "late")).drive(until=world.now + 60)
     assert lease_of(world)["holderIdentity"] == before
 
 

@@ -8,15 +8,15 @@ import pytest
 from core.kubernetes.client import Reconciler
 from core.lib.kube.requests import ADMIN
 from core.models import Failure, JournalEntry
-from core.simulator.engine import roles
 from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.lifecycle.status import as_text, cluster_status
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE, LOOPS, ROLES
+from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.faults import act
 from core.simulator.processes import tasks
-from core.simulator.processes.role_backoff import RoleBackoffs
+from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from tests.world import START, World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -90,13 +90,13 @@ def config_map(name):
 def world(monkeypatch):
     Fragile.breaks.clear()
     Fragile.starts.clear()
-    monkeypatch.setitem(roles.LOOPS, "controller-manager", (CONTROL_PLANE, (Fragile, Halves, Sound)))
+    monkeypatch.setitem(CONTROL_LOOPS, "controller-manager", (Fragile, Halves, Sound))
     return World(workers=0)
 
 
 def restarted(world):
-    """Another process takes all roles over."""
-    world.host = Host(world.cluster.pk, ROLES, ManualClock(world.now), "another process")
+    """Another process takes the cluster over."""
+    world.host = Host(world.cluster.pk, ManualClock(world.now), "another process")
     world.clock = world.host.clock
     world.driver = Driver(world.host)
     return world
@@ -113,7 +113,7 @@ def test_no_handler_meets_a_loop_with_half_of_its_watches(world):
 
 
 def test_every_loop_has_an_id_of_its_own():
-    for kind, (_, loops) in LOOPS.items():
+    for kind, loops in CONTROL_LOOPS.items():
         names = [loop.name for loop in loops]
         assert len(names) == len(set(names)), kind
 
@@ -242,11 +242,11 @@ def test_the_terminal_says_what_fails_at_what_since_when_and_when_next(world):
         assert word in line
 
 
-class TestRole:
+class TestCluster:
     """What one worker drives of one cluster."""
 
-    def test_a_role_that_cannot_be_driven_rests_and_is_shown(self, world):
-        cluster, backoffs = world.cluster, RoleBackoffs()
+    def test_a_cluster_that_cannot_be_driven_rests_and_is_shown(self, world):
+        cluster, backoffs = world.cluster, ClusterBackoffs()
         delays = [backoffs.begin(cluster.pk, LookupError("no way")) for _ in range(4)]
         assert [round(delay) for delay in delays] == [1, 2, 4, 8]
         assert 7 < backoffs.left(cluster.pk) <= 8
@@ -254,14 +254,14 @@ class TestRole:
         assert failures == [(CONTROL_PLANE, "", 4), ("nodes", "", 4)]
         assert "control-plane has not been running" in as_text(cluster_status(cluster))
 
-    def test_a_role_that_is_driven_again_is_no_longer_shown(self, world):
-        RoleBackoffs().begin(world.cluster.pk, LookupError("no way"))
-        RoleBackoffs().end(world.cluster.pk)  # by another process
+    def test_a_cluster_that_is_driven_again_is_no_longer_shown(self, world):
+        ClusterBackoffs().begin(world.cluster.pk, LookupError("no way"))
+        ClusterBackoffs().end(world.cluster.pk)  # by another process
         assert not Failure.objects.exists()
         assert JournalEntry.objects.filter(cluster=world.cluster, kind="loop").count() == 4
 
     def test_a_drive_that_raises_is_put_off_and_made_good(self, world, monkeypatch, caplog):
-        backoffs = RoleBackoffs()
+        backoffs = ClusterBackoffs()
         monkeypatch.setattr(tasks, "backoffs", backoffs)
         monkeypatch.setattr(tasks, "line", lambda: Silence)
         with monkeypatch.context() as broken:

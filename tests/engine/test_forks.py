@@ -16,7 +16,6 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.world import World
@@ -98,7 +97,7 @@ def test_who_drove_it_is_shut_out_and_the_next_goes_on_from_the_moment(world):
         world.run(60)
     assert names(world.host.server) == {"web"}
     world.clock.time = before.time
-    driver = Driver(Host(world.cluster.pk, ROLES, world.clock, "next"))
+    driver = Driver(Host(world.cluster.pk, world.clock, "next"))
     driver.drive(until=before.time + 30)
     pod = driver.host.server.cache.get("pods", "default", "web")
     assert pod["status"]["phase"] == "Running"
@@ -133,7 +132,7 @@ def test_another_ending_begins_where_one_looked_back_to(world):
     assert set(copy.members.values_list("state", flat=True)) == {"running"}
     assert (copy.forked_from, copy.forked_at) == (world.cluster, parted)
     clock = ManualClock(parted)
-    driver = Driver(Host(copy.pk, ROLES, clock, "other"))
+    driver = Driver(Host(copy.pk, clock, "other"))
     driver.drive(until=parted + 60)
     pod = driver.host.server.cache.get("pods", "default", "web")
     assert pod["status"]["phase"] == "Running"

@@ -19,7 +19,6 @@ from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.nodes.volume_contents import stored_node_files
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import NothingToDo, act
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
@@ -209,7 +208,7 @@ def test_a_process_that_loses_its_lease_exits_and_the_kubelet_restarts_it(one: W
 
 def test_static_pods_survive_a_new_worker_process_and_a_cluster_file(three: World) -> None:
     do(three, "kill", "scheduler-2", 5)
-    three.driver = Driver(host := Host(three.cluster.pk, ROLES, three.clock, "another"))
+    three.driver = Driver(host := Host(three.cluster.pk, three.clock, "another"))
     three.host = host
     three.run(20)
     imported = forks.unpack(io.BytesIO(write(checkpoint.take(three.cluster, now=three.now), Header("copy"))))

@@ -7,7 +7,6 @@ from core.lib.kube.storage import DISK_DRIVER
 from core.models import VolumeContent
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE, ROLES
 from core.simulator.faults import act
 from tests.cloud.test_hostpath import start_pod
 from tests.streams.inline import with_pods
@@ -17,8 +16,8 @@ from tests.world import World
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def replace_worker(world, roles=ROLES):
-    world.host = Host(world.cluster.pk, roles, world.clock, "next")
+def replace_worker(world):
+    world.host = Host(world.cluster.pk, world.clock, "next")
     world.driver = Driver(world.host)
 
 
@@ -54,12 +53,12 @@ def has_file():
 @pytest.mark.parametrize("provisioner", [DISK_DRIVER, LOCAL_PATH, MINIKUBE])
 def test_the_reclaim_policy_applies_to_a_volume_that_is_deleted_without_a_worker(provisioner, policy):
     world = with_a_file(provisioner, policy)
-    replace_worker(world, (CONTROL_PLANE,))
-    world.api("delete", CLAIMS, "default", "data")
-    world.run(10)
-    world.api("deletecollection", VOLUMES)
-    world.run(5)
+    (volume,) = world.all(VOLUMES)
+    for address in ((CLAIMS, "default", "data"), (VOLUMES, "", volume["metadata"]["name"])):
+        world.patch(*address, {"metadata": {"finalizers": None}})
+        world.api("delete", *address)
     assert world.all(VOLUMES) == []
+    assert has_file()
     replace_worker(world)
     world.run(5)
     assert has_file() == (policy == "Retain")

@@ -13,7 +13,6 @@ from core.simulator.engine import memory
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
 from core.simulator.engine.loop import control
-from core.simulator.engine.roles import CONTROL_PLANE
 from core.simulator.processes import tasks
 from tests.engine.test_pacing import Workers
 from tests.world import World
@@ -112,7 +111,7 @@ def test_a_worker_keeps_no_changes_that_its_informers_have_delivered():
     workers = Workers(speed=1, nodes=1)
     workers.world.create("namespaces", {"metadata": {"name": "more"}})
     workers.run(1)
-    host = workers.drivers[CONTROL_PLANE].host
+    host = workers.driver.host
     assert host.informers("serviceaccounts").get("more", "default")
     assert not host.server.cache.window
     assert host.server.cache.window_bytes == 0
@@ -120,7 +119,7 @@ def test_a_worker_keeps_no_changes_that_its_informers_have_delivered():
 
 def test_a_worker_keeps_the_changes_that_its_informers_have_missed():
     workers = Workers(speed=1, nodes=1)
-    host = workers.drivers[CONTROL_PLANE].host
+    host = workers.driver.host
     host.transport.reachable = False
     workers.world.create("namespaces", {"metadata": {"name": "more"}})
     host.refresh()

@@ -7,7 +7,6 @@ from core.models import Cluster
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -18,7 +17,7 @@ ROLE = ("clusterroles.rbac.authorization.k8s.io", "", "system:controller:route-c
 def driven_anew(world: World) -> None:
     """By a process that has just started."""
     clock = ManualClock(world.now)
-    Driver(Host(world.cluster.pk, ROLES, clock, "anew")).drive(until=world.now + 1)
+    Driver(Host(world.cluster.pk, clock, "anew")).drive(until=world.now + 1)
 
 
 def test_a_role_that_is_missing_is_made_when_a_process_takes_over():

@@ -10,7 +10,6 @@ from core.simulator.engine.injection.dispatch import VERBS, do
 from core.simulator.engine.injection.node_drain import DRAIN, Drain, drain, stop_drain
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import NothingToDo, act
 from tests.builders import make_pod
 from tests.world import World, played_once
@@ -85,7 +84,7 @@ def test_whoever_takes_the_cluster_over_goes_on_with_it(world: World) -> None:
     world.create("poddisruptionbudgets.policy", BUDGET)
     world.run(5)
     drain(world.host.server, "worker-1")
-    world.host = Host(world.cluster.pk, ROLES, world.clock, "another")
+    world.host = Host(world.cluster.pk, world.clock, "another")
     world.driver = Driver(world.host)
     world.api("delete", "poddisruptionbudgets.policy", "default", "web")
     world.run(60)

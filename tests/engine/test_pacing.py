@@ -1,4 +1,4 @@
-"""Cluster time waits for the slowest role. The two workers and the wall clock are simulated."""
+"""Cluster time waits for the worker. The worker and the wall clock are simulated."""
 
 from types import SimpleNamespace
 
@@ -17,9 +17,9 @@ from core.simulator.engine.lifecycle.status import as_text, cluster_status
 from core.simulator.engine.loop import control
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
+from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
-from core.simulator.processes.role_backoff import RoleBackoffs
+from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from core.web.dashboard.feed.clock import clock_of
 from tests.wall_clock import stop_wall_clock
 from tests.world import START, World
@@ -28,13 +28,13 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db]
 
 
 class Workers:
-    """One driver for each role, on a wall clock that the test moves."""
+    """A worker's driver, on a wall clock that the test moves."""
 
     def __init__(self, speed, nodes=2):
         self.world = World(workers=nodes)
         self.pk, self.wall = self.world.cluster.pk, stop_wall_clock()
         Cluster.objects.filter(pk=self.pk).update(speed=speed, clock_base=START, clock_anchor=self.wall.time)
-        self.drivers = {role: Driver(Host(self.pk, (role,), WallClock(), role)) for role in ROLES}
+        self.driver = Driver(Host(self.pk, WallClock(), "worker"))
         self.run(0)
 
     def now(self, cluster):
@@ -48,14 +48,13 @@ class Workers:
     def elapsed(self):
         return self.now(self.row) - START
 
-    def run(self, seconds, roles=ROLES, steps=1):
-        """Let wall time pass, and drive `roles` after each step. Driving never moves the clock, in either direction."""
+    def run(self, seconds, steps=1):
+        """Let wall time pass, and drive after each step. Driving never moves the clock, in either direction."""
         for _ in range(steps):
             self.wall.time += seconds / steps
             before = self.elapsed
-            for role in roles:
-                self.drivers[role].drive()
-                assert self.elapsed == pytest.approx(before, abs=1e-4)
+            self.driver.drive()
+            assert self.elapsed == pytest.approx(before, abs=1e-4)
 
     def act(self, verb, target):
         act(self.row, verb, target, now=self.now)
@@ -77,16 +76,15 @@ def test_a_healthy_host_keeps_exact_pace():
     assert "clock:" not in as_text(cluster_status(after))
 
 
-@pytest.mark.parametrize("stopped", [(NODES,), (CONTROL_PLANE,), ROLES], ids="+".join)
-def test_the_clock_waits_for_a_stopped_worker_and_goes_on_without_a_jump(stopped):
+def test_the_clock_waits_for_a_stopped_worker_and_goes_on_without_a_jump():
     workers = Workers(speed=20)
     workers.act("replicate", "scheduler")
     workers.run(0.25, steps=3)
-    workers.run(3600, [role for role in ROLES if role not in stopped], steps=5)
+    workers.wall.advance(3600)
     assert workers.elapsed == 15
     status = cluster_status(workers.row)
-    assert (status["clock"]["actual_speed"], status["clock"]["waiting_for"]) == (0, list(stopped))
-    assert f"clock: stopped, waiting for the worker process of: {', '.join(stopped)}" in as_text(status)
+    assert (status["clock"]["actual_speed"], status["clock"]["waiting_for"]) == (0, ["control-plane", "nodes"])
+    assert "clock: stopped, waiting for the worker process" in as_text(status)
     assert clock_of(workers.row) == {"speed": 20, "paused": False, "asleep": False, "until": START + 15, "actual": 0}
     assert workers.row.wall_delay(START + 15.001, workers.wall.time) == 1  # a waiting worker does not spin
 
@@ -99,8 +97,7 @@ def test_the_clock_waits_for_a_stopped_worker_and_goes_on_without_a_jump(stopped
 def test_a_slow_worker_slows_the_clock_and_the_status_says_so():
     workers = Workers(speed=100)
     for _ in range(12):
-        workers.run(0.8, [CONTROL_PLANE], steps=2)
-        workers.run(0, [NODES])
+        workers.run(0.8)
     assert workers.elapsed == pytest.approx(125)
     workers.assert_healthy()
     status = cluster_status(workers.row)
@@ -112,16 +109,15 @@ def test_a_slow_worker_slows_the_clock_and_the_status_says_so():
     assert clock_of(workers.row)["actual"] is None
 
 
-def test_a_role_reports_no_progress_past_work_that_is_still_waiting():
+def test_a_worker_reports_no_progress_past_work_that_is_still_waiting():
     workers = Workers(speed=1, nodes=3)
-    workers.run(11, [CONTROL_PLANE])
-    nodes = workers.drivers[NODES]
-    nodes.host.agenda.advance(START + 11)  # three heartbeats are due, and only two get their turn
-    workers.run(20, [CONTROL_PLANE], steps=2)
-    nodes.drive(steps=1)
-    workers.run(20, [CONTROL_PLANE], steps=2)
-    nodes.drive(steps=1)
-    assert (workers.elapsed, workers.row.until(NODES)) == (25, START + 25)
+    workers.wall.advance(11)
+    workers.driver.host.agenda.advance(START + 11)  # three heartbeats are due, and at most two get their turn
+    workers.wall.advance(20)
+    workers.driver.drive(steps=1)
+    workers.wall.advance(20)
+    workers.driver.drive(steps=1)
+    assert (workers.elapsed, workers.row.clock_limit) == (25, START + 25)
 
 
 def test_simulated_faults_do_not_hold_the_clock():
@@ -136,11 +132,11 @@ def test_simulated_faults_do_not_hold_the_clock():
     assert workers.elapsed == pytest.approx(120)
 
 
-def test_a_role_that_fails_is_retried_although_the_clock_waits_for_it():
-    workers, backoffs = Workers(speed=1), RoleBackoffs()
-    workers.run(60, [CONTROL_PLANE])
+def test_a_cluster_that_fails_is_retried_although_the_clock_waits_for_it():
+    workers, backoffs = Workers(speed=1), ClusterBackoffs()
+    workers.wall.advance(60)
     assert backoffs.begin(workers.pk, LookupError("broken")) == 1
-    workers.run(1, [CONTROL_PLANE])
+    workers.wall.advance(1)
     assert backoffs.left(workers.pk) == 0
 
 
@@ -158,7 +154,7 @@ def test_new_forked_and_reset_clusters_wait_for_their_first_workers():
 def test_the_api_does_not_answer_from_a_row_whose_limit_has_passed(monkeypatch):
     workers = Workers(speed=100)
     monkeypatch.setattr(f"{Directory.__module__}.time", SimpleNamespace(monotonic=lambda: 0.0))
-    directory = Directory(lambda name: workers.drivers[NODES].host.server)
+    directory = Directory(lambda name: workers.driver.host.server)
     directory.find("test")
     workers.run(0.4, steps=10)
     assert workers.now(directory.find("test").cluster) == pytest.approx(START + 40)

@@ -8,7 +8,6 @@ from core.models import Container
 from core.simulator.engine.loop.drive import BUSY_SAVE_EVERY
 from core.simulator.engine.nodes import process_batches
 from core.simulator.engine.nodes.process_batches import ACTIVE_FOR, FEW, SECONDS_MAX, ActiveClusters
-from core.simulator.engine.roles import NODES
 from tests.engine.test_pacing import Workers
 from tests.load.cluster import expose
 
@@ -35,11 +34,11 @@ def crowd(workers):
 
 
 def next_run_in(workers):
-    return workers.drivers[NODES].drive().next_due - workers.now(workers.row)
+    return workers.driver.drive().next_due - workers.now(workers.row)
 
 
 def client(workers):
-    tasks = workers.drivers[NODES].host.tasks.kernel.tasks.values()
+    tasks = workers.driver.host.tasks.kernel.tasks.values()
     return next(task for task in tasks if task.pod.name.startswith("default/client"))
 
 
@@ -58,7 +57,7 @@ def test_a_fault_affects_no_request_that_was_postponed(workers):
     assert next_run_in(workers) == pytest.approx(SECONDS_MAX, abs=1e-3)
     log = client(workers).state.log
     before = len(log.lines)
-    workers.run(SECONDS_MAX + 0.01, roles=())
+    workers.wall.advance(SECONDS_MAX + 0.01)
     workers.act("kill", "node/worker-1")
     workers.run(0)
     assert [text for _, text in log.lines[before:]] == ["ok\n"] * 4
@@ -67,7 +66,7 @@ def test_a_fault_affects_no_request_that_was_postponed(workers):
 def test_an_open_stream_keeps_batches_short(workers):
     crowd(workers)
     namespace, name = client(workers).pod.name.split("/")
-    stream = workers.drivers[NODES].host.streams.open(Exec(namespace, name, "c", ("sleep", "100")))
+    stream = workers.driver.host.streams.open(Exec(namespace, name, "c", ("sleep", "100")))
     assert next_run_in(workers) < 0.51
     stream.close()
     assert next_run_in(workers) > 1
@@ -82,7 +81,7 @@ def test_a_container_that_stops_runs_on_time(workers):
 
 @pytest.mark.parametrize("is_paused", [False, True])
 def test_a_busy_cluster_saves_its_processes_once_a_second_and_when_it_pauses(workers, is_paused):
-    driver, task = workers.drivers[NODES], client(workers)
+    driver, task = workers.driver, client(workers)
     saved_lines = Container.objects.filter(container_id=task.id).values_list("data__task__log__total", flat=True)
     driver.host.tasks.kernel.write_log(task, 1, "new\n")
     assert driver.drive(budget=-1).busy
@@ -90,6 +89,6 @@ def test_a_busy_cluster_saves_its_processes_once_a_second_and_when_it_pauses(wor
     if is_paused:
         driver.flush()
     else:
-        workers.run(BUSY_SAVE_EVERY, roles=())
+        workers.wall.advance(BUSY_SAVE_EVERY)
         assert driver.drive(budget=-1).busy
     assert saved_lines.get() == task.state.log.total

@@ -10,7 +10,6 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
 from tests.kinds import STORED, examples, row_of
 from tests.world import World
@@ -41,7 +40,7 @@ def world(everything):
 
 def take_over(world):
     """As after `kill -9` of all our processes: everything in memory is gone."""
-    world.host = Host(world.cluster.pk, ROLES, ManualClock(world.now), "a process that knows nothing")
+    world.host = Host(world.cluster.pk, ManualClock(world.now), "a process that knows nothing")
     world.clock, world.driver = world.host.clock, Driver(world.host)
 
 

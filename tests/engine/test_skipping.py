@@ -9,7 +9,6 @@ from core.simulator.engine.loop import control
 from core.simulator.engine.loop.clock_changes import skip_to
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from tests.wall_clock import wall_time_from
 from tests.world import World
 
@@ -26,7 +25,7 @@ class LiveCluster:
         self.cluster.refresh_from_db()
 
     def run_new_worker(self, seconds: float) -> None:
-        driver = Driver(Host(self.cluster.pk, ROLES, WallClock(), f"worker-{self.wall}"))
+        driver = Driver(Host(self.cluster.pk, WallClock(), f"worker-{self.wall}"))
         for _ in range(round(seconds * 10)):
             self.wall += 0.1
             driver.drive()

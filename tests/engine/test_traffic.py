@@ -82,7 +82,7 @@ def test_another_process_of_ours_goes_on_with_it(world):
     do(world, "load", "30")
     again = World.__new__(World)
     again.__dict__ |= world.__dict__
-    again.host = type(world.host)(world.cluster.pk, world.host.roles, world.clock, "other")
+    again.host = type(world.host)(world.cluster.pk, world.clock, "other")
     again.driver = type(world.driver)(again.host)
     do(again, "unload")
     assert shares(again) == [0, 0]

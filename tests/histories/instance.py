@@ -24,7 +24,6 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes.wakeups import needs_worker
 from tests.wall_clock import wall_time_from
 from tests.world import START
@@ -121,7 +120,7 @@ class Instance:
 
     def _drive(self) -> None:
         if self.driver is None:
-            self.driver = Driver(Host(self.cluster.pk, ROLES, WallClock(), f"worker-{next(self._owners)}"))
+            self.driver = Driver(Host(self.cluster.pk, WallClock(), f"worker-{next(self._owners)}"))
         with store.slice(self.cluster.pk):
             due = self.driver.drive().next_due
         delay = self.driver.host.cluster.wall_delay(due, self.wall) if due else inf

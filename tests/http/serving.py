@@ -1,6 +1,6 @@
 """One cluster at work behind the real server, in one process: what the tests with the real kubectl talk to.
 
-`python -m tests.http.serving WEB_PORT API_PORT` with CLUSTER_VIZ_DATA set. A thread drives every role of the cluster in wall
+`python -m tests.http.serving WEB_PORT API_PORT` with CLUSTER_VIZ_DATA set. A thread drives the cluster in wall
 time; everything else is as in the web process of `manage.py up`, but for Redis, which is not needed within one process.
 """
 
@@ -29,12 +29,11 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle.servers import server_by_name
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes.web import run
 
 
 def drive(cluster: Cluster) -> None:
-    driver = Driver(Host(cluster.pk, ROLES, WallClock(), "test"))
+    driver = Driver(Host(cluster.pk, WallClock(), "test"))
     while True:
         driver.drive(until=WallClock().now(cluster))
         time.sleep(0.02)

@@ -15,7 +15,6 @@ from core.simulator.engine.history.clusterfile.writing import write
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from tests.soak import cases
 from tests.world import World
 
@@ -79,7 +78,7 @@ def beginning(seed):
 
 def outcome(world):
     """Each container's end, log and files, from the database."""
-    host = Host(world.cluster.pk, ROLES, world.clock, "reader")
+    host = Host(world.cluster.pk, world.clock, "reader")
     return {
         f"{each.pod}/{each.name}": (
             each.exits_at,
@@ -103,7 +102,7 @@ def observed(world, number):
 def killed(world, number):
     """The worker also loses what it did after its last save."""
     world.host.tasks.kernel.run(world.now + 0.5)
-    world.host = Host(world.cluster.pk, ROLES, world.clock, f"worker-{number}")
+    world.host = Host(world.cluster.pk, world.clock, f"worker-{number}")
     world.driver = Driver(world.host)
     return world
 

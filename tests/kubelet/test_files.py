@@ -236,7 +236,7 @@ def test_a_worker_that_takes_over_finds_the_files(world):
     world.run(20)
     world.api("delete", "pods", "default", "web")
     world.run(5)
-    world.host = type(world.host)(world.cluster.pk, world.host.roles, world.clock, "another")
+    world.host = type(world.host)(world.cluster.pk, world.clock, "another")
     world.driver = type(world.driver)(world.host)
     world.create("pods", pod("cat /data/x; sleep 600", volume=CLAIMED))
     world.run(20)

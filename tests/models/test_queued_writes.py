@@ -7,7 +7,6 @@ from django.db import connection
 
 from core.models import Cluster
 from core.simulator.engine.loop.fence import Fence
-from core.simulator.engine.roles import ROLES
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.registry import lab_named
 
@@ -39,5 +38,5 @@ def test_a_join_and_the_first_claim_of_its_cluster_write_only_in_their_turn(clie
     monkeypatch.setattr("core.db.sqlite.base.DatabaseWrapper.turn", lambda _: line.turn())
     with connection.execute_wrapper(line):
         assert client.post("/join/", {"code": room.code, "name": "Student 1"}).status_code == 302
-        assert Fence(Cluster.objects.get().pk, ROLES, "worker", 0.0).epochs
+        assert Fence(Cluster.objects.get().pk, "worker", 0.0).epochs
     assert line.unqueued == []

@@ -18,7 +18,6 @@ from core.models.store import store
 from core.models.unit_of_work import WriteConflict
 from core.models.write_buffer import Table, Write, coalesce
 from core.simulator.engine.loop.fence import Fence, Fenced
-from core.simulator.engine.roles import ROLES
 from tests.etcd.conftest import Store as Etcd
 from tests.etcd.conftest import put
 
@@ -119,7 +118,7 @@ def test_a_writer_that_has_the_write_lock_neither_deadlocks_nor_is_overwritten(e
 
 
 def test_a_fenced_slice_stores_nothing(etcd):
-    fence = Fence(etcd.cluster.pk, ROLES, "worker", 0.0)
+    fence = Fence(etcd.cluster.pk, "worker", 0.0)
     RoleState.objects.update(epoch=99)
 
     def work():

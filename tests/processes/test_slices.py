@@ -15,7 +15,7 @@ from core.models.refusals import FULL, NotWritable
 from core.models.store import store
 from core.simulator.engine.loop.host import Host
 from core.simulator.processes import cpu_shares, driver_cache, tasks
-from core.simulator.processes.role_backoff import RoleBackoffs
+from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from tests.world import START, World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -28,7 +28,7 @@ def ids(monkeypatch, wall_clock):
     monkeypatch.setattr(unit_of_work, "monotonic", lambda: 0.0)
     monkeypatch.setattr(driver_cache, "slice_time", lambda: 0.0)
     monkeypatch.setattr(tasks, "line", Mock)
-    monkeypatch.setattr(tasks, "backoffs", RoleBackoffs())
+    monkeypatch.setattr(tasks, "backoffs", ClusterBackoffs())
     Cluster.objects.update(guest=True, clock_base=START, clock_anchor=wall_clock.time)
     ids = [world.cluster.pk for world in worlds]
     drive(ids)

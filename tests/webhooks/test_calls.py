@@ -10,10 +10,7 @@ from core.kubernetes.apiserver.processing.in_flight import WebhookWait
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.webhooks import MUTATING_WEBHOOKS
 from core.models import WebhookCall
-from core.simulator.engine.loop.drive import Driver
-from core.simulator.engine.loop.host import Host
 from core.simulator.engine.nodes import webhook_client
-from core.simulator.engine.roles import CONTROL_PLANE, NODES
 from core.simulator.faults.verbs import act
 from tests.webhooks.cluster import configure, creation, error_of, hook, names, serve, submit, with_server
 
@@ -56,20 +53,29 @@ def test_a_waiting_request_holds_up_neither_its_batch_nor_the_lock(monkeypatch):
     assert locked == [False]
 
 
-def test_a_controller_in_another_process_waits_for_the_nodes_to_call():
+def test_a_controller_waits_for_the_webhook():
     world = with_server()
     webhook = hook(SLOW, resource="pods")
     webhook["rules"][0]["operations"] = ["CREATE"]
     configure(world, webhook)
     world.patch("deployments.apps", "hooks", "agnhost", {"spec": {"replicas": 3}})
-    drivers = [Driver(Host(world.cluster.pk, (role,), world.clock, role)) for role in (CONTROL_PLANE, NODES)]
-    counts = []
-    for _ in range(12):
-        for driver in drivers * 3:
-            driver.drive()
-        counts.append(len(names(world, "pods", "hooks")))
-        world.clock.time += 1
-    assert (counts[4], counts[-1]) == (1, 3)
+    world.run(4)
+    assert len(names(world, "pods", "hooks")) == 1
+    world.run(7)
+    assert len(names(world, "pods", "hooks")) == 3
+
+
+def test_the_api_server_of_another_process_waits_for_the_worker_to_call():
+    world = with_server()
+    configure(world, hook(SLOW))
+    server, request = ApiServer(world.cluster.pk, world.clock.now), creation()
+    request.can_wait = True
+    (wait,) = server.execute([request])
+    world.run(4)
+    assert server.follow_up([wait]) == [wait]
+    assert WebhookCall.objects.count() == 1
+    world.run(2)
+    assert server.follow_up([wait])[0]["metadata"]["name"] == "cm"
     assert not WebhookCall.objects.exists()
 
 

@@ -6,7 +6,7 @@ instance is overloaded once an episode has lasted longer than a burst, and until
 See decision 30.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from core.models import Cluster
@@ -21,7 +21,7 @@ HYSTERESIS = 0.5  # the factor for SLOW_SHARE and PAGE_WAIT while the instance i
 OVERLOADED_AFTER = 45.0  # wall seconds of strain; a start, or a rollout in a whole class, is over sooner
 BREAK_MAX = 10.0  # wall seconds without strain that end an episode before it has become an overload
 RECOVERED_AFTER = 20.0  # wall seconds without strain that end an overload
-ABSENT_AFTER = 20.0  # wall seconds in which a role's workers have run no cluster, although a clock waits for them
+ABSENT_AFTER = 20.0  # wall seconds in which the workers have run no cluster, although a clock waits for them
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,17 +66,16 @@ class Episode:
         return Episode(self.first, max(self.last, wall)) if continues else Episode(wall, wall)
 
 
-def absent_roles(running: Iterable[Cluster], driven: Mapping[str, float], wall: float) -> list[str]:
-    """Return the roles that have no working process. `driven` has the wall time at which each last ran any cluster."""
-    awaited = {role for cluster in running for role in pacing.waiting_for(cluster, wall)}
-    return sorted(role for role in awaited if wall - driven.get(role, 0.0) > ABSENT_AFTER)
+def is_worker_absent(running: Iterable[Cluster], driven_at: float, wall: float) -> bool:
+    """Return whether a clock waits and no worker runs. `driven_at` is the wall time at which any cluster last ran."""
+    return wall - driven_at > ABSENT_AFTER and any(pacing.is_waiting(cluster, wall) for cluster in running)
 
 
-def is_slow(cluster: Cluster, absent: Collection[str], wall: float) -> bool:
+def is_slow(cluster: Cluster, absent: bool, wall: float) -> bool:
     """Whether load keeps a running cluster's clock below real time, or below its own speed if that is lower.
 
-    A clock that is set to 100× and reaches 20× only uses up spare capacity.
+    A clock that is set to 100× and reaches 20× only uses up spare capacity. `absent` is the result of `is_worker_absent`.
     """
-    if any(role in absent for role in pacing.waiting_for(cluster, wall)):
+    if absent and pacing.is_waiting(cluster, wall):
         return False
     return cluster.speed * (1 - cluster.lag_share(wall)) < min(cluster.speed, 1.0) * (1 - pacing.SLOW_FROM)

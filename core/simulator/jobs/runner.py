@@ -22,7 +22,6 @@ from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.faults import act
 
 HEARTBEAT = 10  # seconds between two heartbeats of a node
@@ -39,7 +38,7 @@ class Runner:
         Cluster.objects.filter(pk=cluster.pk).update(watched_until=inf if is_watched else 0)
         self.cluster = cluster
         self.clock = ManualClock(now, WallClock().wall)
-        self.host = Host(cluster.pk, ROLES, self.clock, "runner")
+        self.host = Host(cluster.pk, self.clock, "runner")
         self.driver = self.driver_class(self.host)
         self.run(0)
 

@@ -10,7 +10,6 @@ from core.simulator.engine import memory
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES
 from core.simulator.processes.cpu_shares import CpuShares
 from core.simulator.processes.request_totals import share_counts
 from core.simulator.processes.role_states import owner, unnoted
@@ -58,7 +57,7 @@ def driver_of(cluster_id: int, *, is_opening: bool = False) -> Driver | None:
     if driver is None or claimed_by != owner():
         let_go(cluster_id)
         let_go_of_others()
-        driver = drivers[cluster_id] = Driver(Host(cluster_id, ROLES, WallClock(), owner()), slice_time)
+        driver = drivers[cluster_id] = Driver(Host(cluster_id, WallClock(), owner()), slice_time)
         share_counts(driver.host.server)
         if len(drivers) > HOSTS_MAX:
             let_go(next(iter(drivers)))

@@ -58,9 +58,9 @@ def is_overloaded() -> bool:
     return episode_of(ServerLoad.read()).is_overloaded(WallClock().wall())
 
 
-def absent_roles() -> list[str]:
-    """Return the roles whose workers are stopped or missing."""
-    return _absent(_running(), WallClock().wall())
+def is_worker_absent() -> bool:
+    """Return whether all workers are stopped or missing."""
+    return _is_absent(_running(), WallClock().wall())
 
 
 def take_sample() -> None:
@@ -69,7 +69,7 @@ def take_sample() -> None:
     sample = Sample(len(running), 0, *page_waits.take())
     if sample.running < capacity.CLUSTERS_MIN:
         return
-    absent = _absent(running, wall)
+    absent = _is_absent(running, wall)
     sample = replace(sample, slow=sum(capacity.is_slow(cluster, absent, wall) for cluster in running))
     if sample.is_strained(is_overloaded=is_overloaded()):
         _store(sample, wall)
@@ -96,11 +96,11 @@ def _running() -> list[Cluster]:
     return list(Cluster.objects.filter(paused=False, asleep=None).only("speed", "paused", "asleep", *CLOCK_FIELDS))
 
 
-def _absent(running: list[Cluster], wall: float) -> list[str]:
+def _is_absent(running: list[Cluster], wall: float) -> bool:
     if not any(cluster.held_for(wall) for cluster in running):
-        return []
-    driven = RoleState.objects.values_list("role").annotate(Max("driven_at"))
-    return capacity.absent_roles(running, dict(driven), wall)
+        return False
+    driven_at = RoleState.objects.aggregate(last=Max("driven_at", default=0.0))["last"]
+    return capacity.is_worker_absent(running, driven_at, wall)
 
 
 def _store(sample: Sample, wall: float) -> None:

@@ -26,10 +26,10 @@ from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.roles import ROLES
 from core.simulator.processes.celery_app import app
+from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from core.simulator.processes.driver_cache import driver_of, drivers, let_go, relays, shares, unfinished
 from core.simulator.processes.placement import DRIVE_TASK
 from core.simulator.processes.request_totals import start_sharing
-from core.simulator.processes.role_backoff import RoleBackoffs
 from core.simulator.processes.role_states import note, notes
 from core.simulator.processes.streams.frames import Frame, Kind
 from core.simulator.processes.streams.worker import Relay
@@ -42,7 +42,7 @@ logger = logging.getLogger(__name__)
 REFUSED_EVERY = 2.0  # wall seconds between attempts while the database takes no writes
 said = Said()
 
-backoffs = RoleBackoffs()
+backoffs = ClusterBackoffs()
 timers = Timers(lambda cluster_ids: line().wake_all(cluster_ids))
 watchdog = Watchdog()
 
@@ -245,7 +245,7 @@ def _states_of_awake_clusters() -> QuerySet[RoleState]:
 
 
 def is_overdue(state: RoleState | None, revision: int, horizon: float, wall: float) -> bool:
-    """Whether a role was never driven, or not lately though it is due by `horizon` or behind `revision`."""
+    """Whether a cluster was never driven, or not lately though it is due by `horizon` or behind `revision`."""
     if state is None:
         return True
     is_due = state.due_at is not None and state.due_at <= horizon

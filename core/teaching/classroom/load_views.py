@@ -28,7 +28,7 @@ def warning(request: HttpRequest, code: str) -> HttpResponse:
             for each in course.enrollments.exclude(deletion_requested=None)
         ],
         "load": load,
-        "absent": load_monitor.absent_roles(),
+        "absent": load_monitor.is_worker_absent(),
         "is_overloaded": load_monitor.episode_of(load).is_overloaded(now),
         "are_pages_slow": load.page_wait >= capacity.PAGE_WAIT * capacity.HYSTERESIS,
         "waiting": waiting.in_line(now).filter(student__classroom__course=course).count(),

@@ -10,9 +10,9 @@ from core.kubernetes.apiserver.store.watch import Watch
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
 from core.simulator.engine.analysis.watches import watches_of
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.lifecycle import servers
 from core.simulator.engine.lifecycle.servers import server_of
-from core.simulator.engine.roles import LOOPS
 from core.simulator.faults import act
 from core.web.dashboard.inspect.watching import SHOWN, Watcher, watcher, watchers
 from tests.apiserver.objects import pod
@@ -45,7 +45,7 @@ def look(world: World, target: str) -> Watcher:
     return found
 
 
-@pytest.mark.parametrize("kind", LOOPS)
+@pytest.mark.parametrize("kind", CONTROL_LOOPS)
 def test_each_component_declares_what_it_watches(kind: str) -> None:
     assert watches_of(kind, "worker-1").watched()
 

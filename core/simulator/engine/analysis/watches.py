@@ -21,7 +21,7 @@ from core.lib.kube.errors import ApiError, Unavailable
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
 from core.models import Cluster
-from core.simulator.engine.roles import LOOPS, NODE_LOCAL
+from core.simulator.engine.components import CONTROL_LOOPS, NODE_LOCAL
 
 
 class EmptyTransport:
@@ -43,7 +43,6 @@ class EmptyTransport:
 @lru_cache(maxsize=256)
 def watches_of(kind: str, node: str = "") -> Informers:
     """The informers of a component as they are when its loops have begun; without any for what has no loops."""
-    _, loops = LOOPS.get(kind, ("", ()))
     informers = Informers(EmptyTransport())
     agenda: Agenda[Reconciler] = Agenda(0.0)
     nothing = Volumes(Unsaved(), {})
@@ -52,7 +51,7 @@ def watches_of(kind: str, node: str = "") -> Informers:
         "cloud-controller-manager": partial(CloudContext, machines=Machines()),
         **dict.fromkeys(NODE_LOCAL, partial(NodeContext, disk=Disk(node), volumes=nothing, tasks=Tasks(nothing))),
     }
-    for factory in loops:
+    for factory in CONTROL_LOOPS.get(kind, ()):
         loop = factory(
             given.get(kind, Context)(
                 agenda=agenda,

@@ -20,7 +20,6 @@ from core.simulator.engine.lifecycle.shape import worker_rows
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.nodes.provisioning import INIT_SECONDS, provision_control_plane
-from core.simulator.engine.roles import ROLES
 
 OWNER = "kubeadm-init"
 
@@ -31,7 +30,7 @@ def boot(cluster: Cluster, members: int, wall: Callable[[], float]) -> None:
     provision_control_plane(cluster, nodes)
     static = cluster.components.filter(kind__in=STATIC_PODS)
     static.update(state=State.STOPPED, starts=0, since=cluster.started - INIT_SECONDS)
-    host = Host(cluster.pk, ROLES, ManualClock(cluster.started - INIT_SECONDS, wall), OWNER)
+    host = Host(cluster.pk, ManualClock(cluster.started - INIT_SECONDS, wall), OWNER)
     driver = Driver(host)
     driver.drive(until=cluster.started)
     registered = host.server.cache.all("nodes")

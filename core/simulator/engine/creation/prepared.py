@@ -24,10 +24,10 @@ from core.lib.kube.times import micro_timestamp, timestamp
 from core.models import Cluster, ClusterObject, EtcdMember, JournalEntry, Revision
 from core.models.fields import dump_json
 from core.simulator.engine.clock import ManualClock, wall_time
+from core.simulator.engine.components import Unit, desired_units
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table, put_parts, take
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
-from core.simulator.engine.roles import ROLES, Unit, units_of
 
 TIME = 1_767_225_601.25  # of the checkpoint; no periodic timer is due then
 OWNER = "prepare"
@@ -54,7 +54,7 @@ class PreparedState:
         self._parts = parts
         self._seed = cluster.seed
         components = list(cluster.components.all())
-        self._units = [unit for role in ROLES for unit in units_of(role, components)]
+        self._units = desired_units(components)
         self._pieces: dict[str, list[str]] = {}
 
     def apply(self, cluster: Cluster) -> None:
@@ -96,7 +96,7 @@ class PreparedState:
 
 
 def _boot(cluster: Cluster) -> Checkpoint:
-    host = Host(cluster.pk, ROLES, ManualClock(TIME, wall_time), OWNER)
+    host = Host(cluster.pk, ManualClock(TIME, wall_time), OWNER)
     Driver(host).drive(until=TIME)
     host.transport.execute((), host.save)
     return take(cluster, without=WRITTEN_BY_ETCD, now=TIME)

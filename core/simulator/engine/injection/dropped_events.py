@@ -14,8 +14,8 @@ from core.kubernetes.client.lossy import LossyInformers
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.objects import revision_of
 from core.models import DRIFT, DROP, LAPSES, RELIST, Cluster, Fault
+from core.simulator.engine.components import Unit
 from core.simulator.engine.notes import Notes
-from core.simulator.engine.roles import Unit
 
 HEALED = ""
 

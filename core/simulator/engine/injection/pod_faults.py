@@ -22,7 +22,7 @@ RETRY_SECONDS = 5.0
 
 
 class PodFaults:
-    """The Pod faults of one cluster. It does nothing until the nodes role calls `follow`."""
+    """The Pod faults of one cluster. It does nothing until the host calls `follow`."""
 
     def __init__(
         self,

@@ -27,7 +27,7 @@ WITH_USERS = "with users"
 
 
 class Traffic:
-    """The flows from outside of one cluster. It does nothing until the nodes role calls `follow`."""
+    """The flows from outside of one cluster. It does nothing until the host calls `follow`."""
 
     def __init__(
         self,

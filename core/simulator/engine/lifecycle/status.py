@@ -143,8 +143,8 @@ def _but(etcd: Status) -> str:
 
 def _slow_clock(clock: Status) -> list[str]:
     """A line about a clock that runs below the chosen speed."""
-    if roles := clock.get("waiting_for"):
-        return [f"clock: stopped, waiting for the worker process of: {', '.join(roles)}"]
+    if clock.get("waiting_for"):
+        return ["clock: stopped, waiting for the worker process"]
     if not clock["paused"] and clock.get("actual_speed", clock["speed"]) < clock["speed"]:
         return [f"clock: running at {clock['actual_speed']:g}× because the server cannot keep up"]
     return []

@@ -16,10 +16,9 @@ from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.notes import Notes
-from core.simulator.engine.roles import ROLES
 
-CLAIMS = 5  # times a step takes the roles back from workers that just finish
-STEPPER = "stepper"  # names the owner of the roles while a paused cluster is stepped; see core.models.RoleState
+CLAIMS = 5  # attempts of a step to claim the cluster from a worker that is finishing its slice
+STEPPER = "stepper"  # the owner in `RoleState` while a user steps a paused cluster
 STEPPERS_MAX = 8  # clusters whose caches are kept between two steps
 
 _steppers: dict[int, Driver] = {}
@@ -87,7 +86,7 @@ def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
         try:
             driver = _stepper(cluster)
             driven = driver.drive(until=cluster.clock_base + 3600, steps=1)
-        except Fenced:  # a worker that had not seen the pause yet took the roles once more
+        except Fenced:  # a worker that had not seen the pause yet claimed the cluster again
             _forget(cluster.pk)
             if attempt == CLAIMS - 1:
                 raise
@@ -99,10 +98,10 @@ def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
 def _stepper(cluster: Cluster) -> Driver:
     """The inline driver of all roles; kept between steps, built anew when a worker drove since."""
     driver = _steppers.get(cluster.pk)
-    owners = RoleState.objects.filter(cluster=cluster, role__in=ROLES).values_list("owner", flat=True)
+    owners = RoleState.objects.filter(cluster=cluster).values_list("owner", flat=True)
     owner = f"{STEPPER}:{os.getpid()}@{socket.gethostname()[-40:]}"
     if driver is None or set(owners) != {owner}:
-        driver = Driver(Host(cluster.pk, ROLES, ManualClock(cluster.clock_base, WallClock().wall), owner))
+        driver = Driver(Host(cluster.pk, ManualClock(cluster.clock_base, WallClock().wall), owner))
     _steppers.pop(cluster.pk, None)
     _steppers[cluster.pk] = driver  # the newest last
     for oldest in tuple(_steppers)[:-STEPPERS_MAX]:

@@ -16,6 +16,7 @@ from core.kubernetes.etcd import Transaction
 from core.lib.kube.backoff import backoff
 from core.models import Failure
 from core.models.store import store
+from core.simulator.engine.roles import accepts_roles, role_of
 
 logger = logging.getLogger(__name__)
 
@@ -42,23 +43,23 @@ class Failing:
 class Failures:
     """What fails among the loops of `roles`. Memory that may be lost: a new process starts every loop, and sees."""
 
-    def __init__(self, cluster_id: int, roles: tuple[str, ...]) -> None:
+    @accepts_roles(2)
+    def __init__(self, cluster_id: int) -> None:
         self.cluster_id = cluster_id
         self.changed: set[LoopId] = set()
         self._loops: dict[LoopId, Failing] = {}
         self._keys: dict[LoopId, dict[str, Failing]] = {}
         self._past: dict[LoopId, Failing] = {}  # of loops that run again, until that is forgiven
-        self._roles: dict[LoopId, str] = {}
         self._noted: set[LoopId] = set()  # what has a row
-        for row in Failure.objects.filter(cluster_id=cluster_id, role__in=roles).exclude(loop=""):
+        for row in Failure.objects.filter(cluster_id=cluster_id).exclude(loop=""):
             loop_id = LoopId(row.component, row.node, row.loop)
             self._noted.add(loop_id)
-            self._roles[loop_id] = row.role
             self.changed.add(loop_id)  # a row of a loop that will not even be started now is taken away
             if not row.key:
                 self._past[loop_id] = Failing(row.error, row.since, row.tries, row.next_try)
 
-    def loop_failed(self, loop_id: LoopId, role: str, error: Exception, now: float) -> float:
+    @accepts_roles(2)
+    def loop_failed(self, loop_id: LoopId, error: Exception, now: float) -> float:
         """The loop does not run. Answers how many seconds it rests before it is started again."""
         store.check()
         before = self._loops.get(loop_id) or self._past.pop(loop_id, None)
@@ -71,7 +72,7 @@ class Failures:
             logger.debug("%s crashed", loop_id, exc_info=error)
         self._loops[loop_id] = Failing(words(error), before.since if before is not None else now, tries, now + rest)
         self._keys.pop(loop_id, None)
-        self._note(loop_id, role)
+        self.changed.add(loop_id)
         return rest
 
     def loop_runs(self, loop_id: LoopId) -> None:
@@ -82,7 +83,8 @@ class Failures:
             self.changed.add(loop_id)
             logger.warning("%s has recovered", loop_id)
 
-    def key_failed(self, loop_id: LoopId, role: str, key: str, error: Exception, now: float, rest: float) -> None:
+    @accepts_roles(2)
+    def key_failed(self, loop_id: LoopId, key: str, error: Exception, now: float, rest: float) -> None:
         """`reconcile(key)` raised, and is tried again after `rest` seconds."""
         store.check()
         failing = self._keys.setdefault(loop_id, {})
@@ -92,7 +94,7 @@ class Failures:
             logger.debug("%s failed to reconcile %s", loop_id, key, exc_info=error)
         since, tries = (before.since, before.tries) if before is not None else (now, 0)
         failing[key] = Failing(words(error), since, tries + 1, now + rest, key)
-        self._note(loop_id, role)
+        self.changed.add(loop_id)
 
     def key_handled(self, loop_id: LoopId, key: str) -> None:
         """`reconcile(key)` came to an end that is foreseen."""
@@ -129,7 +131,7 @@ class Failures:
             if failing is not None:
                 of_loop = dict(zip(ID, loop_id, strict=True))
                 shown = {name: getattr(failing, name) for name in SHOWN}
-                rows.append(Failure(cluster_id=self.cluster_id, role=self._roles[loop_id], **of_loop, **shown))
+                rows.append(Failure(cluster_id=self.cluster_id, role=role_of(loop_id.node), **of_loop, **shown))
             elif loop_id in self._noted:
                 Failure.objects.filter(cluster_id=self.cluster_id, **dict(zip(ID, loop_id, strict=True))).delete()
             if (failing is not None) != (loop_id in self._noted):
@@ -138,10 +140,6 @@ class Failures:
             rows, update_conflicts=True, unique_fields=["cluster", *ID], update_fields=["role", *SHOWN]
         )
         self.changed.clear()
-
-    def _note(self, loop_id: LoopId, role: str) -> None:
-        self._roles[loop_id] = role
-        self.changed.add(loop_id)
 
 
 def record(section: Transaction, loop_id: LoopId, failing: Failing | None) -> None:

@@ -1,7 +1,7 @@
-"""Fencing: ensures that only one process drives each role of a cluster.
+"""Fencing: ensures that only one process drives a cluster.
 
 Wake-ups can arrive twice, and a worker that seems to be down may only be slow. Each new owner therefore increments the
-role's epoch, and every commit of a driver first compares that epoch. A driver whose epoch is outdated must discard
+cluster's epoch, and every commit of a driver first compares that epoch. A driver whose epoch is outdated must discard
 everything that it has in memory.
 """
 
@@ -11,18 +11,19 @@ from core.lib.kube.errors import StaleState
 from core.models import RoleState
 from core.models.prepared import prepared_cursor
 from core.models.store import store
+from core.simulator.engine.roles import ROLES, accepts_roles
 
 
 class Fenced(StaleState):
-    """Another process drives these roles now: everything held in memory may be stale."""
+    """Another process drives the cluster now: everything held in memory may be stale."""
 
 
 class Fence:
     """The epochs at which `owner` drives `roles`. `wall`: wall seconds of the claim, to look at only."""
 
-    def __init__(self, cluster_id: int, roles: tuple[str, ...], owner: str, wall: float) -> None:
+    @accepts_roles(2)
+    def __init__(self, cluster_id: int, owner: str, wall: float) -> None:
         self.cluster_id = cluster_id
-        self.roles = roles
         self.epochs = self._claim(owner, wall)
 
     def check(self) -> None:
@@ -32,18 +33,17 @@ class Fence:
     def _compare_epochs(self) -> None:
         with prepared_cursor() as cursor:
             cursor.execute("SELECT role, epoch FROM core_rolestate WHERE cluster_id = %s", [self.cluster_id])
-            epochs = {role: epoch for role, epoch in cursor.fetchall() if role in self.roles}
+            epochs = {role: epoch for role, epoch in cursor.fetchall() if role in ROLES}
         if epochs != self.epochs:
             raise Fenced(
-                f"another process took over {self.roles} of cluster {self.cluster_id} "
-                f"(epochs {epochs}, expected {self.epochs})"
+                f"another process took over cluster {self.cluster_id} (epochs {epochs}, expected {self.epochs})"
             )
 
     def _claim(self, owner: str, wall: float) -> dict[str, int]:
         """Take the roles over and answer their epochs; whoever claims one at the same moment may have it, and fences us."""
-        states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=self.roles)
+        states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=ROLES)
         owners = dict(states.values_list("role", "owner"))
-        missing = [role for role in self.roles if role not in owners]
+        missing = [role for role in ROLES if role not in owners]
         if missing or any(one != owner for one in owners.values()):
             rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
             with store.transaction(self.cluster_id):  # the last owner may have a transaction open

@@ -1,6 +1,6 @@
 """What one process has in memory for one cluster: the API server, informers, timers and running components.
 
-All of it is a cache of the database. It is discarded when another process takes over the roles (`fence.py`) or a
+All of it is a cache of the database. It is discarded when another process takes over the cluster (`fence.py`) or a
 component is killed. The host combines parts with one job each: running and failing loops (`units.py`, `failures.py`),
 dropped watch events (`core.simulator.engine.injection.dropped_events`), data for the next transaction (`outbox.py`,
 `core.simulator.engine.notes`, `core.simulator.engine.nodes.disks`), and Raft ticks (`raft_ticks.py`).
@@ -40,6 +40,7 @@ from core.models.cluster import REPORT_EVERY
 from core.models.store import store
 from core.simulator.engine import pacing
 from core.simulator.engine.clock import Clock, ManualClock, WallClock
+from core.simulator.engine.components import NODE_LOCAL, LoopFactory, Unit, desired_units
 from core.simulator.engine.history import checkpoints, retention
 from core.simulator.engine.host_calls.registry import serve
 from core.simulator.engine.injection import node_pressure, pod_kills
@@ -79,7 +80,7 @@ from core.simulator.engine.nodes.usage_samples import UsageSamples
 from core.simulator.engine.nodes.volume_contents import Contents
 from core.simulator.engine.nodes.webhook_client import WebhookClient
 from core.simulator.engine.notes import Notes
-from core.simulator.engine.roles import CONTROL_PLANE, NODE_LOCAL, NODES, LoopFactory, Unit, units_of
+from core.simulator.engine.roles import ROLES, accepts_roles
 from core.simulator.engine.streams.manager import Streams
 from core.simulator.engine.streams.opening import Opener
 
@@ -91,18 +92,20 @@ WINDOW_BYTES = 8 * 1024 * 1024  # of JSON in them; informers that miss some of a
 
 
 class Host:
-    """One cluster's `roles` in this process. `owner` names the process in the fence."""
+    """One cluster in this process. `owner` names the process in the fence."""
 
-    def __init__(self, cluster_id: int, roles: tuple[str, ...], clock: Clock, owner: str) -> None:
+    roles = ROLES  # a released attribute
+
+    @accepts_roles(2)
+    def __init__(self, cluster_id: int, clock: Clock, owner: str) -> None:
         self.cluster_id = cluster_id
-        self.roles = roles
         self.clock = clock
         self.cluster = store.cluster(cluster_id)
         self.topology = -1
         self.links = Links()
         self._pod_kills: dict[int, float] = {}
         self.progress: float | None = None  # virtual time to report with the next transaction
-        self.fence = Fence(cluster_id, roles, owner, clock.wall())
+        self.fence = Fence(cluster_id, owner, clock.wall())
         kubelets = Kubelets(cluster_id, clock.now)
         self.server = self._create_server(kubelets)
         if isinstance(clock, WallClock):
@@ -140,10 +143,10 @@ class Host:
         self.api_services = ApiServiceChecks(self.network, self.tasks.kernel, self.agenda, self.now, self.outbox.send)
         self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
         self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)
-        self.failures = Failures(cluster_id, roles)
+        self.failures = Failures(cluster_id)
         self.experiments = ExperimentRunner(self.server, self.agenda, clock.now)
         self.units = Units(self.agenda, self.failures, self._context)
-        self.queues = Queues(self.agenda, self.units, self.notes, has_any=CONTROL_PLANE in roles)
+        self.queues = Queues(self.agenda, self.units, self.notes)
         self.slow_writes: SlowWrites = SlowWrites(self.server, self.agenda, self.units, self.save)
         self.webhooks = self._connect_webhooks()
         self.store_time = RaftTicker(self.agenda, lambda: self.server.catch_up_store(self.save))
@@ -174,11 +177,9 @@ class Host:
         if not self.cluster.guest:  # the neighbors of a guest wait for its worker
             self.server.batch_max = WORKER_BATCH
 
-    def _connect_webhooks(self) -> WebhookClient | None:
-        """Let the API server call webhooks directly if this host runs their Pods."""
+    def _connect_webhooks(self) -> WebhookClient:
+        """Let the API server call webhooks directly, because this host runs their Pods."""
         self.server.detach = self.slow_writes.adopt
-        if NODES not in self.roles:
-            return None
         kernel, budget = self.tasks.kernel, inf if isinstance(self.clock, ManualClock) else WEBHOOK_BUDGET
         client = WebhookClient(self.server, kernel, self.network, self.agenda, self.now, self.save, budget)
         self.server.webhooks, self.api.kernel = client, kernel
@@ -187,7 +188,7 @@ class Host:
     @property
     def has_webhook_news(self) -> bool:
         """Whether `refresh` has a webhook call to begin or to end."""
-        return self.webhooks is not None and self.webhooks.has_news
+        return self.webhooks.has_news
 
     @property
     def has_undelivered_writes(self) -> bool:
@@ -197,36 +198,28 @@ class Host:
     @property
     def has_clients(self) -> bool:
         """Whether a stream or a webhook call waits for the processes of containers."""
-        return self.streams.are_open or (self.webhooks is not None and self.webhooks.is_calling)
+        return self.streams.are_open or self.webhooks.is_calling
 
     def _schedule_upkeep(self) -> None:
         """Start the timers and watches that belong to no component."""
-        roles, clock = self.roles, self.clock
+        clock = self.clock
         self.agenda.every(RELIST_EVERY, self._relist)
         if not isinstance(clock, ManualClock):
-            self.agenda.every(REPORT_EVERY, lambda: None)  # a role without any other timer has to report too
-        if NODES in roles:
-            self.informers(VOLUMES).add_event_handler(partial(delete_files, self.volumes, self.tasks, self.now))
-            delete_missed_files(self.cluster_id, self.volumes, self.tasks, self.now())
-            self.network.late_endpoints.follow(
-                self.agenda, self.now, PROFILES[self.cluster.profile].ingress, self._speed
-            )
-        if NODES in roles and isinstance(clock, WallClock):
+            self.agenda.every(REPORT_EVERY, lambda: None)  # a cluster without any other timer has to report too
+        self.informers(VOLUMES).add_event_handler(partial(delete_files, self.volumes, self.tasks, self.now))
+        delete_missed_files(self.cluster_id, self.volumes, self.tasks, self.now())
+        self.network.late_endpoints.follow(self.agenda, self.now, PROFILES[self.cluster.profile].ingress, self._speed)
+        if isinstance(clock, WallClock):
             self.control_plane.on_change = checkpoints.after_changes(self.agenda, self.cluster_id)
-        if CONTROL_PLANE in roles:
-            self.drains = Drains(
-                self.informers, self.agenda, self.transport.execute, self.notes.record, self.cluster_id
-            )
-            ChaosMeshController(
-                self.server, self.informers, self.agenda, self.transport.execute, self.outbox.send, self._follow_again
-            )
-            self.agenda.at(self.agenda.now, lambda: retention.repair_bootstrap(self.server))
-            self.agenda.every(retention.EVERY, self._start_retention)
-            retention.schedule_expiry(
-                self.agenda, lambda: retention.expire_events(self.cluster, self.server, self.now())
-            )
-            if isinstance(clock, WallClock):  # not in steps, tests and predictions, whose pasts nobody goes back to
-                checkpoints.follow(self.agenda, self.server.cache, self.now, checkpoints.stagger(self.cluster_id))
+        self.drains = Drains(self.informers, self.agenda, self.transport.execute, self.notes.record, self.cluster_id)
+        ChaosMeshController(
+            self.server, self.informers, self.agenda, self.transport.execute, self.outbox.send, self._follow_again
+        )
+        self.agenda.at(self.agenda.now, lambda: retention.repair_bootstrap(self.server))
+        self.agenda.every(retention.EVERY, self._start_retention)
+        retention.schedule_expiry(self.agenda, lambda: retention.expire_events(self.cluster, self.server, self.now()))
+        if isinstance(clock, WallClock):  # not in steps, tests and predictions, whose pasts nobody goes back to
+            checkpoints.follow(self.agenda, self.server.cache, self.now, checkpoints.stagger(self.cluster_id))
 
     def _start_retention(self) -> None:
         """With a manual clock, one slice can cover hours, so retention does not wait for its end."""
@@ -245,7 +238,7 @@ class Host:
 
     def is_report_due(self, progress: float) -> bool:
         """Whether to report `progress` (`pacing`). Never with a manual clock, which cannot run ahead of its driver."""
-        return not isinstance(self.clock, ManualClock) and pacing.is_report_due(self.cluster, self.roles, progress)
+        return not isinstance(self.clock, ManualClock) and pacing.is_report_due(self.cluster, progress)
 
     def refresh(self) -> None:
         """Read the cluster's row; start and stop units as the components table says; catch the informers up."""
@@ -258,15 +251,13 @@ class Host:
         if self.cluster.topology != self.topology:
             self.topology = self.cluster.topology
             self._follow_topology()
-            if CONTROL_PLANE in self.roles and isinstance(self.clock, WallClock):
+            if isinstance(self.clock, WallClock):
                 schedule_skip_end(self.agenda, lambda: self.cluster)
-        if NODES in self.roles:
-            self.audit_log.catch_up(self.server.configuration.of(self.cluster), self.now())
+        self.audit_log.catch_up(self.server.configuration.of(self.cluster), self.now())
         self.slow_writes.catch_up()
         if self.units:
             self._deliver()
-        if self.webhooks is not None:
-            self.webhooks.catch_up()
+        self.webhooks.catch_up()
 
     def _deliver(self) -> None:
         """Tell the loops what has changed; and whoever watches, which processes were told."""
@@ -294,12 +285,11 @@ class Host:
         """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""
         self.fence.check()
         if self.progress is not None:
-            pacing.report(section.cluster, self.clock.wall(), self.roles, self.progress)
+            pacing.report(section.cluster, self.clock.wall(), self.progress)
             self.progress = None
         self.control_plane.save(section, self.topology)
         self.tasks.flush()
-        if NODES in self.roles:
-            self.usage.save(section, self.agenda.now, is_active=self.disks.have_changed)
+        self.usage.save(section, self.agenda.now, is_active=self.disks.have_changed)
         self.disks.save()
         self.contents.save()
         pod_kills.save(self._pod_kills)
@@ -338,7 +328,7 @@ class Host:
         self.server.cache.reread()
         self.server.group.clear_caches()
         found = self.informers.relist() + self.lapses.relist()
-        for role in self.roles:
+        for role in ROLES:
             self.notes.record(Relisted(role, self.informers.revision, found))
         self.informers.resync()
 
@@ -348,64 +338,53 @@ class Host:
         self.machines.known = machines_of(components.values())
         self.contents.reread()
         self._power_off(components)
-        if NODES in self.roles and self.cluster.is_kubeadm:
+        if self.cluster.is_kubeadm:
             provision_new(self.cluster, self.volumes, self.contents.keys(), self.machines.known, self.now())
         self.disks.follow({row.node: row.pk for row in components.values() if row.kind == "node"})
         self.links = Fault.links(self.cluster_id)
         cut = Fault.cut_wires(self.cluster_id) | {wire_of(node) for node in self.links.unreachable_nodes()}
         rejecting = self._follow_certificate(components)
-        if NODES in self.roles:
-            self.systemd.follow(self.cluster, components, cut, has_api=self.transport.reachable)
+        self.systemd.follow(self.cluster, components, cut, has_api=self.transport.reachable)
         disconnected = cut | set(map(wire_of, rejecting))
-        units = {
-            unit.target: unit
-            for role in self.roles
-            for unit in units_of(
-                role,
-                components.values(),
-                disconnected,
-                is_kubeadm=self.cluster.is_kubeadm,
-                without=self.cluster.missing_addons,
-            )
-        }
-        if NODES in self.roles:
-            self._wake_probers()
-            self.network.follow({target: row.state for target, row in components.items()}, cut, self.links)
-            self._power_on(components)
-            self.control_plane.follow(self.cluster, components)
-            if self.cluster.is_kubeadm:
-                self.health.follow(components)
+        desired = desired_units(
+            components.values(), disconnected, is_kubeadm=self.cluster.is_kubeadm, without=self.cluster.missing_addons
+        )
+        units = {unit.target: unit for unit in desired}
+        self._wake_probers()
+        self.network.follow({target: row.state for target, row in components.items()}, cut, self.links)
+        self._power_on(components)
+        self.control_plane.follow(self.cluster, components)
+        if self.cluster.is_kubeadm:
+            self.health.follow(components)
         for target in self.lapses.follow(units):
             self.units.let_go(target)
         self.units.follow(units)
         for node, disk in self.disks.items():
             disk.serving = _is_up(components.get(f"runtime/{node}")) and disk.settings.is_connected
         self.streams.check_connections(has_api_server=self.transport.reachable)
-        if CONTROL_PLANE in self.roles:
-            self.store_time.go_on()
-            self.experiments.follow()
-            if not self._is_api_available():
-                self.units.check_leases()
-        if NODES in self.roles:
-            self._deliver()
-            self.traffic.follow()
-            self.pod_faults.follow(self.links, self.now(), has_api=self.transport.reachable)
-            self.api_services.follow()
-            running = {node: disk for node, disk in self.disks.items() if _is_up(components.get(f"node/{node}"))}
-            node_pressure.carry_out(
-                self.cluster_id,
-                self.now(),
-                self.disks,
-                self.volumes,
-                lambda node: self._wake_kubelet(node, Key("", node)),
-            )
-            pod_kills.carry_out(
-                self.cluster_id, self.now(), self.informers, running, self.tasks, self.notes.record, self._pod_kills
-            )
+        self.store_time.go_on()
+        self.experiments.follow()
+        if not self._is_api_available():
+            self.units.check_leases()
+        self._deliver()
+        self.traffic.follow()
+        self.pod_faults.follow(self.links, self.now(), has_api=self.transport.reachable)
+        self.api_services.follow()
+        running = {node: disk for node, disk in self.disks.items() if _is_up(components.get(f"node/{node}"))}
+        node_pressure.carry_out(
+            self.cluster_id,
+            self.now(),
+            self.disks,
+            self.volumes,
+            lambda node: self._wake_kubelet(node, Key("", node)),
+        )
+        pod_kills.carry_out(
+            self.cluster_id, self.now(), self.informers, running, self.tasks, self.notes.record, self._pod_kills
+        )
 
     def _follow_certificate(self, components: Mapping[str, Component]) -> Collection[str]:
         """Let new clients on the nodes verify the API's certificate. Return the nodes whose kubelets reject it."""
-        if NODES not in self.roles or not self.cluster.is_kubeadm:
+        if not self.cluster.is_kubeadm:
             return ()
         servers = running_servers(self.cluster_id)
         self.network.servers.node_authority = shared_files(config_of(self.cluster))[CA]

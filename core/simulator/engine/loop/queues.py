@@ -24,8 +24,7 @@ WAITING, WORKING, RESTING = PLACES = "waiting", "working", "resting"
 class Queues:
     """Those of one host. `has_any`: whether it drives controllers; who drives a thousand kubelets need not look for them."""
 
-    def __init__(self, agenda: Agenda[Reconciler], units: Units, notes: Notes, *, has_any: bool) -> None:
-        self.has_any = has_any
+    def __init__(self, agenda: Agenda[Reconciler], units: Units, notes: Notes) -> None:
         self.agenda = agenda
         self.units = units
         self.notes = notes
@@ -38,13 +37,13 @@ class Queues:
     def have_moved(self) -> bool:
         """Whether keys that were told of are somewhere else by now, or some came to a process that rests: then nobody else
         has a reason for a section."""
-        if not (self.has_any and self.notes.is_watched()):
+        if not self.notes.is_watched():
             return False
         return (self._holds_until <= self.agenda.now or bool(self.units.paused)) and any(self._news())
 
     def note(self) -> None:
         """Have those journaled that are not as they were told."""
-        if not (self.has_any and self.notes.is_watched()):
+        if not self.notes.is_watched():
             return
         for stood in self._news():
             self._told[stood.target] = stood

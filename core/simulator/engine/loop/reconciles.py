@@ -83,8 +83,7 @@ class Reconciles:
             self._back_off(one, error.message)
         except Exception as error:
             rest = self._back_off(one, words(error))
-            role, now = self.units.role_of(one.loop), one.loop.now
-            self.failures.key_failed(loop_id, role, one.key, error, now, rest)
+            self.failures.key_failed(loop_id, one.key, error, one.loop.now, rest)
         else:
             one.requests = tuple(call.requests)
             for request in one.requests:

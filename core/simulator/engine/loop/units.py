@@ -10,8 +10,8 @@ from django.db import DatabaseError, connection
 
 from core.kubernetes.client import Agenda, Context, LeaderElection, LoopId, Phase, Reconciler
 from core.models import Component
+from core.simulator.engine.components import LoopFactory, Unit
 from core.simulator.engine.loop.failures import Failures
-from core.simulator.engine.roles import LoopFactory, Unit
 
 
 @dataclass(slots=True)
@@ -100,10 +100,6 @@ class Units:
             )
         self.fresh.clear()
 
-    def role_of(self, loop: Reconciler) -> str:
-        """The role that drives it."""
-        return self._running[loop.id.target].unit.role
-
     def _loops_of(self, unit: Unit) -> list[Reconciler]:
         return [self.loops[loop_id] for factory in unit.loops if (loop_id := unit.loop_id(factory)) in self.loops]
 
@@ -167,7 +163,7 @@ class Units:
             self.failures.loop_runs(loop_id)
 
     def _rest(self, unit: Unit, factory: LoopFactory, loop_id: LoopId, error: Exception) -> None:
-        rest = self.failures.loop_failed(loop_id, unit.role, error, self.agenda.now)
+        rest = self.failures.loop_failed(loop_id, error, self.agenda.now)
         self.agenda.at(self.agenda.now + rest, lambda: self._begin_again(unit, factory, loop_id))
 
     def _begin_again(self, unit: Unit, factory: LoopFactory, loop_id: LoopId) -> None:

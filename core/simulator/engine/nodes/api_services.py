@@ -1,6 +1,6 @@
 """Sets the condition Available of the stored APIServices, as the API server's aggregator does.
 
-It runs in the nodes role, because only that role can tell whether a connection reaches a Pod.
+It runs in the worker, because only the worker can tell whether a connection reaches a Pod.
 """
 
 import random

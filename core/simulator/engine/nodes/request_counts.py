@@ -1,6 +1,6 @@
 """Counts the finished connections of a cluster, and writes the counts to the journal.
 
-The counts go into a transaction of the nodes role as one `RequestsCounted` entry. With the wall clock, an entry is
+The counts go into a transaction of the worker as one `RequestsCounted` entry. With the wall clock, an entry is
 written at most once in a virtual second and three times in a wall second, on average. The first entries after a quiet
 period are written at once, so sparse traffic needs no timer.
 A worker that is killed loses the counts that it was still holding.

@@ -1,7 +1,7 @@
 """Samples the resource usage of each node, and writes it to the journal when it has changed.
 
 CPU use is the current rate, which `kubectl top` averages. Sampling has no timer and starts no transaction: it goes along
-with the transactions of the nodes role, such as Lease renewals. In a large cluster, the nodes take turns.
+with the transactions of the worker, such as Lease renewals. In a large cluster, the nodes take turns.
 """
 
 from collections import deque

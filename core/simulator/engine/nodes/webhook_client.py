@@ -1,4 +1,4 @@
-"""Calls admission webhooks in the process that runs the nodes, for its own API server and for those of other processes."""
+"""Calls admission webhooks in the cluster's worker, for its own API server and for those of other processes."""
 
 from collections import deque
 from collections.abc import Callable, Sequence

@@ -4,13 +4,14 @@ from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import tr, trn
+from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.panel import Why, wrong
 from core.web.dashboard.templatetags.formatting import span
 
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """A loop that fails, or a whole role when `loop` is empty. Times are seconds of the cluster: ago, and from now.
+    """A loop that fails, or the whole cluster when `loop` is empty. Times are seconds of the cluster: ago, and from now.
 
     key    the object it fails on, when it works on others; `keys` says on how many it fails
     """
@@ -27,7 +28,7 @@ class Failure:
 
 
 def failures_of(moment: ClusterView, component: str, node: str = "", loop: str = "") -> tuple[Failure, ...]:
-    """What fails of a process, or of one loop of it; what fails of the whole role it belongs to counts for it too."""
+    """Return the failures of a component or of one of its loops, including a failure of the whole cluster."""
     found = (
         Failure(
             **{name: row[name] for name in ("component", "node", "loop", "key", "keys", "error", "tries")},
@@ -40,9 +41,9 @@ def failures_of(moment: ClusterView, component: str, node: str = "", loop: str =
 
 
 def concerns(failure: Failure, component: str, node: str, loop: str) -> bool:
-    """Whether it is a failure of that process, of that loop if one is named, or of the role that drives it."""
+    """Whether it is a failure of that process, of that loop if one is named, or of the whole cluster."""
     if not failure.loop:
-        return failure.component == ("nodes" if node else "control-plane")
+        return failure.component == role_of(node)
     return (failure.component, failure.node) == (component, node) and loop in ("", failure.loop)
 
 

@@ -18,8 +18,9 @@ from core.kubernetes.client.agenda import next_multiple
 from core.lib.language import tr, trn
 from core.models import State
 from core.simulator.engine.analysis.watches import watches_of
+from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.engine.loop.host import RELIST_EVERY
-from core.simulator.engine.roles import LOOPS
+from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.drifting import Drift, drift_of
 from core.web.dashboard.inspect.panel import Act, Why, wrong
 from core.web.dashboard.inspect.replicas import ALONE, replicas
@@ -117,7 +118,11 @@ def is_watching(moment: ClusterView, part: Part) -> bool:
     """Whether it is a process that watches, and there is one. One that is paused still has its watches; one that waits to
     lead has none; of the past nobody knows."""
     machine = moment.parts.get(f"node/{part.node}")
-    if moment.is_past or part.kind not in LOOPS or State.STOPPED in (part.state, machine.state if machine else ""):
+    if (
+        moment.is_past
+        or part.kind not in CONTROL_LOOPS
+        or State.STOPPED in (part.state, machine.state if machine else "")
+    ):
         return False
     rivals = ALONE if part.node else replicas(moment, part.kind)
     return len(rivals.processes) < 2 or rivals.leader == part.target
@@ -132,7 +137,7 @@ def of_components(moment: ClusterView, parts: Sequence[Part]) -> Iterator[Watche
             told.setdefault(name, past.event.revision)
     for part in parts:
         role, informers, silence = (
-            LOOPS[part.kind][0],
+            role_of(part.node),
             watches_of(part.kind, part.node),
             silence_of(moment, part.target),
         )

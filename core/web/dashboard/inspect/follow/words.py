@@ -13,7 +13,7 @@ from core.kubernetes.client import LoopId
 from core.lib.kube.requests import APISERVER, NODE
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, retold, tr, trc, trn
-from core.simulator.engine.roles import LOOPS, NODE_LOCAL
+from core.simulator.engine.components import CONTROL_LOOPS, NODE_LOCAL
 from core.web.dashboard.inspect.controller.words import note
 from core.web.dashboard.inspect.follow.facts import State
 from core.web.dashboard.inspect.watching import PANELS
@@ -47,8 +47,8 @@ class Author(NamedTuple):
 def components() -> dict[str, Author]:
     """By username, those of the control plane. Where several write as one user, the first of the controller manager."""
     found = {APISERVER.name: Author("API server", "apiserver", "apiserver/")}
-    for kind in (kind for kind in LOOPS if kind not in NODE_LOCAL):  # in order, as a set is not
-        for loop in LOOPS[kind][1]:
+    for kind in (kind for kind in CONTROL_LOOPS if kind not in NODE_LOCAL):  # in order, as a set is not
+        for loop in CONTROL_LOOPS[kind]:
             found.setdefault(loop.user.name, component(kind, loop.name))
     return found
 

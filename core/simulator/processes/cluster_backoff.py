@@ -1,8 +1,8 @@
 """Exponential back-off for a cluster that cannot be driven at all.
 
 `core.simulator.engine.loop.units` contains the failure of a single control loop. An error that still ends a drive comes
-from the driver or the database, and stops both roles. Wake-ups are then ignored until the back-off ends. Each attempt
-logs one line, and a `Failure` row for each role shows the error to users.
+from the driver or the database, and stops all loops. Wake-ups are then ignored until the back-off ends. Each attempt
+logs one line, and `Failure` rows show the error to users.
 """
 
 import logging
@@ -33,7 +33,7 @@ class Backoff(NamedTuple):
     retry_at: float
 
 
-class RoleBackoffs:
+class ClusterBackoffs:
     """The clusters that are backing off in this process."""
 
     def __init__(self) -> None:
@@ -81,7 +81,7 @@ def _wall_seconds_left(cluster: Cluster, current: Backoff) -> float:
 
 
 def _store(cluster_id: int, failing: Failing | None) -> None:
-    """Write or delete the `Failure` rows of the roles, and journal it if they began or stopped failing."""
+    """Write or delete the cluster's `Failure` rows, and journal it if the cluster began or stopped failing."""
     with Group(cluster_id, WallClock().now).transaction() as transaction:
         for role in ROLES:
             key: dict[str, Any] = {"cluster_id": cluster_id, "component": role, "node": "", "loop": ""}
