@@ -503,6 +503,13 @@ RENAMED = {
         "go_on_from": "skip_downtime",
     },
     "simulator.engine.loop.drive": {"Deed": "LoopWrite"},
+    "simulator.engine.loop.host": {
+        "RELIST_EVERY": "simulator.engine.loop.maintenance:RELIST_EVERY",
+        "WEBHOOK_BUDGET": "simulator.engine.loop.node_host:WEBHOOK_BUDGET",
+        "WINDOW": "simulator.engine.loop.api_host:WINDOW",
+        "WINDOW_BYTES": "simulator.engine.loop.api_host:WINDOW_BYTES",
+        "WORKER_BATCH": "simulator.engine.loop.api_host:WORKER_BATCH",
+    },
     "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker"},
     "simulator.engine.roles": {
         "LOOPS": "moved.worker_roles:LOOPS",

@@ -8,7 +8,7 @@ from django.test import Client
 
 from core.lib.kube.wellknown import ZONE
 from core.simulator.engine.creation import demo
-from core.simulator.engine.loop.host import RELIST_EVERY
+from core.simulator.engine.loop.maintenance import RELIST_EVERY
 from core.simulator.faults import act
 from core.web.dashboard.outlook import outlook_fields
 from tests.dashboard.demo import moment_of

@@ -19,7 +19,7 @@ from core.lib.language import tr, trn
 from core.models import State
 from core.simulator.engine.analysis.watches import watches_of
 from core.simulator.engine.components import CONTROL_LOOPS
-from core.simulator.engine.loop.host import RELIST_EVERY
+from core.simulator.engine.loop.maintenance import RELIST_EVERY
 from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.drifting import Drift, drift_of
 from core.web.dashboard.inspect.panel import Act, Why, wrong

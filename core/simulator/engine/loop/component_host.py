@@ -1,0 +1,87 @@
+"""The layer of `Host` that runs the controllers, the scheduler, the kubelets and kube-proxy."""
+
+from collections.abc import Callable
+from functools import partial
+
+from django.conf import settings
+
+from core.journal.events import Relisted
+from core.kubernetes.apiserver.http.signing import ClusterAuthority
+from core.kubernetes.client import Context, LoopId
+from core.kubernetes.cloud import CloudContext
+from core.kubernetes.controllers import ManagerContext
+from core.kubernetes.kubelet import PodWorkers
+from core.kubernetes.runtime import NodeContext
+from core.lib.kube.addons import CLOUD
+from core.lib.kube.objects import Key
+from core.simulator.engine.clock import Clock
+from core.simulator.engine.components import NODE_LOCAL, LoopFactory, Unit
+from core.simulator.engine.injection.dropped_events import DroppedEvents
+from core.simulator.engine.loop.failures import Failures
+from core.simulator.engine.loop.node_host import NodeHost
+from core.simulator.engine.loop.queues import Queues
+from core.simulator.engine.loop.slow_writes import SlowWrites
+from core.simulator.engine.loop.units import Units
+from core.simulator.engine.roles import ROLES
+
+
+class ComponentHost(NodeHost):
+    """Holds the running control loops of a cluster, and gives each loop its informers and other dependencies."""
+
+    def __init__(self, cluster_id: int, clock: Clock, owner: str) -> None:
+        super().__init__(cluster_id, clock, owner)
+        self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
+        self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)
+        self.failures = Failures(cluster_id)
+        self.units = Units(self.agenda, self.failures, self._context)
+        self.queues = Queues(self.agenda, self.units, self.notes)
+        self.slow_writes = SlowWrites(self.server, self.agenda, self.units, self.save)
+        self.server.detach = self.slow_writes.adopt
+
+    def relist(self) -> None:
+        """Watching does not guarantee that nothing was missed, so everything is listed and told again now and then: from the
+        store, for a cache of the API server may have missed it as well. Who cannot reach it now lists the next time."""
+        if not self.transport.reachable:
+            return
+        self.server.cache.reread()
+        self.server.group.clear_caches()
+        found = self.informers.relist() + self.lapses.relist()
+        for role in ROLES:
+            self.notes.record(Relisted(role, self.informers.revision, found))
+        self.informers.resync()
+
+    def _wake_kubelet(self, node: str, pod: Key) -> None:
+        workers = self.units.loops.get(LoopId("kubelet", node, PodWorkers.name))
+        if isinstance(workers, PodWorkers):
+            workers.wake(str(pod))
+
+    def _context(self, unit: Unit, factory: LoopFactory) -> Context:
+        """What a loop of `unit` is given."""
+        given: Callable[..., Context] = Context
+        if unit.kind in NODE_LOCAL:
+            disk = self.disks[unit.node]
+            disk.boot = unit.boot
+            given = partial(
+                NodeContext,
+                has_cloud=CLOUD not in self.cluster.missing_addons,
+                disk=disk,
+                volumes=self.volumes,
+                tasks=self.tasks,
+                in_userspace=unit.in_userspace,
+            )
+        elif unit.kind == "controller-manager":
+            given = partial(ManagerContext, authority=self.authority)
+        elif unit.kind == "cloud-controller-manager":
+            given = partial(CloudContext, machines=self.machines)
+        return given(
+            agenda=self.agenda,
+            informers=self.lapses.informers_of(unit.target),
+            random=unit.random(self.cluster.seed, factory),
+            send=self.outbox.send,
+            record=self.notes.record,
+            is_watched=self.notes.is_watched,
+            id=unit.loop_id(factory),
+            profile=self.cluster.profile,
+            starts=unit.starts,
+            is_driven=unit.is_driven,
+        )

@@ -1,0 +1,166 @@
+"""The layer of `Host` that simulates the machines: their disks, network, containers and systemd units."""
+
+from abc import abstractmethod
+from collections.abc import Collection, Mapping
+from functools import partial
+from math import inf
+
+from core.kubernetes.apiserver.availability import handshake_error, rejecting_kubelets
+from core.kubernetes.apiserver.load_balancer import running_servers
+from core.kubernetes.cloud import Machines
+from core.kubernetes.runtime.tasks import Tasks
+from core.kubernetes.runtime.volumes import Volumes
+from core.lib.kube.objects import Key
+from core.lib.kubeadm.certificates import shared_files
+from core.lib.kubeadm.paths import CA
+from core.linux.kernel.clock import SECOND
+from core.models import Component, Links, State
+from core.simulator.engine.clock import Clock, ManualClock
+from core.simulator.engine.host_calls.registry import serve
+from core.simulator.engine.loop.api_host import ApiHost
+from core.simulator.engine.nodes.account_files import AccountFiles
+from core.simulator.engine.nodes.api_services import ApiServiceChecks
+from core.simulator.engine.nodes.audit_log import AuditLog
+from core.simulator.engine.nodes.control_plane import ControlPlane
+from core.simulator.engine.nodes.control_plane_health import ControlPlaneHealth
+from core.simulator.engine.nodes.disks import Disks
+from core.simulator.engine.nodes.machines import machines_of
+from core.simulator.engine.nodes.network import ClusterNetwork, InformedObjects
+from core.simulator.engine.nodes.network_servers import ApiForPods
+from core.simulator.engine.nodes.process_batches import ProcessBatches
+from core.simulator.engine.nodes.provisioning import config_of, provision_new
+from core.simulator.engine.nodes.request_counts import RequestCounts
+from core.simulator.engine.nodes.systemd import Systemd
+from core.simulator.engine.nodes.upgrades import Upgrades
+from core.simulator.engine.nodes.usage_samples import UsageSamples
+from core.simulator.engine.nodes.volume_contents import Contents
+from core.simulator.engine.nodes.webhook_client import WebhookClient
+from core.simulator.engine.streams.manager import Streams
+from core.simulator.engine.streams.opening import Opener
+
+WEBHOOK_BUDGET = 0.1  # wall seconds that processes may run at once for calls of webhooks
+
+
+class NodeHost(ApiHost):
+    """Holds everything on a cluster's nodes below the kubelet, and powers the nodes on and off."""
+
+    def __init__(self, cluster_id: int, clock: Clock, owner: str) -> None:
+        super().__init__(cluster_id, clock, owner)
+        self.links = Links()
+        self.requests = RequestCounts(self.agenda, self._speed, InformedObjects(self.informers))
+
+        self.disks = Disks(cluster_id)
+        self.contents = Contents(cluster_id)
+        self.volumes = Volumes(self.contents, self.disks, AccountFiles(cluster_id))
+
+        self.api = ApiForPods(self.server, self.fence.check, lambda: self.cluster, clock.wall)
+        self.network = self._create_network()
+
+        self.tasks = Tasks(self.volumes, self.network, lambda node, pod: self._wake_kubelet(node, Key(*pod.split("/"))))
+        self.batches = ProcessBatches(cluster_id, self.tasks)
+        self.usage = UsageSamples(self.tasks, self.network.objects, self._speed)
+        opener = Opener(self.tasks, self.server.cache, self._kubelets, self.network, self.now)
+        self.streams = Streams(opener, lambda: self.transport.execute((), self.save), clock.wall)
+        self.tasks.kernel.host = partial(serve, self)
+
+        self.control_plane = ControlPlane(self.disks, self.tasks, self.now)
+        self.network.api_tasks = self.control_plane.api_tasks
+        self.audit_log = AuditLog(cluster_id, self.control_plane)
+        self.health = ControlPlaneHealth(cluster_id, self.control_plane, self.agenda)
+        upgrades = Upgrades(self.server.cache)
+        self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again, upgrades)
+        self.machines = Machines()
+        self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
+        self.network.servers.tasks = self.tasks.kernel.tasks
+
+        self.api_services = ApiServiceChecks(self.network, self.tasks.kernel, self.agenda, self.now, self.outbox.send)
+        self.webhooks = self._connect_webhooks()
+
+    @abstractmethod
+    def _wake_kubelet(self, node: str, pod: Key) -> None:
+        """Make the kubelet of `node` sync a Pod, if that kubelet runs."""
+
+    @property
+    def has_webhook_news(self) -> bool:
+        """Whether `refresh` has a webhook call to begin or to end."""
+        return self.webhooks.has_news
+
+    @property
+    def has_clients(self) -> bool:
+        """Whether a stream or a webhook call waits for the processes of containers."""
+        return self.streams.are_open or self.webhooks.is_calling
+
+    def _create_network(self) -> ClusterNetwork:
+        network = ClusterNetwork(self.informers, self.disks, self._kernel_time, self.api.call, self.requests.count)
+        network.servers.call_kubelet = lambda node, data: self.api.call_kubelet(node, data, self._kernel_time())
+        network.api_costs = lambda: self.api.costs
+        network.sources.has_dns_pods = self.cluster.is_kubeadm
+        network.sources.without = self.cluster.missing_addons
+        return network
+
+    def _connect_webhooks(self) -> WebhookClient:
+        """Let the API server call webhooks directly, because this host runs their Pods."""
+        kernel, budget = self.tasks.kernel, inf if isinstance(self.clock, ManualClock) else WEBHOOK_BUDGET
+        client = WebhookClient(self.server, kernel, self.network, self.agenda, self.now, self.save, budget)
+        self.server.webhooks, self.api.kernel = client, kernel
+        return client
+
+    def _follow_again(self) -> None:
+        self.api.has_written = True
+
+    def _kernel_time(self) -> float:
+        return self.tasks.kernel.now / SECOND
+
+    def _sync_machines(self, components: Mapping[str, Component]) -> None:
+        """Power off the machines that have stopped, and provision the new ones."""
+        self.machines.known = machines_of(components.values())
+        self.contents.reread()
+        self._power_off(components)
+        if self.cluster.is_kubeadm:
+            provision_new(self.cluster, self.volumes, self.contents.keys(), self.machines.known, self.now())
+        self.disks.follow({row.node: row.pk for row in components.values() if row.kind == "node"})
+
+    def _sync_nodes(self, components: Mapping[str, Component], cut: frozenset[frozenset[str]]) -> None:
+        """Apply the network faults, power on the running nodes, and match the control plane to its static Pods."""
+        self._wake_probers()
+        self.network.follow({target: row.state for target, row in components.items()}, cut, self.links)
+        self._power_on(components)
+        self.control_plane.follow(self.cluster, components)
+        if self.cluster.is_kubeadm:
+            self.health.follow(components)
+
+    def _follow_certificate(self, components: Mapping[str, Component]) -> Collection[str]:
+        """Let new clients on the nodes verify the API's certificate. Return the nodes whose kubelets reject it."""
+        if not self.cluster.is_kubeadm:
+            return ()
+        servers = running_servers(self.cluster_id)
+        self.network.servers.node_authority = shared_files(config_of(self.cluster))[CA]
+        self.network.servers.api_certificate_error = handshake_error(servers, self.now())
+        self.systemd.handshake_errors = rejecting_kubelets(servers, components, self.now())
+        return self.systemd.handshake_errors
+
+    def _wake_probers(self) -> None:
+        """A prober skips its checks while nothing in the Pod changes, so it has to learn of a fault from outside."""
+        kernel = self.tasks.kernel
+        for pod in list(kernel.pods.values()) if self.links else ():
+            if self.links.faults_at(f"pod/{pod.name}"):
+                kernel.enter(pod, self.now())
+                kernel.wake_lazy(pod)
+
+    def _power_off(self, components: Mapping[str, Component]) -> None:
+        """End the processes of the nodes that were stopped, restarted or removed."""
+        for node, disk in list(self.tasks.disks.items()):
+            row = components.get(f"node/{node}")
+            if row is None or row.pk != self.disks.machines.get(node):
+                self.tasks.unload(node, self.now())
+                self.volumes.forget_machine(disk)
+            elif row.state == State.STOPPED or row.starts != disk.boot:
+                self.tasks.unload(node, min(row.since, self.now()))
+
+    def _power_on(self, components: Mapping[str, Component]) -> None:
+        """Run the processes of every node that has power, whether or not its kubelet runs."""
+        for row in components.values():
+            if row.kind == "node" and row.state != State.STOPPED and row.node not in self.tasks.disks:
+                disk = self.disks[row.node]
+                disk.boot = row.starts
+                self.tasks.load(disk)
