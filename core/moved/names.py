@@ -625,6 +625,7 @@ RENAMED = {
     "web.dashboard.gallery": {"row_of": "terminal.kubectl.manifest.resources:row_of"},
     "web.dashboard.inspect.widgets.animation": {"Act": "Keyframe", "played": "animation_data"},
     "web.dashboard.inspect.widgets.strips": {"Stretch": "Segment", "since_when": "window_seconds"},
+    "web.dashboard.inspect.workers.panel": {"Role": "WorkerRow", "role": "worker_row"},
     "web.dashboard.socket_guard": {"AGAIN": "RECHECK_SECONDS", "Line": "GuardedSocket"},
     "web.reports.jobs": {"AT_ONCE": "simulator.jobs.queue:SLOTS", "QUEUE_MAX": "simulator.jobs.queue:QUEUE_MAX"},
 }

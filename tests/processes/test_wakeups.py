@@ -21,7 +21,6 @@ from tests.scaleout import redis_server
 
 pytestmark = pytest.mark.slow
 
-ROLE = "nodes"
 CLUSTERS = range(200)
 
 
@@ -70,9 +69,9 @@ def test_one_task_waits_and_clusters_keep_their_places(line: Wakeups) -> None:
 def test_the_workers_panel_counts_the_waiting_clusters(line: Wakeups, settings) -> None:
     settings.REDIS_URL = line.url
     line.placement.send_heartbeat()
-    broker = ask_redis(CLUSTERS[0], [ROLE])
+    broker = ask_redis(CLUSTERS[0])
     assert broker is not None
-    assert (broker.queues, broker.woken) == ({SHARED_QUEUE: 0, own_queue(): len(CLUSTERS)}, {ROLE})
+    assert (broker.queues, broker.is_woken) == ({SHARED_QUEUE: 0, own_queue(): len(CLUSTERS)}, True)
 
 
 def test_who_waits_for_a_dead_worker_goes_to_any_once(line: Wakeups) -> None:

@@ -47,7 +47,7 @@ def test_due_is_told_in_wall_seconds(clock: dict, due_at: float | None, due: flo
     state = RoleState(
         cluster=cluster, role="nodes", owner="h:7:1", epoch=3, due_at=due_at, driven_at=1009, claimed_at=5
     )
-    assert assignment_of(state, 1010.0) == Assignment("lab", "nodes", "h", 7, 3, 5, 1009, due)
+    assert assignment_of(state, 1010.0) == Assignment("lab", "h", 7, 3, 5, 1009, due)
     assert assignment_of(state, 1010.0).worker == "worker@h:7"
 
 
@@ -101,10 +101,9 @@ def test_the_supervisors_children_are_the_crew(proc: Path) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_both_roles_are_told_also_when_nobody_drove_them_yet() -> None:
+def test_a_cluster_is_listed_before_a_worker_has_claimed_it() -> None:
     world = World("lab")
     World("another")
-    RoleState.objects.filter(cluster=world.cluster, role="nodes").delete()
-    found = [(each.cluster, each.role, each.epoch > 0) for each in assignments(world.cluster, 0.0)]
-    assert found[:2] == [("lab", "control-plane", True), ("lab", "nodes", False)]
-    assert {(cluster, role) for cluster, role, _ in found[2:]} == {("another", "control-plane"), ("another", "nodes")}
+    RoleState.objects.filter(cluster=world.cluster).delete()
+    found = [(each.cluster, each.epoch > 0) for each in assignments(world.cluster, 0.0)]
+    assert found == [("lab", False), ("another", True)]

@@ -1,13 +1,12 @@
 """The status of the worker processes and of Redis, for the Workers panel.
 
-`RoleState` rows record which process drives each role of a cluster, and when the role is due next. Redis reports its
+`RoleState` rows record which process drives each cluster, and when the cluster is due next. Redis reports its
 version and its queue lengths. `listing` checks that a local PID still belongs to the recorded process: PIDs are reused,
 and the panel invites the user to kill them.
 """
 
 import os
 import re
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 import redis
@@ -15,7 +14,7 @@ from django.conf import settings
 
 from core.lib.instance.broker import SHARED_QUEUE
 from core.models import Cluster, RoleState
-from core.simulator.engine.roles import ROLES
+from core.simulator.engine.roles import CONTROL_PLANE, accepts_roles
 from core.simulator.processes.listing import children_of, command_of, host_name
 from core.simulator.processes.placement import ALIVE, WAITING, home
 from core.simulator.processes.wakeups import SWEPT
@@ -34,15 +33,14 @@ ASK_SECONDS = 1.0  # a page is not held up longer by a Redis that does not answe
 
 @dataclass(frozen=True, slots=True)
 class Assignment:
-    """One role of one cluster, and the process that drives it.
+    """One cluster, and the process that drives it.
 
     Times are wall seconds since the Unix epoch, except `due`, which is in wall seconds from now.
-    `driven` and `due` are as noted for the sweep, at most once a second; `due` is None when only an event wakes the role,
+    `driven` and `due` are as noted for the sweep, at most once a second; `due` is None when only an event wakes it,
     infinite while the clock stands. `pid` is None when no process drives it, or when it is stepped by hand.
     """
 
     cluster: str
-    role: str
     host: str
     pid: int | None
     epoch: int
@@ -58,32 +56,30 @@ class Assignment:
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """What Redis says of itself and of its queues: queue → clusters that wait, role → where its wake-ups go."""
+    """What Redis says of itself and of its queues: the number of clusters that wait in each."""
 
     pid: int
     version: str
     uptime: int  # seconds
     queues: dict[str, int]
-    homes: dict[str, str]
-    woken: frozenset[str]  # roles with a wake-up under way
+    home: str  # the queue of the cluster's worker; empty if it has none
+    is_woken: bool  # whether the cluster waits in a queue
     swept: float | None  # wall seconds of the last sweep that beat asked for
 
 
 def assignments(cluster: Cluster, wall: float) -> list[Assignment]:
-    """Return both roles of `cluster`, then up to ASSIGNMENTS_MAX roles of other clusters."""
-    found = RoleState.objects.filter(role__in=ROLES).select_related("cluster").order_by("cluster__name", "role")
-    own = [assignment_of(state, wall) for state in found.filter(cluster=cluster)]
-    missing = [
-        Assignment(cluster.name, role, "", None, 0, 0, 0, None) for role in ROLES if role not in {p.role for p in own}
-    ]
-    return own + missing + [assignment_of(state, wall) for state in found.exclude(cluster=cluster)[:ASSIGNMENTS_MAX]]
+    """Return the assignment of `cluster`, and then those of up to ASSIGNMENTS_MAX other clusters."""
+    states = RoleState.objects.filter(role=CONTROL_PLANE).select_related("cluster").order_by("cluster__name")
+    stored = states.filter(cluster=cluster).first()
+    own = assignment_of(stored, wall) if stored else Assignment(cluster.name, "", None, 0, 0, 0, None)
+    return [own, *(assignment_of(state, wall) for state in states.exclude(cluster=cluster)[:ASSIGNMENTS_MAX])]
 
 
 def assignment_of(state: RoleState, wall: float) -> Assignment:
-    """Build an assignment from the role's row, at the wall time `wall`."""
+    """Build an assignment from the cluster's row, at the wall time `wall`."""
     host, pid = owner_of(state.owner)
     due = None if state.due_at is None else state.cluster.wall_delay(state.due_at, wall)
-    return Assignment(state.cluster.name, state.role, host, pid, state.epoch, state.claimed_at, state.driven_at, due)
+    return Assignment(state.cluster.name, host, pid, state.epoch, state.claimed_at, state.driven_at, due)
 
 
 def owner_of(text: str) -> tuple[str, int | None]:
@@ -94,9 +90,9 @@ def owner_of(text: str) -> tuple[str, int | None]:
     return (host, int(pid)) if rest.count(":") == 1 and pid.isascii() and pid.isdigit() else (host, None)
 
 
-def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
-    """None when it does not answer."""
-    roles = list(roles)
+@accepts_roles(1)
+def ask_redis(cluster_id: int) -> Broker | None:
+    """Return the state of Redis and of the cluster's queues, or None if Redis does not respond."""
     server = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=ASK_SECONDS, socket_connect_timeout=1, retry=None)
     try:
         pipeline = server.pipeline(transaction=False)
@@ -119,8 +115,8 @@ def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
         version=info["redis_version"],
         uptime=info["uptime_in_seconds"],
         queues=lengths,
-        homes=dict.fromkeys(roles, own) if own else {},
-        woken=frozenset(roles if is_woken else ()),
+        home=own,
+        is_woken=bool(is_woken),
         swept=float(sweep) if sweep else None,
     )
 

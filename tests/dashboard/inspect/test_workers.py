@@ -10,11 +10,11 @@ from core.models import RoleState
 from core.simulator.processes.worker_status import Assignment, Broker
 from core.web.dashboard.inspect.workers import facts, words
 from core.web.dashboard.inspect.workers.facts import Crew, Driver
-from core.web.dashboard.inspect.workers.panel import figures, process, queues, role
+from core.web.dashboard.inspect.workers.panel import figures, process, queues, worker_row
 from tests.world import World
 
-POST = Assignment("lab", "nodes", "h1", 7, 2, 10.0, 11.0, 3.0)
-BROKER = Broker(5, "6.2.9", 60, {"nodes": 0, "nodes.h1": 2}, {"nodes": "nodes.h1"}, frozenset({"nodes"}), 100.0)
+POST = Assignment("lab", "h1", 7, 2, 10.0, 11.0, 3.0)
+BROKER = Broker(5, "6.2.9", 60, {"nodes": 0, "nodes.h1": 2}, "nodes.h1", True, 100.0)
 AT_WORK = Driver(POST, is_own=True, is_running=True, since=90, driven=1)
 GONE = replace(AT_WORK, is_running=False)
 CREW = Crew(
@@ -51,12 +51,12 @@ def test_due(due: float | None, says: str) -> None:
 
 
 WHYS = {
-    "at work": (CREW, "One Celery worker runs both roles of this cluster.", False),
+    "at work": (CREW, "One Celery worker runs this cluster.", False),
     "paused": (replace(CREW, is_paused=True), "Why are they idle? The cluster is paused.", False),
-    "gone": (replace(CREW, drivers=(GONE,)), "No worker is running the nodes role: process 7 has exited.", True),
+    "gone": (replace(CREW, drivers=(GONE,)), "No worker is running it: process 7 has exited.", True),
     "gone elsewhere": (
         replace(CREW, drivers=(replace(GONE, is_own=False),)),
-        "One Celery worker runs both roles of this cluster.",
+        "One Celery worker runs this cluster.",
         False,
     ),
     "no broker": (
@@ -76,7 +76,7 @@ def test_crew_says_why_nothing_moves(crew: Crew, says: str, is_wrong: bool) -> N
 def test_queue_says_what_waits_and_whose_it_is() -> None:
     assert queues(CREW) == [
         ("nodes", "0 clusters waiting", ""),
-        ("nodes.h1", "2 clusters waiting", "serves this cluster's nodes role, woken just now"),
+        ("nodes.h1", "2 clusters waiting", "serves this cluster, woken just now"),
     ]
     assert queues(replace(CREW, broker=None)) == []
 
@@ -108,9 +108,9 @@ def test_process_says_what_it_is(name: str, what: str) -> None:
     assert process(CREW, name)[:2] == (name, what)
 
 
-def test_role_and_broker_in_numbers() -> None:
-    assert role(AT_WORK)[3:] == ("worker@h1:7", False, 2, "1 min 30 s ago", "1 s ago", "in 3 s")
-    assert role(replace(AT_WORK, since=None, driven=None))[6:8] == ("not recorded", "never")
+def test_worker_and_broker_in_numbers() -> None:
+    assert worker_row(AT_WORK)[2:] == ("worker@h1:7", False, 2, "1 min 30 s ago", "1 s ago", "in 3 s")
+    assert worker_row(replace(AT_WORK, since=None, driven=None))[5:7] == ("not recorded", "never")
     assert figures(CREW) == (("Redis", "6.2.9, up for 1 min"), ("last sweep", "4 s ago"))
     assert figures(replace(CREW, swept=None))[1] == ("last sweep", "none recorded")
     assert figures(replace(CREW, broker=None)) == (("Redis", "not responding"),)
@@ -118,10 +118,10 @@ def test_role_and_broker_in_numbers() -> None:
 
 @pytest.mark.django_db(transaction=True)
 class TestOfACluster:
-    def test_both_roles_of_the_cluster_come_first(self) -> None:
+    def test_the_cluster_itself_comes_first(self) -> None:
         World("other")
         found = facts.drivers(World("lab").cluster, 0.0)
-        assert [one.is_own for one in found] == [True, True, False, False]
+        assert [one.is_own for one in found] == [True, False]
 
     def test_panel_and_text_twin_answer_whatever_the_rows_say(self, client: Client) -> None:
         world = World("lab")

@@ -36,7 +36,7 @@ ASKS = {
     "services": ("services/", "4 of 4 endpoints"),
     "storageclass": ("storageclass/standard", "once the scheduler has selected a node for the first Pod"),
     "volumes": ("volumes/", "Storage that outlives a Pod"),
-    "workers": ("workers/", "Roles and their workers"),
+    "workers": ("workers/", "Clusters and their workers"),
     "apply": ("apply/", "Dry run"),
     "edit": ("edit/services/default/web", "clusterIP:"),
     "delete": ("delete/deployments.apps/default/web", "1 ReplicaSet and 4 Pods"),

@@ -28,7 +28,7 @@ from core.web.dashboard.inspect.silence import APISERVER, stale, unheard_nodes
 from core.web.dashboard.inspect.volume import facts as volumes
 from core.web.dashboard.inspect.volume import words as volume_words
 from core.web.dashboard.inspect.workers.facts import drivers
-from core.web.dashboard.inspect.workers.panel import Role, role
+from core.web.dashboard.inspect.workers.panel import WorkerRow, worker_row
 from core.web.dashboard.inspect.workload import facts as workloads
 from core.web.dashboard.inspect.workload import words as workload_words
 
@@ -144,8 +144,8 @@ def nodes(moment: ClusterView) -> list[Node]:
     ]
 
 
-def workers(moment: ClusterView) -> list[Role]:
-    """Who drives this cluster's roles; of the past nobody wrote it down."""
+def workers(moment: ClusterView) -> list[WorkerRow]:
+    """Return the row of this cluster's worker. A past state has none."""
     if moment.is_past:
         return []
-    return [role(one) for one in drivers(moment.cluster, WallClock().wall()) if one.is_own]
+    return [worker_row(one) for one in drivers(moment.cluster, WallClock().wall()) if one.is_own]

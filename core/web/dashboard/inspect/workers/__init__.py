@@ -1,4 +1,4 @@
-"""The panel for the worker processes: which process drives which role of which cluster.
+"""The panel for the worker processes: which process drives which cluster.
 
 These processes are real, not simulated. The commands that the panel shows kill processes on the host.
 

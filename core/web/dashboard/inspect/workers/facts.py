@@ -17,8 +17,11 @@ from core.simulator.processes.worker_status import (
 
 @dataclass(frozen=True, slots=True)
 class Driver:
-    """A role of a cluster and who drives it. `is_running` is None when that is not known: nobody does, or it is on another
-    machine. `since` and `driven` are wall seconds ago; None: not noted."""
+    """A cluster and the process that drives it.
+
+    `is_running` is None if there is no such process, or it is on another machine. `since` and `driven` are wall seconds
+    ago, or None if they were not recorded.
+    """
 
     post: Assignment
     is_own: bool
@@ -52,7 +55,7 @@ class Crew:
 
 
 def read(cluster: Cluster) -> Crew:
-    """Both roles of `cluster` first, then those of others."""
+    """Return the state of the processes, with the worker of `cluster` first."""
     wall, broker, watched = WallClock().wall(), ask_redis(cluster.pk), supervised_processes()
     found = drivers(cluster, wall)
     pid = next((one.post.pid for one in found if one.is_own and one.is_running), None)

@@ -21,7 +21,7 @@ def workers(moment: ClusterView, subject: str) -> Panel:
         commands=("kubectl -n kube-system get pods -o wide", "kubectl -n kube-system get leases"),
         facts=found,
         rows={
-            "drivers": list(map(role, found.drivers)),
+            "drivers": list(map(worker_row, found.drivers)),
             "queues": queues(found),
             "processes": [process(found, name) for name in words.PROCESSES],
         },
@@ -39,12 +39,11 @@ def figures(found: facts.Crew) -> tuple[tuple[str, Any], ...]:
     )
 
 
-class Role(NamedTuple):
-    """A role in words."""
+class WorkerRow(NamedTuple):
+    """A cluster and its worker, formatted for a table."""
 
     cluster: str
     is_own: bool
-    name: str
     worker: str
     is_gone: bool
     epoch: int
@@ -53,14 +52,13 @@ class Role(NamedTuple):
     due: str
 
 
-def role(driver: facts.Driver) -> Role:
-    """The row of a role, here and in the text twin."""
+def worker_row(driver: facts.Driver) -> WorkerRow:
+    """Format a cluster's worker for the panel and the text view."""
     post = driver.post
     since = tr("not recorded") if driver.since is None else ago(driver.since)
-    return Role(
+    return WorkerRow(
         post.cluster,
         driver.is_own,
-        post.role,
         words.worker(driver),
         driver.is_gone,
         post.epoch,

@@ -67,23 +67,17 @@ def why(crew: Crew) -> Why:
             )
         )
     if gone:
-        return wrong(
-            tr(
-                "Why is the cluster stalled? No worker is running the {role} role: {worker}.",
-                role=gone.post.role,
-                worker=worker(gone),
-            )
-        )
+        return wrong(tr("Why is the cluster stalled? No worker is running it: {worker}.", worker=worker(gone)))
     if crew.is_paused:
         return well(
             tr(
                 "Why are they idle? The cluster is paused. When you step the clock, the process that handles your "
-                "request runs both roles."
+                "request runs the cluster."
             )
         )
     return well(
         tr(
-            "What do they do? One Celery worker runs both roles of this cluster. It wakes up on a commit or a "
+            "What do they do? One Celery worker runs this cluster. It wakes up on a commit or a "
             "timer, works in time slices of {slice:g} s, and then waits. All durable state is in the database, "
             "so you can kill a worker at any time.",
             slice=crew.slice,
@@ -92,7 +86,7 @@ def why(crew: Crew) -> Why:
 
 
 def worker(driver: Driver) -> str:
-    """Who drives the role: `worker@host:7`."""
+    """Return the process that drives the cluster, such as `worker@host:7`."""
     post = driver.post
     if post.pid is None:
         return tr("stepped manually") if post.host == "stepper" else tr("no worker yet")
@@ -106,7 +100,7 @@ def worker(driver: Driver) -> str:
 
 
 def due(seconds: float | None) -> str:
-    """When a role is driven next: wall seconds from now; None: only an event wakes it; infinite: the clock stands."""
+    """When a cluster is driven next: wall seconds from now; None: only an event wakes it; infinite: the clock stands."""
     if seconds is None:
         return tr("when something changes")
     if seconds == float("inf"):
@@ -115,14 +109,10 @@ def due(seconds: float | None) -> str:
 
 
 def woken(broker: Broker, queue: str) -> str:
-    """Whose wake-ups go to a queue."""
-    return ", ".join(
-        tr("serves this cluster's {role} role, woken just now", role=role)
-        if role in broker.woken
-        else tr("serves this cluster's {role} role", role=role)
-        for role, home in broker.homes.items()
-        if home == queue
-    )
+    """Return the note for the queue that gets this cluster's wake-ups, and an empty string for any other."""
+    if queue != broker.home:
+        return ""
+    return tr("serves this cluster, woken just now") if broker.is_woken else tr("serves this cluster")
 
 
 def what(process: str) -> str:
