@@ -1,4 +1,6 @@
-"""Who acts in a cluster: a component or a person, and in a student's cluster, the student or a teacher."""
+"""Classifies the actor of a change: a component or a person, and in a student's cluster, the student or an
+instructor.
+"""
 
 from django.db.models import Q
 
@@ -22,7 +24,7 @@ OWN_CLIENTS = f"{SERVICE_ACCOUNT}kube-system:"
 
 
 def is_person(actor: str) -> bool:
-    """Whether a user is somebody outside the control plane: a person, or a program that a person runs in a pod."""
+    """Return whether a user name belongs to a person or a person's workload, rather than to a system component."""
     if actor.startswith(SERVICE_ACCOUNT):
         return not actor.startswith(OWN_CLIENTS)
     return bool(actor) and not actor.startswith(COMPONENTS)
@@ -37,7 +39,10 @@ OF_NO_PERSON = (
 
 
 def author(cluster: Cluster, by: str) -> str:
-    """Return the name to journal an action under. If that is TEACHER, also flag the cluster's lab run."""
+    """Return the actor to journal for an action by the user `by`.
+
+    If anyone but the student acts in a student's lab cluster, return TEACHER, and flag the lab run for grading.
+    """
     if not cluster.guest or by == STUDENT or Student.owning(cluster.pk) is None:
         return by
     runs = LabRun.objects.filter(cluster=cluster)

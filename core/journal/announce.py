@@ -1,8 +1,8 @@
-"""Telling whoever listens that a cluster moved on.
+"""Notifies listeners in this process and in others that a cluster has committed a change.
 
-An announcement is a hint and may be lost: everybody derives what is new from the database. The process's own listeners
-are called right after the commit; the engine registers a publisher that wakes the roles and publishes on Redis, and
-passes on (`heard`) what other processes published.
+An announcement is a hint and can be lost, so listeners read the changes from the database. Those in this process are
+called right after the commit. `core.simulator.processes` registers a publisher that wakes the worker and publishes on
+Redis, and passes the announcements of other processes to `notify_listeners`.
 """
 
 import threading
@@ -16,8 +16,11 @@ from core.models.store import store
 
 
 class Announcement(NamedTuple):
-    """Cluster `cluster_id` is at `revision` and journal entry `seq`; these resources changed, and maybe the topology. It may
-    be `asleep`."""
+    """A notification that a cluster has reached `revision` and journal entry `seq`, with changes to `resources`.
+
+    `topology` is whether etcd members, components, faults or the clock changed, and `asleep` whether the cluster is
+    suspended.
+    """
 
     cluster_id: int
     revision: int
@@ -28,31 +31,31 @@ class Announcement(NamedTuple):
 
     @property
     def is_deletion(self) -> bool:
-        """Whether the cluster is gone: nothing that is there is at revision 0."""
+        """Whether this announces the deletion of the cluster. No existing cluster is at revision 0."""
         return self.topology and self.revision == 0
 
     @property
     def is_idle(self) -> bool:
-        """Whether nobody needs anything of the cluster in memory: it is gone, or sleeps."""
+        """Whether the cluster was deleted or suspended, so that a process can drop its caches of it."""
         return self.is_deletion or self.asleep
 
 
 class Change(Protocol):
-    """A change of the store."""
+    """A committed write to one etcd key."""
 
     @property
     def key(self) -> str:
-        """`/registry/pods/default/web`"""
+        """The etcd key that was written, such as `/registry/pods/default/web`."""
 
 
 class CommittedTransaction(Protocol):
-    """What a critical section leaves behind; `core.kubernetes.etcd.Transaction` is one."""
+    """The parts of an etcd `Transaction` that `announce` reads: the cluster's row and the committed writes."""
 
     cluster: Cluster
 
     @property
     def changes(self) -> Sequence[Change]:
-        """In the order they were written; none when the section only told something."""
+        """The transaction's writes to etcd, in order. Empty if it only recorded journal events."""
 
 
 Listener = Callable[[Announcement], None]
@@ -62,9 +65,9 @@ _publishers: list[Listener] = []
 
 
 def on_announcement(listener: Listener, cluster_id: int | None = None) -> Callable[[], None]:
-    """Call `listener` when a cluster moved on, by this process or another; the returned function takes it away again.
+    """Call `listener` after each commit of any process, and return a function that unsubscribes it.
 
-    It is called from any thread, must return at once and must not raise. With `cluster_id`, it hears only of that cluster.
+    Any thread can call it, so it must return at once and must not raise. `cluster_id` limits it to one cluster.
     """
 
     def unsubscribe() -> None:
@@ -80,14 +83,19 @@ def on_announcement(listener: Listener, cluster_id: int | None = None) -> Callab
 
 
 def on_commit(publisher: Listener) -> Callable[[], None]:
-    """Call `publisher` after each commit of this process only: to wake others."""
+    """Call `publisher` after each commit of this process, to notify the others. Return a function that unsubscribes
+    it.
+    """
     _publishers.append(publisher)
     return lambda: _publishers.remove(publisher)
 
 
 def announce(section: CommittedTransaction, *, topology: bool = False, also: frozenset[str] = frozenset()) -> None:
-    """This process committed a section: tell the others, then everybody here. `topology`: members, components, wires or the
-    clock changed. `also` counts as changed, besides the resources."""
+    """Notify the other processes, and then this one's listeners, of the transaction `section` once it is committed.
+
+    Set `topology` if etcd members, components, links or the clock changed. `also` adds to the names of changed
+    resources.
+    """
     cluster = section.cluster
     touched = frozenset(resource_of_key(change.key).name for change in section.changes) | also
     is_asleep = cluster.asleep is not None
@@ -96,12 +104,12 @@ def announce(section: CommittedTransaction, *, topology: bool = False, also: fro
 
 
 def announce_creation(cluster: Cluster) -> None:
-    """The cluster was created. Its first writes were announced before other processes could see it."""
+    """Notify all processes of a new cluster. Its first writes were announced before they could see it."""
     _publish(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, frozenset(), topology=True))
 
 
 def announce_end(cluster_id: int) -> None:
-    """The cluster was deleted."""
+    """Notify all processes that a cluster was deleted."""
     _publish(Announcement(cluster_id, 0, 0, frozenset(), topology=True))
 
 
@@ -112,7 +120,7 @@ def _publish(announcement: Announcement) -> None:
 
 
 def notify_listeners(announcement: Announcement) -> None:
-    """Somebody committed, maybe another process: tell everybody here."""
+    """Pass the announcement of a commit, from any process, to the listeners in this process."""
     with _subscribing:
         listeners = _listeners.get(None, ()) + _listeners.get(announcement.cluster_id, ())
     for listener in listeners:

@@ -1,11 +1,11 @@
-"""What a write caused, as a tree: from the revisions and the journal, by the causes that these name, and never by guess.
+"""Builds the trace of a write: the tree of everything that it caused, from the recorded causes.
 
-A control loop that writes names the revision it was handling (`Revision.cause`); so does the journal of what a loop did
-without writing: a decision, a call of a runtime, a node's rules. `tree` joins these rows: pure, whoever reads them. Of what
-nobody looked at there are only the revisions; then a span has no steps.
+Each write of a control loop names the revision that the loop was handling (`Revision.cause`). So do the journal events
+for work without a write, such as a scheduling decision or a call of the container runtime. `tree` joins them, without
+any I/O. If no dashboard was open, the fine-grained events are missing, and a span has no steps.
 
-A span is one deed of one component. It could begin when what caused it was there and its author was done with what it had
-done before for the same reason; then it waited, and then it took some time. All of it is virtual.
+A span is one action of one component. It is ready when its cause exists and the component has finished its earlier
+actions for that cause. All times are virtual.
 """
 
 from bisect import bisect_right
@@ -26,8 +26,11 @@ H = TypeVar("H", bound=JournalEvent)
 
 
 class Change(NamedTuple):
-    """A row of the store's history, without the object. `name` is `default/web`; `version` counts the changes since the
-    object was created, 0 is a deletion; `log_index` and `term` name its entry in etcd's log."""
+    """One revision of an object in etcd, without the object's contents.
+
+    `name` has the form `default/web`. `version` counts the writes since the object was created, and is 0 for a
+    deletion. `log_index` and `term` identify the Raft log entry.
+    """
 
     revision: int
     cause: int
@@ -42,7 +45,7 @@ class Change(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Round:
-    """How a change was stored: the `leader` had entry `index` of the log, and these followers acknowledged it in time."""
+    """The Raft replication of one write: the leader, the log index, and the followers that acknowledged it in time."""
 
     leader: str
     index: int
@@ -51,13 +54,13 @@ class Round:
 
 @dataclass(frozen=True, slots=True)
 class Steps:
-    """How a write went, as far as somebody looked.
+    """The journal events that show the path of one write. Each is None if it was not recorded.
 
-    work      the reconcile that it was part of
-    decision  what was decided before it, for a pod that was bound
-    request   its way through the API server
-    round     its way into etcd
-    told      whom watches told of it
+    work      the reconciliation that sent it
+    decision  the scheduler's decision, if the write binds a Pod
+    request   its stages in the API server
+    round     its replication in etcd
+    told      its delivery to the watchers
     """
 
     work: Reconciled | None = None
@@ -71,21 +74,22 @@ class Steps:
 
 
 UNSEEN = Steps()
-"""Of a write that nobody looked at."""
+"""The steps of a write that happened while no dashboard was open."""
 
 Activity = Change | Reconciled | Decided | RuntimeCalled
 
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """
-    id      its own in the tree, and the same each time it is read
-    what    the change that it made, or what the journal tells of it
-    since   from when on it could begin
-    begun   when it began
-    end     when it was done
-    steps   of a write
-    after   what it caused, in the order of time
+    """One action of one component in the trace of a write, with the actions that it caused.
+
+    id      unique in the tree, and the same each time the trace is read
+    what    the change that it made, or its journal event
+    since   the virtual time from which it could have started
+    begun   when it started
+    end     when it ended
+    steps   the path of the write, if it is one
+    after   the spans that it caused, in order of time
     """
 
     id: str
@@ -97,7 +101,7 @@ class Span:
     after: tuple["Span", ...] = ()
 
     def every(self) -> Iterator["Span"]:
-        """It, and all that it caused, each before what follows from it."""
+        """Yield this span and all its descendants, depth first, each before the spans that it caused."""
         left = [self]
         while left:
             one = left.pop()
@@ -106,7 +110,9 @@ class Span:
 
 
 def consequences(root: int, changes: Iterable[Change]) -> list[Change]:
-    """The change that made revision `root`, and all that follow from it. `changes` are in order, and begin with it."""
+    """Return the change at revision `root`, and all changes that it caused, also indirectly. `changes` are oldest
+    first.
+    """
     found, known = [], {root}
     for change in changes:
         if change.revision == root or change.cause in known:
@@ -116,23 +122,28 @@ def consequences(root: int, changes: Iterable[Change]) -> list[Change]:
 
 
 def tree(changes: Sequence[Change], entries: Iterable[Entry[Any]]) -> Span:
-    """`changes` as `consequences` gives them; `entries` of the journal, from the first of them on, in order."""
+    """Build the trace of a write, and return its root span.
+
+    `changes` is the result of `consequences`, and `entries` is the journal from the first of them on, oldest first.
+    """
     journal = _Journal(changes, entries)
     after: dict[int, list[Span]] = defaultdict(list)
     for span in journal.unwritten({change.revision: change.time for change in changes}):
         after[span.what.cause].append(span)
     for change in reversed(changes):  # a cause is always older than what follows from it
         steps, end, took = journal.steps_of(change)
-        mine = tuple(_in_line(change, after.pop(change.revision, [])))
-        span = Span(f"r{change.revision}", change, end - took, end - took, end, steps, mine)
+        children = tuple(_in_sequence(change, after.pop(change.revision, [])))
+        span = Span(f"r{change.revision}", change, end - took, end - took, end, steps, children)
         if change is changes[0]:
             return span
         after[change.cause].append(span)
     raise ValueError("there is no change to begin with")
 
 
-def _in_line(cause: Change, spans: list[Span]) -> Iterable[Span]:
-    """What one change caused, in order: who has several things to do for it does one after the other."""
+def _in_sequence(cause: Change, spans: list[Span]) -> Iterable[Span]:
+    """Yield the spans that one change caused, in order. Each counts as ready only when its actor's previous span has
+    ended.
+    """
     free: dict[str, float] = {}
     for span in sorted(spans, key=lambda one: (one.begun, _order(one))):
         author = _author(span.what)
@@ -142,12 +153,12 @@ def _in_line(cause: Change, spans: list[Span]) -> Iterable[Span]:
 
 
 def _order(span: Span) -> tuple[bool, int]:
-    """At the same moment a runtime is called before it is told what came of it."""
+    """Return the sort key for spans that start at the same time: a runtime call precedes the write that reports it."""
     return isinstance(span.what, Change), int(span.id[1:])
 
 
 def _author(what: Activity) -> str:
-    """Who can do one thing at a time: on a node the pod's own worker."""
+    """Return a key for the actor of an activity, such as a kubelet's Pod worker. An actor does one thing at a time."""
     match what:
         case Change():
             return f"{what.actor} {what.name}"
@@ -159,14 +170,14 @@ def _author(what: Activity) -> str:
 
 
 class _Journal:
-    """The entries, by what joins them to changes."""
+    """An index of journal entries, for finding those that belong to a write."""
 
     def __init__(self, changes: Sequence[Change], entries: Iterable[Entry[Any]]) -> None:
         of: dict[type[JournalEvent], list[Entry[Any]]] = defaultdict(list)
         for entry in entries:
             of[type(entry.event)].append(entry)
         self.others = of[Reconciled] + of[Decided] + of[RuntimeCalled]
-        self.told = {
+        self.deliveries = {
             revision: entry.event
             for entry in of[WatchDelivered]
             for revision in (entry.event.revision, *entry.event.also)
@@ -177,10 +188,10 @@ class _Journal:
         self.acknowledged = _acknowledged(changes, of[RaftMessage])
 
     def steps_of(self, change: Change) -> tuple[Steps, float, float]:
-        """How it went, when it was stored, and how long its author waited for that."""
-        asked = self.requests.get((change.actor, change.cause), [])
+        """Return the journal events of a write, the time at which it was stored, and how long its sender waited."""
+        requests = self.requests.get((change.actor, change.cause), [])
         # A request may write more than one thing, and names the newest.
-        request = next((one for one in asked if one.event.revision >= change.revision), None)
+        request = next((one for one in requests if one.event.revision >= change.revision), None)
         if request is None or request.event.resource != change.resource:
             return UNSEEN, change.time, 0.0
         works = self.works.get((change.actor, change.cause), [])
@@ -191,16 +202,18 @@ class _Journal:
             decision=next((one.event for one in reversed(decisions) if one.seq < request.seq), None),
             request=request.event,
             round=Round(next(iter(acks.values())), change.log_index, tuple(sorted(acks))) if acks else None,
-            told=self.told.get(change.revision),
+            told=self.deliveries.get(change.revision),
         )
         return steps, request.time, request.event.waited or 0.0
 
     def unwritten(self, causes: dict[int, float]) -> Iterable[Span]:
-        """What was done for one of the `causes` without writing an object: a node's rules, calls of its runtime, a
-        search for a node that found none."""
+        """Yield a span for each action that the revisions in `causes` triggered and that wrote no object.
+
+        Examples are kube-proxy's rule updates, calls of the container runtime, and failed scheduling attempts.
+        """
         for entry in self.others:
             event = entry.event
-            if event.cause not in causes or (isinstance(event, Reconciled) and not _is_deed(event)):
+            if event.cause not in causes or (isinstance(event, Reconciled) and not _needs_span(event)):
                 continue
             if isinstance(event, Decided) and event.winner:
                 continue
@@ -208,9 +221,11 @@ class _Journal:
             yield Span(f"s{entry.seq}", event, entry.time, entry.time, entry.time + took)
 
 
-def _is_deed(work: Reconciled) -> bool:
-    """Whether a reconcile did something that no change tells of. In the control plane a note without a write says what
-    it waits for; on a node it may be that rules were written there."""
+def _needs_span(work: Reconciled) -> bool:
+    """Return whether a reconciliation needs its own span, because it wrote no object but failed or ran on a node.
+
+    On a node, it may have changed the proxy rules. In the control plane, it only reports what the loop is waiting for.
+    """
     return not work.writes and ("/" in work.target or work.retry_after is not None)
 
 
@@ -225,21 +240,22 @@ def _by(entries: Iterable[Entry[H]], key: Callable[[H], Any]) -> dict[Any, list[
 def _acknowledged(
     changes: Sequence[Change], messages: Iterable[Entry[RaftMessage]]
 ) -> dict[int, list[tuple[int, str, str]]]:
-    """By index of the log: who first acknowledged to have it, to which leader, and the number of that entry of the journal.
+    """Map each Raft log index to its first acknowledgment by each follower: (journal number, follower, leader).
 
-    Who acknowledges an index has all before it. An older term's word is of no worth: the entry was another one then.
+    An acknowledgment covers all earlier indexes. One from an older term does not count, because it was for another
+    entry.
     """
     by_index = sorted(changes, key=lambda change: change.log_index)
     indexes = [change.log_index for change in by_index]
     found: dict[int, list[tuple[int, str, str]]] = defaultdict(list)
     has: dict[str, int] = {}
-    for seq, _, said in messages:
-        if said.type != ACKNOWLEDGED or said.reject or said.lost:
+    for seq, _, message in messages:
+        if message.type != ACKNOWLEDGED or message.reject or message.lost:
             continue
-        first = bisect_right(indexes, has.get(said.from_, 0))
-        last = bisect_right(indexes, said.index)
+        first = bisect_right(indexes, has.get(message.from_, 0))
+        last = bisect_right(indexes, message.index)
         for change in by_index[first:last]:
-            if change.term <= said.term:
-                found[change.log_index].append((seq, said.from_, said.to))
-        has[said.from_] = max(said.index, has.get(said.from_, 0))
+            if change.term <= message.term:
+                found[change.log_index].append((seq, message.from_, message.to))
+        has[message.from_] = max(message.index, has.get(message.from_, 0))
     return found

@@ -1,4 +1,4 @@
-"""The journal described from its declarations: the page of the documentation, and the names that the browser uses."""
+"""Generates the journal's reference page and the browser's constants from the classes of the journal events."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import fields
@@ -38,7 +38,7 @@ import {{ tr }} from './language.js';
 
 
 def document(journaled: Iterable[type[JournalEvent]], derived: Iterable[type[JournalEvent]]) -> str:
-    """docs/reference/journal.md"""
+    """Return the Markdown of docs/reference/journal.md, with one table row for each kind of event."""
     return DOCUMENT.format(journaled=_rows(journaled), derived=_rows(derived))
 
 
@@ -55,12 +55,14 @@ def _rows(kinds: Iterable[type[JournalEvent]]) -> str:
 
 
 class Translated(dict[str, str]):
-    """A table whose values are messages: the page has them in its reader's language."""
+    """A dictionary whose values are UI messages, which the generated JavaScript translates into the user's language."""
 
 
 def module(kinds: Iterable[type[JournalEvent]], words: Mapping[str, Iterable[str]]) -> str:
-    """static/js/events.gen.js: a constant for each kind; for each name of `words` a frozen list, and of an
-    Enum or a mapping a frozen object."""
+    """Return the source of static/js/events.gen.js, with a constant for each kind of event.
+
+    Each item of `words` becomes a frozen object if it is an Enum or a mapping, and otherwise a frozen array.
+    """
     constants = (f"export const {each.kind.upper().replace('.', '_')} = '{each.kind}';" for each in kinds)
     lists = (f"export const {name} = Object.freeze({_frozen(of)});" for name, of in words.items())
     return MODULE.format(constants="\n".join(constants), lists="\n".join(lists))

@@ -1,5 +1,7 @@
-"""The effects of fault events. `core.simulator.faults.act` records them, and `Decoder` derives them for events that have
-none."""
+"""Determines which faults a journaled action, such as `kill` or `heal`, started or ended. These are its effects.
+
+`core.simulator.faults.act` records them, and `Decoder` derives them for the events of earlier releases.
+"""
 
 from collections.abc import Iterable
 from contextlib import suppress
@@ -63,7 +65,9 @@ def action_of(effect: Effect) -> tuple[str, str, str] | None:
 
 
 def started_by(verb: str, target: str, argument: str) -> Effect | None:
-    """Return the effect that a verb declares. The links that `split` cuts are unknown here, so it has only one."""
+    """Return the fault that a verb such as `kill` starts, or None. For `split`, one effect stands for all the cut
+    links.
+    """
     kind = FAULT_VERBS[verb].starts if verb in FAULT_VERBS else ""
     if not kind or (kind == NO_PREVOTE and argument != "off"):
         return None

@@ -1,4 +1,4 @@
-"""Several journal entries in one row.
+"""Unpacks the database rows that hold several journal entries.
 
 While a dashboard is open, each write to three etcd members records eight Raft messages and three commits. So consecutive
 entries of a `packed` kind share a row if they have the same time and revision. The row's `data` is a list with one item
@@ -17,7 +17,7 @@ Row = tuple[int, float, str, Any]
 
 
 def unpack(rows: Iterable[Row], after: int = 0) -> Iterator[Row]:
-    """Yield the entries that the rows hold. If you selected the rows after a number, pass it: a row can begin earlier."""
+    """Yield the journal entries in database rows. Of a row with several entries, skip those numbered up to `after`."""
     for row in rows:
         last, time, kind, data = row
         if kind in PACKED and isinstance(data, list):

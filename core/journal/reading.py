@@ -1,4 +1,4 @@
-"""Reading the journal: its entries come back as the happenings that were recorded."""
+"""Queries a cluster's journal, and converts its rows back into `JournalEvent` objects."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
@@ -29,7 +29,7 @@ SENT = {name: kind for name, kind in KINDS.items() if not kind.untold}
 
 
 class Entry(NamedTuple, Generic[H]):
-    """What happened, its number in the journal, and when, in virtual seconds."""
+    """A journal event with its sequence number and its time, in virtual seconds."""
 
     seq: int
     time: float
@@ -67,26 +67,26 @@ def raw_between(cluster_id: int, seq: int, until: int) -> list[RawEntry]:
 
 
 def after(cluster_id: int, seq: int, most: int | None = None) -> list[Entry[Any]]:
-    """Everything that is told after entry `seq`, oldest first; `most`: no more than so many."""
-    return _typed(_all_told(cluster_id, seq) if most is None else _told(cluster_id, seq)[:most], seq)[:most]
+    """Return up to `most` journal entries after number `seq`, oldest first, without the server-only kinds."""
+    return _typed(_all_sent_after(cluster_id, seq) if most is None else _sent_after(cluster_id, seq)[:most], seq)[:most]
 
 
 def of_kinds(cluster_id: int, seq: int, kinds: Iterable[str]) -> list[Entry[Any]]:
-    """The same, of the kinds with these names only."""
-    return _typed(sorted(row for kind in kinds for row in _told_of(cluster_id, seq, kind)), seq)
+    """Return the journal entries of these kinds after number `seq`, oldest first, without the server-only kinds."""
+    return _typed(sorted(row for kind in kinds for row in _sent_of_kind(cluster_id, seq, kind)), seq)
 
 
-def _told(cluster_id: int, seq: int) -> QuerySet[JournalEntry, Any]:
-    told = JournalEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq).exclude(kind__in=UNTOLD)
-    return told.order_by("seq").values_list(*COLUMNS)
+def _sent_after(cluster_id: int, seq: int) -> QuerySet[JournalEntry, Any]:
+    rows = JournalEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq).exclude(kind__in=UNTOLD)
+    return rows.order_by("seq").values_list(*COLUMNS)
 
 
-_all_told = prepared(_told)
+_all_sent_after = prepared(_sent_after)
 
 
 @prepared
-def _told_of(cluster_id: int, seq: int, kind: str) -> QuerySet[JournalEntry, Any]:
-    return _told(cluster_id, seq).filter(kind=kind)
+def _sent_of_kind(cluster_id: int, seq: int, kind: str) -> QuerySet[JournalEntry, Any]:
+    return _sent_after(cluster_id, seq).filter(kind=kind)
 
 
 def newest(
@@ -97,22 +97,22 @@ def newest(
     since: float = 0.0,
     before: float = inf,
     until: int | None = None,
-    **told: Any,
+    **filters: Any,
 ) -> list[Entry[H]]:
-    """The newest entries of these kinds, newest first.
+    """Return the `most` newest journal entries of these kinds, newest first.
 
-    since   virtual seconds: nothing older;  before  and nothing newer
-    until   the number of an entry: nothing after it
-    told    values that their fields have, under the names of the wire
+    since, before   the earliest and the latest virtual time to include
+    until           the highest sequence number to include
+    filters         the values that the events' fields must have, by their JSON names
     """
     names = tuple(each.kind for each in kinds)
-    if names and most and (since, before, until) == (0.0, inf, None) and all(map(_is_plain, told, told.values())):
-        rows = _newest_query(names, tuple(told), most)(cluster_id, *told.values())
+    if names and most and (since, before, until) == (0.0, inf, None) and all(map(_is_plain, filters, filters.values())):
+        rows = _newest_query(names, tuple(filters), most)(cluster_id, *filters.values())
         return sorted(_typed(rows), key=attrgetter("seq"), reverse=True)[:most]
     found = JournalEntry.objects.filter(cluster_id=cluster_id, kind__in=names, time__gte=since)
     found = found if before == inf else found.filter(time__lte=before)
     found = found if until is None else found.filter(seq__lte=until)
-    found = found.filter(**{f"data__{name}": value for name, value in told.items()})
+    found = found.filter(**{f"data__{name}": value for name, value in filters.items()})
     return sorted(_read(found.order_by("-seq")[:most]), key=attrgetter("seq"), reverse=True)[:most]
 
 
@@ -133,9 +133,9 @@ def _newest_query(kinds: tuple[str, ...], fields: tuple[str, ...], most: int) ->
 
 
 def rows_as_of(cluster_id: int, seq: int, table: str, *, notes: int | None = None) -> Rows:
-    """The rows of `table` that changed after entry `seq`, by name, as they were then; None for one that was not there yet.
+    """Return the rows of `table` that changed after journal entry `seq`, by name, with the values that they had then.
 
-    What was noted first after a moment was so at the moment. `notes`: so many of them say all.
+    A row that did not exist yet is None. `notes` limits how many undo records (`Before`) are read, oldest first.
     """
     rows: Rows = {}
     for (data,) in _undo_query(table, notes)(cluster_id, seq):
@@ -158,7 +158,9 @@ def _read(query: QuerySet[JournalEntry]) -> list[Entry[Any]]:
 
 
 def _typed(rows: Iterable[Any], after: int = 0) -> list[Entry[Any]]:
-    """What an older version told in another way is left out: a data folder outlives the program that made it."""
+    """Convert database rows to journal entries. Skip those of another version, with an unknown kind or a missing
+    field.
+    """
     found = []
     for seq, time, kind, data in unpack(rows, after):
         with suppress(KeyError, TypeError):  # the kind is unknown, or a field is missing
@@ -169,9 +171,9 @@ def _typed(rows: Iterable[Any], after: int = 0) -> list[Entry[Any]]:
 def since(
     cluster_id: int, time: float, until: float, kinds: Iterable[type[JournalEvent]], most: int
 ) -> list[Entry[Any]]:
-    """The first entries of these kinds from a virtual moment on, oldest first: `most`, and none later than `until`.
+    """Return the first `most` journal entries of these kinds between the virtual times `time` and `until`.
 
-    Numbers are in the order of time, and only they have an index.
+    Only the sequence numbers have an index. They are in order of time, so a binary search finds the first entry.
     """
     rows = JournalEntry.objects.filter(cluster_id=cluster_id).order_by("seq")
     ends = rows.aggregate(first=Min("seq"), last=Max("seq"))

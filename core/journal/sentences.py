@@ -47,18 +47,20 @@ def _by(who: str) -> str:
     return " " + trc("who did it", "by {who}", who=actor_name(who)) if who else ""
 
 
-def _signed(said: str, who: str) -> str:
-    return tr("{what} (by {who})", what=said, who=actor_name(who)) if who else said
+def _with_actor(text: str, who: str) -> str:
+    return tr("{what} (by {who})", what=text, who=actor_name(who)) if who else text
 
 
 def actor_name(who: str) -> str:
-    """A single word is a user name. Anything longer is a stored message, such as the title of a chaos experiment."""
+    """Return an actor's name for display. A user name is unchanged, and a longer text, such as a title, is
+    translated.
+    """
     name = retold(who) if " " in who else who
     return "the instructor" if name == "the teacher" else name  # grading matches on the stored value
 
 
 def role(event: RoleChanged) -> str:
-    """What a member thinks of itself, and why."""
+    """Describe an etcd member's new Raft role, for the event log."""
     words = FOLLOWS if event.role == "follower" and event.leader else ROLES[event.role]
     return tr(words, member=event.member, term=event.term, leader=event.leader)
 
@@ -73,12 +75,12 @@ VOTES = {
 
 
 def vote(event: VoteCast) -> str:
-    """Who gave its vote to whom."""
+    """Describe a vote or pre-vote that an etcd member granted or refused."""
     return tr(VOTES[event.granted, event.pre], member=event.member, candidate=event.candidate, term=event.term)
 
 
 def elected(event: Elected) -> str:
-    """Who won, by how many votes, and how long nobody led."""
+    """Describe a Raft election: the winner, its votes, and how long etcd had no leader."""
     values = {"member": event.member, "term": event.term, "votes": len(event.voters), "total": event.total}
     won = tr("{member} won the election for term {term} with {votes} of {total} votes", **values)
     if not event.silence:  # the first is elected in no time
@@ -87,21 +89,21 @@ def elected(event: Elected) -> str:
 
 
 def election_timeouts(event: Elected) -> str:
-    """Why it was this one: `etcd-1 waited 1.0 s, etcd-2 would have waited 1.4 s`."""
+    """Explain an election's winner by the timeouts: `etcd-1 waited 1.0 s, etcd-2 would have waited 1.4 s`."""
     if not event.waits:
         return ""
     (winner, waited), *others = event.waits
-    said = [tr("{member} waited {seconds:.1f} s", member=winner, seconds=waited)]
+    text = [tr("{member} waited {seconds:.1f} s", member=winner, seconds=waited)]
     if len(others) > 2:
         least, most = others[0].seconds, others[-1].seconds
-        said.append(tr("the others would have waited {least:.1f} to {most:.1f} s", least=least, most=most))
+        text.append(tr("the others would have waited {least:.1f} to {most:.1f} s", least=least, most=most))
     else:
-        said += [tr("{member} would have waited {seconds:.1f} s", **one._asdict()) for one in others]
-    return ", ".join(said)
+        text += [tr("{member} would have waited {seconds:.1f} s", **one._asdict()) for one in others]
+    return ", ".join(text)
 
 
 def quorum(event: QuorumChanged) -> str:
-    """Whether etcd can write, and the count behind it."""
+    """Describe that etcd lost or regained quorum, with the numbers of running and required members."""
     alive = trn("{count} member running", "{count} members running", event.alive)
     alive += ", ".join(retold(some) for some in event.but.split(", "))
     if event.has:
@@ -116,21 +118,21 @@ PREEMPTING = marked("the scheduler found no node for {pod} and is preempting {po
 
 
 def decided(event: Decided) -> str:
-    """A choice is not a binding yet: that is told when it is stored."""
+    """Describe the scheduler's decision for a Pod: a node, a preemption or no fit. The binding is a separate event."""
     if event.winner:
         return tr(CHOSE_IN_TURN if event.equals else CHOSE, node=event.winner, pod=event.pod, equals=event.equals)
-    said = tr(
+    text = tr(
         PREEMPTING if event.victims else NO_NODE, pod=event.pod, node=event.promised, pods=", ".join(event.victims)
     )
-    return _quoting(said, event.message.rstrip(": "))
+    return _quoting(text, event.message.rstrip(": "))
 
 
-def _quoting(said: str, message: str) -> str:
-    return trc("before a cluster's own words", "{said}: {message}", said=said, message=message) if message else said
+def _quoting(text: str, message: str) -> str:
+    return trc("before a cluster's own words", "{said}: {message}", said=text, message=message) if message else text
 
 
 def bound(event: Bound) -> str:
-    """From now on the node's kubelet sees the pod."""
+    """Describe the binding of a Pod to a node."""
     return tr("{pod} was bound to {node}", pod=event.pod, node=event.node)
 
 
@@ -138,22 +140,22 @@ INSTEAD = {
     ("heal", False): marked("all network links of {target} were reconnected{by}"),
     ("drop", True): marked("{target} was set to miss its next watch event for {peer}{by}"),
 }
-"""(verb, whether it has a peer) → what is said in the place of its row in FAULT_VERBS"""
+"""(verb, whether it has a peer) → the sentence that replaces the one in FAULT_VERBS"""
 POD = "pod/"
 
 
 def intervened(event: Intervened) -> str:
-    """Who did what to whom. Killing a Pod kills only its processes."""
+    """Describe a fault that was injected or undone, with its target and its actor."""
     if event.verb == "kill" and event.target.startswith(POD):
         return tr("the processes of {pod} were killed{by}", pod=event.target.removeprefix(POD), by=_by(event.by))
     if done := INSTEAD.get((event.verb, bool(event.peer)), FAULT_VERBS[event.verb].done):
         return tr(done, target=event.target, peer=event.peer, by=_by(event.by))
-    said = retold(event.message)
-    return tr("{what} (started by {who})", what=said, who=actor_name(event.by)) if event.by else said
+    text = retold(event.message)
+    return tr("{what} (started by {who})", what=text, who=actor_name(event.by)) if event.by else text
 
 
 def lost(event: EventLost) -> str:
-    """From now on it acts on the past."""
+    """Describe a watch event that a component missed, which leaves its cache stale."""
     return tr(
         "{target} missed a watch event for {resource} {key}: its cache is stale",
         target=event.target,
@@ -163,7 +165,7 @@ def lost(event: EventLost) -> str:
 
 
 def cache_repaired(event: CacheRepaired) -> str:
-    """And acts on what it finds."""
+    """Describe that a component's cache is up to date again after a missed watch event."""
     return tr(
         "the cache of {target} has the current {resource} {key} again, after {means}",
         target=event.target,
@@ -181,12 +183,12 @@ COMPONENT_STATES = {
 
 
 def component_changed(event: ComponentChanged) -> str:
-    """The state a component is in from now on."""
+    """Describe a component's new state: running, stopped or paused."""
     return tr(COMPONENT_STATES.get(event.state, "{target} is {state}"), target=event.target, state=event.state)
 
 
 def loop(event: LoopChanged) -> str:
-    """A fault of the simulator's own: told as loud as the cluster's."""
+    """Describe that a control loop failed because of an error in the simulator, or that it recovered."""
     named = marked("the {loop} control loop of {target}") if event.loop else marked("the {target} process")
     subject = tr(named, loop=event.loop, target=event.target)
     if not event.fails:
@@ -196,21 +198,21 @@ def loop(event: LoopChanged) -> str:
 
 
 def lease_lost(event: LeaseLost) -> str:
-    """The new process does nothing until it holds the Lease."""
+    """Describe that a component lost its Lease, restarted, and is waiting to become the leader."""
     return tr(
         "{target} could not renew its Lease: it restarted and is waiting to become the leader", target=event.target
     )
 
 
 def experiment_changed(event: ExperimentChanged) -> str:
-    """From when on faults come by themselves, and until when."""
+    """Describe the start or the end of a chaos experiment."""
     if event.runs:
         return tr("the chaos experiment “{title}” was started{by}", title=retold(event.title), by=_by(event.by))
     return tr("the chaos experiment “{title}” was stopped{by}", title=retold(event.title), by=_by(event.by))
 
 
 DRAINS = {
-    # how a drain turned → what is said of its node
+    # the state of a drain → its sentence
     "begun": marked("{node} is being drained"),
     "held up": marked("the drain of {node} is blocked: {pods} cannot be evicted yet. {why}"),
     "done": marked("{node} is drained: only DaemonSet Pods remain"),
@@ -219,20 +221,20 @@ DRAINS = {
 
 
 def drained(event: DrainChanged) -> str:
-    """How far a node has come on its way to being empty."""
-    return _signed(tr(DRAINS[event.how], node=event.node, pods=", ".join(event.pods), why=event.why), event.by)
+    """Describe the state of a node's drain: started, blocked, done or canceled."""
+    return _with_actor(tr(DRAINS[event.how], node=event.node, pods=", ".join(event.pods), why=event.why), event.by)
 
 
 def switched(event: AdmissionSwitched) -> str:
-    """From the next write on."""
+    """Describe that an admission plugin was enabled or disabled."""
     if event.on:
         return tr("the admission plugin {plugin} was enabled{by}", plugin=event.plugin, by=_by(event.by))
     return tr("the admission plugin {plugin} was disabled{by}", plugin=event.plugin, by=_by(event.by))
 
 
 def etcd_changed(event: EtcdChanged) -> str:
-    """The recorded message, and the node on which the command ran."""
-    return _signed(retold(event.message), event.by)
+    """Describe an etcd alarm, restore or etcdctl command, with the node on which it ran."""
+    return _with_actor(retold(event.message), event.by)
 
 
 SKIPPING = marked("the clock is skipping ahead")
@@ -244,15 +246,15 @@ SLEEP = {
 
 
 def clock(event: ClockSet) -> str:
-    """What somebody did to the cluster's time; of a step, what it brought."""
+    """Describe a change of the cluster's clock: a pause, a new speed, a skip, a suspension, or what a step did."""
     if event.asleep is not None:
         return tr(SLEEP[event.asleep])
     if event.stepped:
         return retold(event.did) or tr("the clock advanced one step")
     if event.skip_to:
-        return _signed(tr(SKIPPING), event.by)
-    said = tr("the clock was paused") if event.paused else tr(RUNS_AT, speed=event.speed)
-    return _signed(said, event.by)
+        return _with_actor(tr(SKIPPING), event.by)
+    text = tr("the clock was paused") if event.paused else tr(RUNS_AT, speed=event.speed)
+    return _with_actor(text, event.by)
 
 
 CONTINUED = {
@@ -275,14 +277,16 @@ EMPTY_DISKS = marked(
 
 
 def continued(event: Continued) -> str:
-    """What is told before it was so in another life, too."""
-    again = OLDER_DISKS if event.disks > 0 else EMPTY_DISKS if event.disks < 0 else ""
-    said = _signed(tr(CONTINUED[event.how], of=event.of), event.by)
-    return f"{said}. {tr(again, seconds=event.disks)}" if again else said
+    """Describe that the cluster continues from a saved state, such as after a reset, a fork or an import."""
+    disks = OLDER_DISKS if event.disks > 0 else EMPTY_DISKS if event.disks < 0 else ""
+    text = _with_actor(tr(CONTINUED[event.how], of=event.of), event.by)
+    return f"{text}. {tr(disks, seconds=event.disks)}" if disks else text
 
 
 def dropped(event: Dropped) -> str:
-    """Of Events only: without it, the counts beside it would be false. What is only drawn is not missed in the story."""
+    """Describe how many Kubernetes Events the event log leaves out. Return an empty string for any other dropped
+    kind.
+    """
     if event.of != Reported.kind:
         return ""
     return trn(
@@ -301,18 +305,18 @@ WROTE = {
 
 
 def wrote(kind: str, name: str, version: int) -> str:
-    """`created Deployment shop`: what was done to an object that is `version` changes old since; 0 is a deletion."""
+    """Describe a write, such as `created Deployment shop`. `version` is 1 for a creation and 0 for a deletion."""
     return tr(WROTE[DID.get(version, "changed")], kind=kind, name=name)
 
 
 def written(event: Written) -> str:
-    """`kubernetes-admin created Deployment shop`: a chapter of the story begins."""
+    """Describe a user's write to an object, such as `kubernetes-admin created Deployment shop`."""
     did = tr(WROTE[event.did], kind=event.kind_, name=event.name.removeprefix("default/"))
-    return f"{event.actor} {did}"  # the story sets the author apart
+    return f"{event.actor} {did}"  # the event log styles the actor separately
 
 
 def reported(event: Reported) -> str:
-    """A Kubernetes Event: `pod default/web-1: Started container nginx`."""
+    """Describe a Kubernetes Event, such as `pod default/web-1: Started container nginx`."""
     subject = "/".join(filter(None, (event.namespace, event.name)))
     return _quoting(f"{event.kind_.lower()} {subject}", event.message or event.reason)
 
@@ -346,13 +350,13 @@ WHY: dict[type[JournalEvent], Callable[[Any], str]] = {Elected: election_timeout
 
 
 def reason(event: JournalEvent) -> str:
-    """Why it happened as it did, where that is a sentence of its own."""
+    """Return a second sentence that explains a journal event, or an empty string. Only elections have one."""
     function = WHY.get(type(event))
     return function(event) if function else ""
 
 
 def sentence(event: JournalEvent) -> str:
-    """One sentence, or nothing for what is only drawn."""
+    """Return the event log's sentence for a journal event, or an empty string if the log does not show the event."""
     function = SENTENCES.get(type(event))
     return function(event) if function else ""
 

@@ -1,8 +1,8 @@
-"""The one tail of a process and cluster: whoever follows what happens waits here, and is woken when there is more to see.
+"""Wakes the dashboards, watches and log streams of a process when their cluster changes.
 
-Followers are the open pictures, and kubectl's watches and logs. A commit, of this process or of another, is announced from
-some thread and wakes those it concerns in their event loops. An announcement may be lost, so everybody looks once a second
-anyway. What others committed is read once, by whoever wakes first; the rest finds it read.
+Each process has one `Tail` for a cluster. Any thread can announce a commit, which wakes the affected followers in their
+event loops. An announcement can be lost, so followers also poll once a second. The first follower that wakes reads the
+commits of other processes for all of them.
 """
 
 import asyncio
@@ -16,87 +16,98 @@ from typing import Protocol
 from core.journal.announce import Announcement, on_announcement
 from core.lib.kube.resources import CRDS
 
-POLL = 1.0  # wall seconds between looks without an announcement
+POLL = 1.0  # wall seconds between polls without an announcement
 
 
 class Source(Protocol):
-    """What a process has in memory of a cluster; its API server is one. `revision` is how far that goes."""
+    """A process's in-memory cache of a cluster, such as its API server, which a `Tail` keeps up to date."""
 
     cluster_id: int
 
     @property
     def revision(self) -> int:
-        """Of the last change it has taken in."""
+        """The revision of the newest change in the cache."""
 
     def look(self) -> bool:
-        """Take in what other processes committed. Whether the cluster's API server is there to be asked."""
+        """Load the commits of other processes, and return whether the cluster's API server is available."""
 
 
 class Follower:
-    """Somebody who waits, in an event loop, for changes of one resource, or for anything at all when it is ''."""
+    """A subscriber that waits in an asyncio loop for changes to one resource, or for any change if `resource` is
+    empty.
+    """
 
     def __init__(self, resource: str, changed: asyncio.Event | None = None) -> None:
         self.resource = resource
         self.loop = asyncio.get_running_loop()
         self.changed = changed or asyncio.Event()
-        self._told = False
+        self._is_woken = False
 
     def concerns(self, said: Announcement) -> bool:
-        """Whether there may be something to see for it."""
+        """Return whether an announced commit may contain a change that this follower waits for."""
         return said.topology or not self.resource or self.resource in said.resources or CRDS in said.resources
 
-    def tell(self) -> None:
-        """Wake it, from any thread. Telling it again before it looked costs nothing."""
-        if not self._told:
-            self._told = True
-            with contextlib.suppress(RuntimeError):  # its loop may end while we are at it
+    def wake(self) -> None:
+        """Wake the follower, from any thread. Further calls do nothing until it has handled the first."""
+        if not self._is_woken:
+            self._is_woken = True
+            with contextlib.suppress(RuntimeError):  # its event loop may have closed
                 self.loop.call_soon_threadsafe(self.changed.set)
 
+    tell = wake  # a released name
+
     def take(self) -> bool:
-        """Return whether it was told since the last call. Followers that share `changed` use this instead of `wait`."""
-        if not self._told:
+        """Return whether the follower was woken since the last call. Followers that share `changed` use this, not
+        `wait`.
+        """
+        if not self._is_woken:
             return False
-        self._told = False
+        self._is_woken = False
         return True
 
     async def wait(self, seconds: float = POLL) -> bool:
-        """Wait until told or for `seconds`; whether it was told."""
+        """Wait up to `seconds` for a change. Return True if the follower was woken, and False on a timeout."""
         try:
             async with asyncio.timeout(seconds):  # `wait_for` can lose a cancellation in Python 3.11
                 await self.changed.wait()
         except TimeoutError:
             return False
         self.changed.clear()
-        self._told = False
+        self._is_woken = False
         return True
 
 
 class Tail:
-    """is_served   whether the API server was there to be asked at the last look"""
+    """Notifies the followers of one cluster of its commits, and keeps their shared cache up to date.
+
+    `is_served` is whether the cluster's API server was available at the last poll.
+    """
 
     def __init__(self, source: Source) -> None:
         self.source = source
         self.followers: set[Follower] = set()
         self.is_served = True
         self._newest = 0  # revision that was announced
-        self._looked = 0.0
+        self._polled_at = 0.0
         self._lock = threading.Lock()
-        self._looking = asyncio.Lock()
+        self._polling = asyncio.Lock()
         self._unsubscribe: Callable[[], None] | None = None
 
     def follow(self, resource: str = "", changed: asyncio.Event | None = None) -> Follower:
-        """Wait for changes from now on; `leave` afterwards. Several followers can share the event `changed`."""
+        """Subscribe to changes of `resource`, or to all changes. Call `leave` afterward. Followers can share
+        `changed`.
+        """
         follower = Follower(resource, changed)
-        self.is_served = True  # whoever begins was just let in; the next look shows whether that lasts
+        self.is_served = True  # the API server has just accepted this follower's request
         with self._lock:
-            if not self.followers:  # and whoever followed before may have done so in another event loop
-                self._looking = asyncio.Lock()
-                self._unsubscribe = on_announcement(self._announced, self.source.cluster_id)
+            if not self.followers:  # earlier followers may have used another event loop
+                self._polling = asyncio.Lock()
+                self._unsubscribe = on_announcement(self._on_announcement, self.source.cluster_id)
             self.followers.add(follower)
         return follower
 
     def leave(self, follower: Follower) -> None:
-        """Wait no longer."""
+        """Unsubscribe a follower from the cluster's changes."""
         with self._lock:
             self.followers.discard(follower)
             if not self.followers and self._unsubscribe is not None:
@@ -104,24 +115,24 @@ class Tail:
                 self._unsubscribe = None
 
     async def catch_up(self, threads: Executor) -> None:
-        """Have the source at the newest known revision; it looks into the database when it is time to."""
+        """Update the cache from the database if a newer revision was announced, or if the next poll is due."""
         if self._is_current():
             return
-        async with self._looking:
+        async with self._polling:
             if not self._is_current():
-                self._looked = time.monotonic()
+                self._polled_at = time.monotonic()
                 self.is_served = await asyncio.get_running_loop().run_in_executor(threads, self.source.look)
 
     def _is_current(self) -> bool:
-        return time.monotonic() - self._looked < POLL and self.source.revision >= self._newest
+        return time.monotonic() - self._polled_at < POLL and self.source.revision >= self._newest
 
-    def _announced(self, said: Announcement) -> None:
-        if said.cluster_id != self.source.cluster_id:
+    def _on_announcement(self, announcement: Announcement) -> None:
+        if announcement.cluster_id != self.source.cluster_id:
             return
-        self._newest = max(self._newest, said.revision)
-        if said.topology:
-            self._looked = 0.0  # the cluster may be gone, or its API server down: have that looked at
+        self._newest = max(self._newest, announcement.revision)
+        if announcement.topology:
+            self._polled_at = 0.0  # the cluster may be gone, or its API server down: poll at once
         with self._lock:
-            followers = [follower for follower in self.followers if follower.concerns(said)]
+            followers = [follower for follower in self.followers if follower.concerns(announcement)]
         for follower in followers:
             follower.tell()

@@ -1,4 +1,4 @@
-"""States, roles and places. In data they stay English, for code and styles go by them; `term` is for the reader."""
+"""Translates the names of states, Raft roles and request stages for display. Stored data keeps the English names."""
 
 from core.lib.language import marked, tr
 
@@ -39,5 +39,5 @@ TERMS = {
 
 
 def term(word: str) -> str:
-    """One of TERMS as a label, in the language that is spoken now; any other word as it is."""
+    """Return the label of a stored value, such as `running`, in the current language. An unknown value is unchanged."""
     return tr(TERMS[word]) if word in TERMS else word

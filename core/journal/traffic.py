@@ -26,7 +26,9 @@ ANY_SEQ = 2**62
 
 
 def newest_rows(cluster_id: int, last: int, size: int) -> Iterator[tuple[int, str]]:
-    """Yield the number and the JSON of the entries up to `last`, newest first. Each query reads `size` of them."""
+    """Yield the number and the JSON of the request count entries up to `last`, newest first, in queries of `size`
+    rows.
+    """
     while True:
         with prepared_cursor() as cursor:
             cursor.execute(NEWEST, [cluster_id, RequestsCounted.kind, last, size])
@@ -46,7 +48,10 @@ def counted_between(cluster_id: int, since: float, until: float, last: int | Non
 
 
 def _started_by(cluster_id: int, until: float, last: int, size: int) -> Iterator[dict[str, Any]]:
-    """Most readers ask for the present. For a time in the past, the database skips the later entries."""
+    """Yield the data of the request count entries that start by the virtual time `until`, newest first.
+
+    Most readers ask for the present. For a time in the past, the database skips the later entries.
+    """
     for seq, text in newest_rows(cluster_id, last, size):
         if (data := load_json(text))["start"] > until:
             rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind=RequestsCounted.kind, seq__lt=seq)
@@ -87,7 +92,7 @@ class Totals(NamedTuple):
 
 
 def totals_of(counts: Iterable[RequestCount]) -> Totals:
-    """Add up counts."""
+    """Add up request counts to the number of requests, the number of failures and the mean latency."""
     requests, failed, accepted, millis = 0, 0, 0, 0.0
     for count in counts:
         requests += count.requests
@@ -99,7 +104,9 @@ def totals_of(counts: Iterable[RequestCount]) -> Totals:
 
 
 def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
-    """Return the edges of an entry. For one that was stored without them, they follow from its paths."""
+    """Return an entry's request counts by caller and target. If it was stored without them, derive them from its
+    paths.
+    """
     if entry.edges:
         return entry.edges
     latency = {service: totals_of(counts).millis for service, counts in by_service(entry.counts).items()}
@@ -113,7 +120,9 @@ def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
 
 
 def merged_edges(edges: Iterable[EdgeCount]) -> list[EdgeCount]:
-    """Add up the edges with the same ends. Those with failures come first, and then the busiest."""
+    """Add up the request counts with the same caller, proxy and target. Failing ones come first, and then the
+    busiest.
+    """
     groups: dict[tuple[str, str, str], list[EdgeCount]] = {}
     for edge in edges:
         groups.setdefault(edge[:3], []).append(edge)
@@ -121,7 +130,7 @@ def merged_edges(edges: Iterable[EdgeCount]) -> list[EdgeCount]:
 
 
 def sum_of_edges(edges: Sequence[EdgeCount]) -> EdgeCount:
-    """Add up one or more edges. The result has the ends of the first."""
+    """Add up the request counts of one or more edges of the traffic map. The result has the ends of the first."""
     requests, failed, millis, retries, policy, refused = 0, 0, 0.0, 0, "", 0
     for edge in edges:
         requests += edge.requests
@@ -135,7 +144,7 @@ def sum_of_edges(edges: Sequence[EdgeCount]) -> EdgeCount:
 
 
 def edges_in(entries: Iterable[RequestsCounted]) -> list[EdgeCount]:
-    """Add up the edges of several entries."""
+    """Add up the request counts of several journal entries, by caller, proxy and target."""
     return merged_edges(edge for entry in entries for edge in edges_of(entry))
 
 
@@ -162,6 +171,6 @@ class RecentTraffic(NamedTuple):
 
 
 def recent_in(entries: Sequence[RequestsCounted]) -> RecentTraffic:
-    """Add up the entries of the `WINDOW` that ends with the newest."""
+    """Add up the request counts of the last `WINDOW` seconds that `entries` cover."""
     recent = [entry for entry in entries if entry.end > entries[-1].end - WINDOW]
     return RecentTraffic(edges_in(recent), [path for entry in recent for path in entry.paths])

@@ -11,7 +11,9 @@ from core.models import JournalEntry
 
 
 class Totals(NamedTuple):
-    """The figures of several `PodUsage` rows. `throttled` is the highest, and a limit is 0 unless every Pod has one."""
+    """The combined CPU and memory of several Pods. `throttled` is the highest, and a limit is 0 unless every Pod has
+    one.
+    """
 
     cpu: int = 0
     throttled: int = 0
@@ -27,13 +29,13 @@ Series = list[tuple[float, Totals]]
 
 
 def last_of_each_node(rows: QuerySet[JournalEntry]) -> list[int]:
-    """Return the number of each node's last entry among `rows`."""
+    """Return the sequence number of each node's last usage sample among the journal's `rows`."""
     by_node = rows.filter(kind=UsageSampled.kind).order_by().values("data__node").annotate(last=Max("seq"))
     return [row["last"] for row in by_node]
 
 
 def usage_between(cluster_id: int, since: float, until: float, node: str = "") -> list[Entry[UsageSampled]]:
-    """Return the entries that hold between two virtual times, oldest first, of one node or of all."""
+    """Return the usage samples that apply between two virtual times, oldest first, of one node or of all."""
     rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind=UsageSampled.kind, time__lte=until)
     rows = rows.filter(data__node=node) if node else rows
     rows = rows.filter(Q(time__gt=since) | Q(seq__in=last_of_each_node(rows.filter(time__lte=since))))
@@ -42,7 +44,7 @@ def usage_between(cluster_id: int, since: float, until: float, node: str = "") -
 
 
 def usage_series(entries: Iterable[Entry[UsageSampled]], selects: Callable[[PodUsage], bool]) -> Series:
-    """Return the totals of the selected Pods, from the first entry that has one."""
+    """Return the total resource usage of the selected Pods over time, from the first sample that includes one."""
     by_node: dict[str, Totals] = {}
     series: dict[float, Totals] = {}
     for entry in entries:
@@ -55,7 +57,7 @@ def usage_series(entries: Iterable[Entry[UsageSampled]], selects: Callable[[PodU
 
 
 def totals_of(rows: Sequence[PodUsage | Totals]) -> Totals:
-    """Add up the figures of containers, Pods or nodes."""
+    """Add up the CPU and memory usage, requests and limits of containers, Pods or nodes."""
     return Totals(
         cpu=sum(row.cpu for row in rows),
         throttled=max((row.throttled for row in rows), default=0),

@@ -502,7 +502,13 @@ RENAMED = {
         "go_on_after_a_rest": "resume_clocks",
         "go_on_from": "skip_downtime",
     },
-    "simulator.engine.loop.drive": {"Deed": "LoopWrite"},
+    "simulator.engine.loop.drive": {"Deed": "LoopWrite", "Driven.deeds": "step_writes", "TOLD_MAX": "STEP_WRITES_MAX"},
+    "simulator.engine.loop.failures": {
+        "FORGIVEN_AFTER": "BACKOFF_RESET_AFTER",
+        "REST_FIRST": "INITIAL_BACKOFF",
+        "REST_MAX": "MAX_BACKOFF",
+        "words": "format_error",
+    },
     "simulator.engine.loop.host": {
         "RELIST_EVERY": "simulator.engine.loop.maintenance:RELIST_EVERY",
         "WEBHOOK_BUDGET": "simulator.engine.loop.node_host:WEBHOOK_BUDGET",
@@ -510,7 +516,22 @@ RENAMED = {
         "WINDOW_BYTES": "simulator.engine.loop.api_host:WINDOW_BYTES",
         "WORKER_BATCH": "simulator.engine.loop.api_host:WORKER_BATCH",
     },
-    "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker"},
+    "simulator.engine.loop.outbox": {"Outbox.hear": "handle_responses"},
+    "simulator.engine.loop.queues": {"Queues.note": "record"},
+    "simulator.engine.loop.raft_ticks": {"StoreTime": "RaftTicker", "RaftTicker.go_on": "advance"},
+    "simulator.engine.loop.reconciles": {"Reconcile.writes_wanted": "pending_writes", "Reconciles.go_on": "respond"},
+    "simulator.engine.loop.stepping": {
+        "DOERS": "ACTORS",
+        "Doer": "Actor",
+        "ahead": "describe_next_step",
+        "said": "describe_step",
+        "written": "written_objects",
+    },
+    "simulator.engine.loop.units": {
+        "Units.follow": "sync",
+        "Units.let_go": "unload",
+        "Units.note_starts": "save_starts",
+    },
     "simulator.engine.roles": {
         "LOOPS": "moved.worker_roles:LOOPS",
         "units_of": "moved.worker_roles:units_of",

@@ -15,7 +15,7 @@ def sent(outbox: Outbox, *answers: object) -> list[int]:
     for number, _ in enumerate(answers):
         outbox.send(EVENT, lambda number=number: failed.append(number))
     assert outbox.take() == [EVENT] * len(answers)
-    outbox.hear(answers)  # type: ignore[arg-type]
+    outbox.handle_responses(answers)  # type: ignore[arg-type]
     return failed
 
 
@@ -27,7 +27,7 @@ def test_what_is_recorded_while_answers_are_heard_waits_for_the_next_batch() -> 
     outbox = Outbox()
     outbox.send(EVENT, lambda: outbox.send(EVENT, list))
     outbox.take()
-    outbox.hear([StoreTimeout()])
+    outbox.handle_responses([StoreTimeout()])
     assert outbox
     assert len(outbox.take()) == 1
 

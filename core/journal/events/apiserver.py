@@ -7,7 +7,9 @@ from core.journal.events.base import JournalEvent, each
 
 
 class Line(NamedTuple):
-    """The verdict of one stage of a request. `who` is the plugin, rule or user concerned."""
+    """The verdict of one stage of an API request, such as authorization. `who` is the plugin, rule or user
+    concerned.
+    """
 
     stage: str
     verdict: str
@@ -65,8 +67,9 @@ class WatchDelivered(JournalEvent):
 
 @dataclass(frozen=True, slots=True)
 class Relisted(JournalEvent):
-    """The components of the worker role `role` relisted everything that they watch, at `revision`. `found` is the
-    number of objects that differed from their cache."""
+    """The components relisted everything that they watch, at `revision`. `found` is the number of objects that
+    differed from their cache. Each relist has two entries, whose `role` is `control-plane` and `nodes`.
+    """
 
     kind = "relist"
     author = "role"

@@ -1,7 +1,7 @@
-"""What all happenings have in common: a kind, who did it, and the way to the wire and back.
+"""The base class of journal events, and their conversion to and from JSON.
 
-The wire is JSON: the `data` of a journal entry, and the same fields beside others in a batch for the browser. A name that
-Python keeps for itself has a `_` behind it here and none there (`from_`). What is None does not travel.
+The JSON form is the `data` of a journal entry, and is also sent to the browser. It omits fields that are None, and the
+trailing underscore of a field such as `from_`.
 """
 
 from collections.abc import Callable, Mapping
@@ -13,20 +13,21 @@ EACH = "each"
 
 
 def each(make: Callable[[Any], Any]) -> Any:
-    """A field that holds a tuple; `make` turns what JSON has for one of its values into that value."""
+    """Declare a dataclass field that holds a tuple. `make` converts each item from its JSON form."""
     return field(default=(), metadata={EACH: make})
 
 
 @dataclass(frozen=True, slots=True)
 class JournalEvent:
-    """One thing that happened. A subclass is a kind: its docstring says what happened, its fields are what is told of it.
+    """The base class of the events in a cluster's journal. Each subclass is one kind of event, and sets these
+    attributes:
 
-    kind     its name in the journal, on the page and in docs/reference/journal.md
-    fine     whether it is detail: only while somebody watches is it recorded, or even built
-    author   the field that says who did it; empty when that is nobody
-    kept     fields that stay on the server, for the panels
-    untold   whether all of it does: no page is told of it
-    packed   whether consecutive ones share a row (`packing.py`), so that no query can select them by a field
+    kind     its name in the journal, in the browser and in docs/reference/journal.md
+    fine     whether it is fine-grained, and so recorded only while a dashboard is open
+    author   the name of the field that holds the actor, if there is one
+    kept     the fields that are not sent to the browser, and that only panels read
+    untold   whether the whole event stays on the server
+    packed   whether consecutive events share a row (`packing.py`), so that no query can select them by a field
     """
 
     kind: ClassVar[str]
@@ -38,11 +39,11 @@ class JournalEvent:
 
     @property
     def who(self) -> str:
-        """The user, component or member that did it; empty when that is nobody."""
+        """The user, component or etcd member that caused the event. Empty if the event has no actor."""
         return str(getattr(self, self.author)) if self.author else ""
 
     def to_wire(self) -> dict[str, Any]:
-        """Its fields as JSON has them."""
+        """Return the event's fields as a dictionary for JSON, without those that are None."""
         return {
             wire: _plain(value) if isinstance(value, tuple) else value
             for name, wire, _ in self._fields()
@@ -51,22 +52,22 @@ class JournalEvent:
 
     @classmethod
     def from_wire(cls, data: Mapping[str, Any]) -> Self:
-        """The happening that `to_wire` told of. What another version told beside it is left out."""
+        """Build an event from its JSON form. Unknown fields, which another version may have written, are ignored."""
         known = ((name, data[wire], make) for name, wire, make in cls._fields() if wire in data)
         return cls(**{name: value if make is None else tuple(map(make, value)) for name, value, make in known})
 
     @classmethod
     @cache
     def _fields(cls) -> list[tuple[str, str, Callable[[Any], Any] | None]]:
-        """Each field's name, its name on the wire, and what makes its values if it holds a tuple."""
+        """Return each field's Python name, its JSON name, and the converter for its items if it holds a tuple."""
         return [(one.name, wire_name(one), one.metadata.get(EACH)) for one in fields(cls)]
 
 
 def wire_name(one: Field[Any]) -> str:
-    """The field's name in JSON."""
+    """Return the JSON name of a dataclass field, which has no trailing underscore."""
     return one.name.rstrip("_")
 
 
 def _plain(value: tuple[Any, ...]) -> list[Any]:
-    """A tuple and its rows as lists, as JSON gives them back."""
+    """Convert a tuple, and the tuples directly inside it, to lists."""
     return [list(one) if isinstance(one, tuple) else one for one in value]

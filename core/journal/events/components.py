@@ -71,7 +71,9 @@ class QueuesChanged(JournalEvent):
 
 @dataclass(frozen=True, slots=True)
 class LoopChanged(JournalEvent):
-    """A control loop or a whole worker role failed (`fails`) or recovered. `key` is the object that it failed on."""
+    """A control loop failed (`fails`) or recovered. `key` is the object that it failed on. If the worker cannot run
+    the cluster at all, there are two entries without a `loop`, whose `target` is `control-plane` and `nodes`.
+    """
 
     kind = "loop"
     author = "target"

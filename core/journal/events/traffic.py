@@ -79,7 +79,7 @@ class RequestsCounted(JournalEvent):
 
 
 class Example(StrEnum):
-    """Why a request was kept. The typical and the slowest one have succeeded."""
+    """The reason why a request was kept as a sample trace. The typical and the slowest request have succeeded."""
 
     TYPICAL = "typical"
     SLOWEST = "slowest"
@@ -108,7 +108,7 @@ class Span(NamedTuple):
 
     @property
     def has_failed(self) -> bool:
-        """Whether it is a call that got no response, or an HTTP error."""
+        """Whether this span is a call that got no response, or an HTTP error."""
         return self.outcome not in ("", "answered") or self.status >= FIRST_ERROR
 
 

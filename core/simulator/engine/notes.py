@@ -9,9 +9,9 @@ from core.kubernetes.etcd import Transaction
 
 
 class Notes:
-    """`is_watched`: whether somebody looks at the cluster, so that fine detail is wanted.
+    """A buffer of journal events. `is_watched` returns whether a dashboard is open, which enables fine-grained events.
 
-    handled   the key and the cause of the reconcile that runs: what it does follows from these
+    handled     the key of the running reconciliation, and the revision that triggered it
     is_urgent   whether an event needs a transaction now; the others can wait for one that happens anyway
     """
 
@@ -19,37 +19,39 @@ class Notes:
         self.is_watched = is_watched
         self.handled = ("", 0)
         self.is_urgent = False
-        self._taken: list[JournalEvent] = []
+        self._events: list[JournalEvent] = []
 
     def __bool__(self) -> bool:
-        return bool(self._taken)
+        return bool(self._events)
 
-    def record(self, happening: JournalEvent) -> None:
-        """Have it journaled with the next transaction; fine detail only while it is wanted."""
-        if not happening.fine or self.is_watched():
-            self._taken.append(self._caused(happening))
-            self.is_urgent = self.is_urgent or not _can_wait(happening)
+    def record(self, event: JournalEvent) -> None:
+        """Buffer an event for the next transaction. A fine-grained event is dropped unless a dashboard is open."""
+        if not event.fine or self.is_watched():
+            self._events.append(self._with_cause(event))
+            self.is_urgent = self.is_urgent or not _can_wait(event)
 
-    def _caused(self, happening: JournalEvent) -> JournalEvent:
-        """With its cause, which whoever did it does not know: a control loop is woken by a key."""
+    def _with_cause(self, event: JournalEvent) -> JournalEvent:
+        """Return the event with the revision that triggered the running reconciliation, which the loop does not
+        know.
+        """
         key, cause = self.handled
-        match happening:
+        match event:
             case RuntimeCalled():
-                return replace(happening, key=key, cause=cause)
+                return replace(event, key=key, cause=cause)
             case Decided():
-                return replace(happening, cause=cause)
-        return happening
+                return replace(event, cause=cause)
+        return event
 
     def save(self, transaction: Transaction) -> None:
-        """Journal them, in their order."""
-        for happening in self._taken:
-            transaction.record(happening)
-        self._taken.clear()
+        """Write the buffered events to the journal, in order."""
+        for event in self._events:
+            transaction.record(event)
+        self._events.clear()
         self.is_urgent = False
 
 
-def _can_wait(happening: JournalEvent) -> bool:
+def _can_wait(event: JournalEvent) -> bool:
     """Whether the event only follows up on a write, so that no reader computes anything from its time."""
-    if isinstance(happening, Reconciled):
-        return happening.retry_after is None and (happening.writes > 0 or not happening.note)
-    return isinstance(happening, WatchDelivered)
+    if isinstance(event, Reconciled):
+        return event.retry_after is None and (event.writes > 0 or not event.note)
+    return isinstance(event, WatchDelivered)

@@ -15,7 +15,7 @@ from core.kubernetes.etcd import Group
 from core.lib.kube.backoff import backoff
 from core.models import Cluster, Failure
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.loop.failures import REST_FIRST, REST_MAX, Failing, record, words
+from core.simulator.engine.loop.failures import INITIAL_BACKOFF, MAX_BACKOFF, Failing, format_error, record
 from core.simulator.engine.roles import ROLES
 
 logger = logging.getLogger(__name__)
@@ -50,8 +50,8 @@ class ClusterBackoffs:
         """Record that a drive of the cluster raised `error`. Return the wall seconds until the next attempt."""
         before = self._backoffs.get(cluster_id)
         tries = before.tries + 1 if before is not None else 1
-        seconds = backoff(REST_FIRST, REST_MAX, tries)
-        logger.error("cannot run cluster %s: %s; retrying in %g s", cluster_id, words(error), seconds)
+        seconds = backoff(INITIAL_BACKOFF, MAX_BACKOFF, tries)
+        logger.error("cannot run cluster %s: %s; retrying in %g s", cluster_id, format_error(error), seconds)
         logger.debug("cannot run cluster %s", cluster_id, exc_info=error)
         try:
             cluster = Cluster.read(cluster_id)
@@ -59,7 +59,7 @@ class ClusterBackoffs:
             retry_at = WallClock().wall() + seconds / cluster.speed
             current = Backoff(tries, before.since if before is not None else now, now + seconds, retry_at)
             self._backoffs[cluster_id] = current
-            _store(cluster_id, Failing(words(error), current.since, tries, current.until))
+            _store(cluster_id, Failing(format_error(error), current.since, tries, current.until))
             return _wall_seconds_left(cluster, current)
         except Cluster.DoesNotExist:
             self._backoffs.pop(cluster_id, None)

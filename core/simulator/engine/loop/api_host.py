@@ -18,8 +18,8 @@ from core.simulator.engine.nodes.kubelets import Kubelets
 from core.simulator.engine.notes import Notes
 
 WORKER_BATCH = 150  # requests in one transaction; inline, the size stays, because it determines names and UIDs
-WINDOW = 2_000  # changes kept in memory: its informers, which alone read them, look after each batch
-WINDOW_BYTES = 8 * 1024 * 1024  # of JSON in them; informers that miss some of a burst of huge objects list anew
+WINDOW = 2_000  # changes in the watch cache; only the informers read them, after each batch
+WINDOW_BYTES = 8 * 1024 * 1024  # of JSON in them; informers that miss some of a burst of huge objects relist
 
 
 class ApiHost(ABC):
@@ -45,7 +45,7 @@ class ApiHost(ABC):
         """Write the host's unsaved state in `transaction`. Raises Fenced if another process has claimed the cluster."""
 
     def now(self) -> float:
-        """The cluster's virtual time."""
+        """Return the cluster's virtual time, in seconds since the Unix epoch."""
         return self.clock.now(self.cluster)
 
     def _create_server(self) -> ApiServer:

@@ -1,4 +1,4 @@
-"""The transaction in which a cluster's clock changes, and the skips that change it back.
+"""Changes a cluster's clock in a transaction, and skips ahead to a later time.
 
 A skip runs the clock fast until a given time, so every timer on the way fires as usual. Its `ClockSet` journal event holds
 that time and the clock to return to. The cluster's worker ends the skip, and so does any other change of the clock.
@@ -25,18 +25,21 @@ SKIP_SECONDS_MAX = 3600
 
 @contextmanager
 def changing_clock(cluster: Cluster) -> Iterator[Transaction]:
-    """Lock the cluster and end its skip. The caller changes the row `section.cluster` and records a `ClockSet`."""
+    """Open a transaction for changing the cluster's clock, and cancel any fast-forward that is in progress.
+
+    The caller changes the row `transaction.cluster` and records a `ClockSet`.
+    """
     clock = WallClock()
-    with Group(cluster.pk, clock.now).transaction() as section:
-        row = section.cluster
-        section.record(Before("cluster", {"clock": {"paused": row.paused, "speed": row.speed}}))
+    with Group(cluster.pk, clock.now).transaction() as transaction:
+        row = transaction.cluster
+        transaction.record(Before("cluster", {"clock": {"paused": row.paused, "speed": row.speed}}))
         row.anchor(clock.wall())
         if skip := active_skip(row):
             row.speed = skip.speed_after
-        yield section
+        yield transaction
         row.topology += 1
         row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
-    announce(section, topology=True)
+    announce(transaction, topology=True)
     cluster.refresh_from_db()
 
 
@@ -45,17 +48,17 @@ def skip_to(cluster: Cluster, time: float, *, by: str = "") -> None:
     seconds = time - WallClock().now(cluster)
     if not 0 < seconds <= SKIP_SECONDS_MAX:
         raise ValueError(noted("you can skip only to a time within the next hour of cluster time"))
-    with changing_clock(cluster) as section:
-        row = section.cluster
+    with changing_clock(cluster) as transaction:
+        row = transaction.cluster
         earlier = newest(row.pk, [ClockSet], 1)
         was_paused = row.paused or any(entry.event.paused_after for entry in earlier)
         speed = max(2, row.speed, min(SKIP_SPEED_MAX, seconds // SKIP_WALL_SECONDS))
-        section.record(ClockSet(False, speed, by=by, skip_to=time, speed_after=row.speed, paused_after=was_paused))
+        transaction.record(ClockSet(False, speed, by=by, skip_to=time, speed_after=row.speed, paused_after=was_paused))
         row.paused, row.speed = False, speed
 
 
 def schedule_skip_end(agenda: Agenda[Reconciler], current_row: Callable[[], Cluster]) -> None:
-    """If the clock is skipping, set the timer that ends the skip."""
+    """If the clock is fast-forwarding to a time (`skip_to`), set the timer that restores its speed at that time."""
     if skip := active_skip(current_row()):
         agenda.at(skip.skip_to, lambda: _end_skip(current_row(), skip))
 
@@ -63,7 +66,7 @@ def schedule_skip_end(agenda: Agenda[Reconciler], current_row: Callable[[], Clus
 def _end_skip(cluster: Cluster, skip: ClockSet) -> None:
     if active_skip(cluster) != skip:
         return
-    with changing_clock(cluster) as section:
-        row = section.cluster
+    with changing_clock(cluster) as transaction:
+        row = transaction.cluster
         row.paused |= skip.paused_after
-        section.record(ClockSet(row.paused, row.speed))
+        transaction.record(ClockSet(row.paused, row.speed))

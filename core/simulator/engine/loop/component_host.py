@@ -39,8 +39,11 @@ class ComponentHost(NodeHost):
         self.server.detach = self.slow_writes.adopt
 
     def relist(self) -> None:
-        """Watching does not guarantee that nothing was missed, so everything is listed and told again now and then: from the
-        store, for a cache of the API server may have missed it as well. Who cannot reach it now lists the next time."""
+        """Relist and resync all informers, in case a watch has missed an event.
+
+        The API server first reloads its watch cache, which may have missed the same event. If the API server is
+        unreachable, this relist is skipped.
+        """
         if not self.transport.reachable:
             return
         self.server.cache.reread()
@@ -56,12 +59,12 @@ class ComponentHost(NodeHost):
             workers.wake(str(pod))
 
     def _context(self, unit: Unit, factory: LoopFactory) -> Context:
-        """What a loop of `unit` is given."""
-        given: Callable[..., Context] = Context
+        """Build the dependencies of one control loop: its informers, timers, random numbers and event recording."""
+        context_class: Callable[..., Context] = Context
         if unit.kind in NODE_LOCAL:
             disk = self.disks[unit.node]
             disk.boot = unit.boot
-            given = partial(
+            context_class = partial(
                 NodeContext,
                 has_cloud=CLOUD not in self.cluster.missing_addons,
                 disk=disk,
@@ -70,10 +73,10 @@ class ComponentHost(NodeHost):
                 in_userspace=unit.in_userspace,
             )
         elif unit.kind == "controller-manager":
-            given = partial(ManagerContext, authority=self.authority)
+            context_class = partial(ManagerContext, authority=self.authority)
         elif unit.kind == "cloud-controller-manager":
-            given = partial(CloudContext, machines=self.machines)
-        return given(
+            context_class = partial(CloudContext, machines=self.machines)
+        return context_class(
             agenda=self.agenda,
             informers=self.lapses.informers_of(unit.target),
             random=unit.random(self.cluster.seed, factory),

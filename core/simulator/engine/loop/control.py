@@ -25,18 +25,18 @@ _steppers: dict[int, Driver] = {}
 
 
 def pause(cluster: Cluster, *, by: str = "") -> None:
-    """Freeze virtual time: the components rest, the API still answers. Pausing what is paused changes nothing."""
+    """Stop the cluster's virtual clock. The components do no work, but the API server still responds."""
     _set_clock(cluster, lambda row: setattr(row, "paused", True), by=by)
 
 
 def resume(cluster: Cluster, *, by: str = "") -> None:
-    """Let virtual time run on from where it stood."""
+    """Restart the cluster's virtual clock from the time at which it was paused."""
     _forget(cluster.pk)
     _set_clock(cluster, lambda row: setattr(row, "paused", False), by=by)
 
 
 def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
-    """Virtual seconds per wall second, 0.05 to 100. Raises ValueError outside."""
+    """Set the clock's speed in virtual seconds per wall second. Raises ValueError unless it is from 0.05 to 100."""
     low, high = SPEEDS
     if not low <= speed <= high:
         raise ValueError(
@@ -51,9 +51,9 @@ def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
 
 
 def step(cluster: Cluster, *, by: str = "") -> str:
-    """In a paused cluster, run the next thing that changes something, jumping to the next timer when nothing is ready.
+    """Run a paused cluster up to and including its next write, advancing the clock to the next timer if necessary.
 
-    Answers what it was, as a sentence. Raises ValueError when the cluster is not paused.
+    Return a description of the write. Raises ValueError if the cluster is not paused.
     """
     cluster.refresh_from_db()
     if not cluster.paused:
@@ -61,19 +61,19 @@ def step(cluster: Cluster, *, by: str = "") -> str:
     driven, driver = _one_step(cluster)
     now = driver.host.now()
     passed = now - cluster.clock_base
-    target = driven.deeds[0].loop.target if driven.deeds else ""
-    told = ClockSet(
+    target = driven.step_writes[0].loop.target if driven.step_writes else ""
+    event = ClockSet(
         paused=True,
         speed=cluster.speed,
         by=by,
         stepped=True,
         target=target,
-        did=stepping.said(driven),
-        then=stepping.ahead(driver),
-        wrote=stepping.written(driven),
+        did=stepping.describe_step(driven),
+        then=stepping.describe_next_step(driver),
+        wrote=stepping.written_objects(driven),
     )
-    driver.host.queues.note()
-    _set_clock(cluster, lambda row: row.anchor(WallClock().wall(), now=now), told, driver.host.notes)
+    driver.host.queues.record()
+    _set_clock(cluster, lambda row: row.anchor(WallClock().wall(), now=now), event, driver.host.notes)
     if not driven.done:
         return noted("no change is due within the next hour")
     done = "; ".join(driven.done)
@@ -81,7 +81,7 @@ def step(cluster: Cluster, *, by: str = "") -> str:
 
 
 def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
-    """What one step did, and who drove it."""
+    """Run one step of a paused cluster, and return its result and its driver. Retry if a worker claims the cluster."""
     for attempt in range(CLAIMS):
         try:
             driver = _stepper(cluster)
@@ -96,7 +96,9 @@ def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
 
 
 def _stepper(cluster: Cluster) -> Driver:
-    """The inline driver of all roles; kept between steps, built anew when a worker drove since."""
+    """Return the driver that steps a paused cluster in this process. It is cached until another process claims the
+    cluster.
+    """
     driver = _steppers.get(cluster.pk)
     owners = RoleState.objects.filter(cluster=cluster).values_list("owner", flat=True)
     owner = f"{STEPPER}:{os.getpid()}@{socket.gethostname()[-40:]}"
@@ -116,25 +118,28 @@ def _forget(cluster_id: int) -> None:
         memory.dropped()
 
 
-def _hear(announcement: Announcement) -> None:
+def _forget_if_idle(announcement: Announcement) -> None:
     if announcement.is_idle:
         _forget(announcement.cluster_id)
 
 
-on_announcement(_hear)
+on_announcement(_forget_if_idle)
 
 
 def _set_clock(
     cluster: Cluster,
     change: Callable[[Cluster], None],
-    told: ClockSet | None = None,
+    event: ClockSet | None = None,
     notes: Notes | None = None,
     by: str = "",
 ) -> None:
-    """`told`: of a step; with it goes what its driver has noted by now, as whom watches have told."""
-    with changing_clock(cluster) as section:
-        row = section.cluster
+    """Apply `change` to the cluster's locked row, and journal the new state of the clock.
+
+    A step passes its own `event`, and in `notes` the journal events that its driver has buffered.
+    """
+    with changing_clock(cluster) as transaction:
+        row = transaction.cluster
         change(row)
         if notes is not None:
-            notes.save(section)
-        section.record(told or ClockSet(row.paused, row.speed, by=by))
+            notes.save(transaction)
+        transaction.record(event or ClockSet(row.paused, row.speed, by=by))

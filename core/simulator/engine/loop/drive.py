@@ -27,11 +27,11 @@ from core.simulator.engine.loop.host import Host
 from core.simulator.engine.loop.node_links import NodeLinks
 from core.simulator.engine.loop.reconciles import Reconcile, Reconciles
 
-BATCH_MAX = 400  # requests per round; ApiServer cuts them into critical sections
+BATCH_MAX = 400  # requests per round; ApiServer splits them into transactions
 PROCESS_BATCH = 0.1  # wall seconds between two runs of the containers' processes
 BUSY_SAVE_EVERY = 1.0  # wall seconds
 DETAIL_DELAY = 1.0  # seconds, wall or virtual, whichever is shorter: the diagram takes longer to animate one write
-TOLD_MAX = 3  # writes of one reconcile that a step tells of
+STEP_WRITES_MAX = 3  # writes of one reconciliation that a step reports
 
 
 class LoopWrite(NamedTuple):
@@ -44,23 +44,30 @@ class LoopWrite(NamedTuple):
 
 @dataclass(slots=True)
 class Driven:
-    """What a drive did. `next_due`: virtual time of the next timer; `busy`: stopped by budget with work left; `deeds`: while
-    stepping, what was written."""
+    """The result of one `Driver.drive` call.
+
+    next_due   the virtual time of the next timer
+    busy       whether the time budget ran out with work left
+    step_writes   the writes, which are collected only while a user steps the clock
+    """
 
     reconciles: int = 0
     writes: int = 0
     next_due: float | None = None
     busy: bool = False
-    deeds: list[LoopWrite] = field(default_factory=list)
+    step_writes: list[LoopWrite] = field(default_factory=list)
 
     @property
     def done(self) -> list[str]:
-        """What was done, in the words of the API."""
-        return [f"{deed.loop.short_name}: {describe(deed.request)}" for deed in self.deeds]
+        """A description of each write of a step: the control loop, and its API request."""
+        return [f"{write.loop.short_name}: {describe(write.request)}" for write in self.step_writes]
 
 
 class Driver:
-    """Drives one host. `timer` returns the seconds that a budget counts."""
+    """The event loop of one cluster: runs the ready reconciliations, due timers and containers of a `Host`.
+
+    `timer` is the clock, in seconds, against which a time budget is measured.
+    """
 
     def __init__(self, host: Host, timer: Callable[[], float] = monotonic) -> None:
         self.host = host
@@ -74,7 +81,7 @@ class Driver:
         self._detail_due: float | None = None  # virtual time at which unsaved detail gets a transaction of its own
 
     def drive(self, *, until: float | None = None, budget: float | None = None, steps: int | None = None) -> Driven:
-        """Work until nothing is ready and no timer is due by `until` (virtual seconds; default: now).
+        """Run the cluster until nothing is ready and no timer is due by `until` (virtual seconds; default: now).
 
         budget   seconds after which to stop with work left (`busy`)
         steps    stop after this many reconciles that changed something
@@ -107,12 +114,12 @@ class Driver:
                 break
             self._start_ready(1 if steps is not None else self._round_size, done)
             if host.is_report_due(host.agenda.now):
-                self._note_progress()
+                self._update_progress()
             if self.reconciles.pending or self._must_save():
                 self._execute(done, steps=steps is not None)
                 if steps is not None and done.writes >= steps and not self.reconciles.pending:
                     if self._must_save():
-                        self._execute(done, steps=False)  # what the step did is told with it, not with the next one
+                        self._execute(done, steps=False)  # journal the step's events now, not with the next step
                     break
                 continue
             if (
@@ -141,28 +148,32 @@ class Driver:
         return min(filter(None, (self.host.agenda.next_due(), self._processes_due())), default=None)
 
     def detail_delay(self) -> float:
-        """Return the wall seconds until a drive has to save the detail that waits; infinite if none does."""
+        """Return the wall seconds until the buffered journal events must be saved, or infinity if there are none."""
         due = self._detail_due
         return inf if due is None else self.host.cluster.wall_delay(due, self.host.clock.wall())
 
     def flush(self) -> None:
-        """Store the detail, Events and processes that are unsaved, because this driver will not run again soon."""
+        """Save the buffered journal events, Kubernetes Events and container processes, before the driver becomes
+        idle.
+        """
         host = self.host
         if self._detail_due is not None or host.outbox or host.tasks.is_dirty:
             self._detail_due = None
-            host.outbox.hear(host.transport.execute(host.outbox.take(), host.save))
+            host.outbox.handle_responses(host.transport.execute(host.outbox.take(), host.save))
 
     def look_ahead(self) -> Reconcile | None:
-        """Go on to the next write that is wanted at this very moment, and stop before it: whose it is. The next `drive`
-        does it first."""
+        """Run up to the next write without advancing the clock, and return the reconciliation that is about to send it.
+
+        The next `drive` sends that write first. Return None if no loop has anything to write now.
+        """
         host = self.host
         while True:
             host.refresh()
             host.agenda.advance(host.now())
             self._start_ready(1, Driven())
-            for one in self.reconciles.pending:
-                if one.writes_wanted:
-                    return one
+            for reconcile in self.reconciles.pending:
+                if reconcile.pending_writes:
+                    return reconcile
             if self.reconciles.pending:
                 self._execute(Driven(), steps=False)
             elif not host.agenda.ready_count:
@@ -170,21 +181,32 @@ class Driver:
 
     @property
     def _round_size(self) -> int:
-        """A slice ends only between rounds, so a guest's are short."""
+        """The maximum number of reconciliations in one round of the event loop.
+
+        It is smaller for a student's cluster, because the worker can switch to another cluster only between rounds.
+        """
         return self.host.server.batch_max if self.host.cluster.guest and not self._is_inline else BATCH_MAX
 
     def _must_save_processes(self, *, is_busy: bool) -> bool:
-        """Processes that fill one slice after another can be megabytes, so they are not saved after each."""
+        """Return whether to save the state of the containers' processes now.
+
+        That state can be megabytes, so a busy cluster saves it only every `BUSY_SAVE_EVERY` seconds.
+        """
         can_wait = is_busy and not self._is_inline and 0 <= self.host.clock.wall() - self._saved_at < BUSY_SAVE_EVERY
         return self.host.tasks.is_dirty and not can_wait and not self.host.streams.save_delay
 
     def _must_save(self) -> bool:
-        """Whether the host needs a transaction now. With a manual clock, detail never waits."""
+        """Return whether the host needs a transaction now. With a manual clock, any buffered journal event needs
+        one.
+        """
         return self.host.has_unsaved() or (self._is_inline and self.host.has_detail())
 
     def _is_detail_due(self) -> bool:
-        """Decide at the end of a drive whether to save the detail. Shortly after another drive, more writes are likely, so
-        the detail waits up to `DETAIL_DELAY` for their transaction."""
+        """Decide at the end of a drive whether to save the journal events that are buffered for an open dashboard.
+
+        Shortly after another drive, more writes are likely, so the events wait up to `DETAIL_DELAY` for their
+        transaction.
+        """
         if self._is_inline or not self.host.has_detail():
             self._detail_due = None
             return False
@@ -212,7 +234,11 @@ class Driver:
         return due if host.has_clients else host.batches.postpone(due, now, speed, host.clock.wall())
 
     def process_batch(self, speed: float) -> float:
-        """Return the virtual seconds of a batch. In an overload, the outcome depends on how soon a failed probe acts."""
+        """Return the virtual seconds between two runs of the containers' processes, at a clock speed.
+
+        The interval stays short while a simulated server is overloaded, because it then matters how soon a failed probe
+        acts.
+        """
         return PROCESS_BATCH * (min(speed, 1.0) if self.host.tasks.kernel.load.is_overloaded else speed)
 
     def _jump(self, until: float, deadline: float | None) -> bool:
@@ -235,7 +261,7 @@ class Driver:
                 return True
 
     def _start_ready(self, most: int, done: Driven) -> None:
-        """Give each loop in line a turn, until `most` reconciles stand at an `await`."""
+        """Start reconciliations for the loops with ready keys, in turn, until `most` are waiting for API responses."""
         agenda, pending = self.host.agenda, self.reconciles.pending
         for _ in range(agenda.ready_count):
             if len(pending) >= most:
@@ -252,9 +278,13 @@ class Driver:
             if loop.queue.has_ready():
                 agenda.mark_ready(loop)
 
-    def _note_progress(self) -> None:
-        """A role has progressed up to the oldest loop that awaits its turn, or the oldest reconcile that is under way."""
-        began = (one.began for one in self.reconciles.pending)
+    def _update_progress(self) -> None:
+        """Set the virtual time up to which all work is done, which the next transaction stores to let the clock
+        advance.
+
+        The oldest waiting loop, due process or unfinished reconciliation determines that time.
+        """
+        began = (reconcile.began for reconcile in self.reconciles.pending)
         progress = min([self.host.agenda.waiting_since, self.host.tasks.kernel.next_due() or inf, *began])
         if self.host.is_report_due(progress):
             self.host.progress = progress
@@ -267,32 +297,36 @@ class Driver:
             return None
 
     def _execute(self, done: Driven, *, steps: bool) -> None:
-        """One batch of all that is asked of the API now, and back to each what it was answered."""
+        """Send all pending API requests as one batch, and resume each reconciliation with its responses."""
         host, waiting = self.host, self.node_links.send(self.reconciles.take())
-        requests = [request for one in waiting for request in one.requests]
+        requests = [request for reconcile in waiting for request in reconcile.requests]
         events = host.outbox.take(None if self._is_inline else len(requests))
         host.tasks.flush()
-        answers = host.transport.execute(requests + events, host.save)
+        responses = host.transport.execute(requests + events, host.save)
         self._saved_at = host.clock.wall()
         self._detail_due = None
-        host.outbox.hear(answers[len(requests) :])
+        host.outbox.handle_responses(responses[len(requests) :])
         start = 0
-        for one in waiting:
-            end = start + len(one.requests)
-            answered = zip(one.requests, answers[start:end], strict=True)
-            writes = [LoopWrite(one.loop.id, request, answer) for request, answer in answered if not request.is_read]
+        for reconcile in waiting:
+            end = start + len(reconcile.requests)
+            answered = zip(reconcile.requests, responses[start:end], strict=True)
+            writes = [
+                LoopWrite(reconcile.loop.id, request, answer) for request, answer in answered if not request.is_read
+            ]
             done.writes += len(writes)
             if steps:
-                done.deeds += writes[:TOLD_MAX]
-            if any(map(is_awaited, answers[start:end])):
-                host.slow_writes.suspend(one.loop, answers[start:end], partial(self.node_links.respond, one))
+                done.step_writes += writes[:STEP_WRITES_MAX]
+            if any(map(is_awaited, responses[start:end])):
+                host.slow_writes.suspend(
+                    reconcile.loop, responses[start:end], partial(self.node_links.respond, reconcile)
+                )
             else:
-                self.node_links.respond(one, answers[start:end])
+                self.node_links.respond(reconcile, responses[start:end])
             start = end
 
 
 def describe(request: Request) -> str:
-    """A request as a person says it: `update deployments.apps/status default/web`."""
+    """Return a short description of an API request, such as `update deployments.apps/status default/web`."""
     subject = f"{request.namespace}/{request.name}".strip("/")
     if not subject and isinstance(request.body, dict):
         meta = request.body.get("metadata", {})

@@ -20,8 +20,8 @@ from core.simulator.engine.roles import accepts_roles, role_of
 
 logger = logging.getLogger(__name__)
 
-REST_FIRST, REST_MAX = 1.0, 300.0  # virtual seconds; doubling, as a kubelet restarts a container that crashes
-FORGIVEN_AFTER = 2 * REST_MAX  # virtual seconds a loop has to run before its failures are forgotten
+INITIAL_BACKOFF, MAX_BACKOFF = 1.0, 300.0  # virtual seconds; doubling, as a kubelet restarts a container that crashes
+BACKOFF_RESET_AFTER = 2 * MAX_BACKOFF  # virtual seconds a loop has to run before its failures are forgotten
 ERROR_MAX = 500  # characters
 
 SHOWN = ("key", "keys", "error", "since", "tries", "next_try")
@@ -30,7 +30,10 @@ ID = ("component", "node", "loop")
 
 @dataclass(slots=True)
 class Failing:
-    """One run of failures; times in virtual seconds. See `core.models.Failure` for what each says."""
+    """The consecutive failures of a control loop or of one key, with the fields of `core.models.Failure`.
+
+    Times are in virtual seconds.
+    """
 
     error: str
     since: float
@@ -41,7 +44,10 @@ class Failing:
 
 
 class Failures:
-    """What fails among the loops of `roles`. Memory that may be lost: a new process starts every loop, and sees."""
+    """Tracks which control loops of a cluster are failing, and stores that for display.
+
+    Losing this state is harmless, because a new worker tries to start every loop.
+    """
 
     @accepts_roles(2)
     def __init__(self, cluster_id: int) -> None:
@@ -49,34 +55,36 @@ class Failures:
         self.changed: set[LoopId] = set()
         self._loops: dict[LoopId, Failing] = {}
         self._keys: dict[LoopId, dict[str, Failing]] = {}
-        self._past: dict[LoopId, Failing] = {}  # of loops that run again, until that is forgiven
-        self._noted: set[LoopId] = set()  # what has a row
+        self._past: dict[LoopId, Failing] = {}  # of recovered loops, until their backoff resets
+        self._stored: set[LoopId] = set()  # the loops that have a `Failure` row
         for row in Failure.objects.filter(cluster_id=cluster_id).exclude(loop=""):
             loop_id = LoopId(row.component, row.node, row.loop)
-            self._noted.add(loop_id)
-            self.changed.add(loop_id)  # a row of a loop that will not even be started now is taken away
+            self._stored.add(loop_id)
+            self.changed.add(loop_id)  # so that the row is deleted if the loop no longer exists
             if not row.key:
                 self._past[loop_id] = Failing(row.error, row.since, row.tries, row.next_try)
 
     @accepts_roles(2)
     def loop_failed(self, loop_id: LoopId, error: Exception, now: float) -> float:
-        """The loop does not run. Answers how many seconds it rests before it is started again."""
+        """Record that a control loop crashed or could not start. Return the virtual seconds until its restart."""
         store.check()
         before = self._loops.get(loop_id) or self._past.pop(loop_id, None)
-        if before is not None and now > before.next_try + FORGIVEN_AFTER:
+        if before is not None and now > before.next_try + BACKOFF_RESET_AFTER:
             before = None
         tries = before.tries + 1 if before is not None else 1
-        rest = backoff(REST_FIRST, REST_MAX, tries)
+        delay = backoff(INITIAL_BACKOFF, MAX_BACKOFF, tries)
         if loop_id not in self._loops:
-            logger.error("%s crashed: %s; restarting it in %g s", loop_id, words(error), rest)
+            logger.error("%s crashed: %s; restarting it in %g s", loop_id, format_error(error), delay)
             logger.debug("%s crashed", loop_id, exc_info=error)
-        self._loops[loop_id] = Failing(words(error), before.since if before is not None else now, tries, now + rest)
+        self._loops[loop_id] = Failing(
+            format_error(error), before.since if before is not None else now, tries, now + delay
+        )
         self._keys.pop(loop_id, None)
         self.changed.add(loop_id)
-        return rest
+        return delay
 
     def loop_runs(self, loop_id: LoopId) -> None:
-        """The loop was started, and all its watches have begun."""
+        """Record that a control loop has started with all its watches, which ends its failure."""
         failing = self._loops.pop(loop_id, None)
         if failing is not None:
             self._past[loop_id] = failing
@@ -84,20 +92,20 @@ class Failures:
             logger.warning("%s has recovered", loop_id)
 
     @accepts_roles(2)
-    def key_failed(self, loop_id: LoopId, key: str, error: Exception, now: float, rest: float) -> None:
-        """`reconcile(key)` raised, and is tried again after `rest` seconds."""
+    def key_failed(self, loop_id: LoopId, key: str, error: Exception, now: float, delay: float) -> None:
+        """Record that `reconcile(key)` raised an unexpected error, and is retried after `delay` seconds."""
         store.check()
         failing = self._keys.setdefault(loop_id, {})
         before = failing.get(key)
         if not failing:
-            logger.error("%s failed to reconcile %s: %s", loop_id, key, words(error))
+            logger.error("%s failed to reconcile %s: %s", loop_id, key, format_error(error))
             logger.debug("%s failed to reconcile %s", loop_id, key, exc_info=error)
         since, tries = (before.since, before.tries) if before is not None else (now, 0)
-        failing[key] = Failing(words(error), since, tries + 1, now + rest, key)
+        failing[key] = Failing(format_error(error), since, tries + 1, now + delay, key)
         self.changed.add(loop_id)
 
     def key_handled(self, loop_id: LoopId, key: str) -> None:
-        """`reconcile(key)` came to an end that is foreseen."""
+        """Clear the failure of a key, because `reconcile(key)` has returned or raised an ordinary API error."""
         failing = self._keys.get(loop_id)
         if failing is not None and failing.pop(key, None) is not None:
             self.changed.add(loop_id)
@@ -105,14 +113,16 @@ class Failures:
                 del self._keys[loop_id]
 
     def forget(self, loop_id: LoopId) -> None:
-        """Its process was stopped or starts anew: that a loop of it failed is the past."""
+        """Clear all failures and the backoff of a control loop, because its component has stopped or restarted."""
         for table in (self._loops, self._keys, self._past):
             table.pop(loop_id, None)
-        if loop_id in self._noted:
+        if loop_id in self._stored:
             self.changed.add(loop_id)
 
     def of(self, loop_id: LoopId) -> Failing | None:
-        """What is told of the loop: that it does not run, else what it has failed on the longest. None: all is well."""
+        """Return the failure to show for a loop: its crash, or else that of its longest-failing key. None if it is
+        healthy.
+        """
         if loop_id in self._loops:
             return self._loops[loop_id]
         keys = self._keys.get(loop_id)
@@ -121,37 +131,40 @@ class Failures:
         oldest = next(iter(keys.values()))
         return Failing(oldest.error, oldest.since, oldest.tries, oldest.next_try, oldest.key, len(keys))
 
-    def save(self, section: Transaction) -> None:
-        """Write the rows that changed, and journal which loop failed or runs again."""
+    def save(self, transaction: Transaction) -> None:
+        """Write the `Failure` rows that have changed, and journal each loop that has failed or recovered."""
         rows = []
         for loop_id in sorted(self.changed):
             failing = self.of(loop_id)
-            if (failing is not None) != (loop_id in self._noted):
-                record(section, loop_id, failing)
+            if (failing is not None) != (loop_id in self._stored):
+                record(transaction, loop_id, failing)
             if failing is not None:
                 of_loop = dict(zip(ID, loop_id, strict=True))
                 shown = {name: getattr(failing, name) for name in SHOWN}
                 rows.append(Failure(cluster_id=self.cluster_id, role=role_of(loop_id.node), **of_loop, **shown))
-            elif loop_id in self._noted:
+            elif loop_id in self._stored:
                 Failure.objects.filter(cluster_id=self.cluster_id, **dict(zip(ID, loop_id, strict=True))).delete()
-            if (failing is not None) != (loop_id in self._noted):
-                self._noted ^= {loop_id}
+            if (failing is not None) != (loop_id in self._stored):
+                self._stored ^= {loop_id}
         Failure.objects.bulk_create(
             rows, update_conflicts=True, unique_fields=["cluster", *ID], update_fields=["role", *SHOWN]
         )
         self.changed.clear()
 
 
-def record(section: Transaction, loop_id: LoopId, failing: Failing | None) -> None:
-    """Journal that a loop (or a role) fails from now on, or no longer does; before its row is written or deleted."""
-    rows = Failure.objects.filter(cluster=section.cluster, **dict(zip(ID, loop_id, strict=True))).values()
-    section.record(Before("failure", {"/".join(filter(None, loop_id)): next(map(dict, rows), None)}))
+def record(transaction: Transaction, loop_id: LoopId, failing: Failing | None) -> None:
+    """Journal that a loop or a whole cluster has failed, or has recovered if `failing` is None.
+
+    Call this before you write or delete the `Failure` row, because the journal keeps its previous value.
+    """
+    rows = Failure.objects.filter(cluster=transaction.cluster, **dict(zip(ID, loop_id, strict=True))).values()
+    transaction.record(Before("failure", {"/".join(filter(None, loop_id)): next(map(dict, rows), None)}))
     error, key = (failing.error, failing.key) if failing is not None else ("", "")
-    section.record(LoopChanged(loop_id.target, loop_id.loop, failing is not None, error, key))
+    transaction.record(LoopChanged(loop_id.target, loop_id.loop, failing is not None, error, key))
 
 
-def words(error: Exception) -> str:
-    """An error on one line, with the place it comes from: `KeyError: 'spec' (deployment.py:97)`."""
+def format_error(error: Exception) -> str:
+    """Format an exception on one line, with its source location: `KeyError: 'spec' (deployment.py:97)`."""
     frames = traceback.extract_tb(error.__traceback__)
     place = f" ({Path(frames[-1].filename).name}:{frames[-1].lineno})" if frames else ""
     return f"{type(error).__name__}: {' '.join(str(error).split())}"[: ERROR_MAX - len(place)] + place

@@ -15,11 +15,14 @@ from core.simulator.engine.roles import ROLES, accepts_roles
 
 
 class Fenced(StaleState):
-    """Another process drives the cluster now: everything held in memory may be stale."""
+    """Raised when another process has claimed the cluster, so that everything in this process's memory may be stale."""
 
 
 class Fence:
-    """The epochs at which `owner` drives `roles`. `wall`: wall seconds of the claim, to look at only."""
+    """A fencing token: claims a cluster for the process `owner`, and detects a later claim by another process.
+
+    `wall` is the wall time of the claim, which is stored only for display.
+    """
 
     @accepts_roles(2)
     def __init__(self, cluster_id: int, owner: str, wall: float) -> None:
@@ -40,7 +43,9 @@ class Fence:
             )
 
     def _claim(self, owner: str, wall: float) -> dict[str, int]:
-        """Take the roles over and answer their epochs; whoever claims one at the same moment may have it, and fences us."""
+        """Become the cluster's owner, and return the epoch of each `RoleState` row. A concurrent claim may win
+        instead.
+        """
         states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=ROLES)
         owners = dict(states.values_list("role", "owner"))
         missing = [role for role in ROLES if role not in owners]

@@ -70,15 +70,19 @@ class Host(ComponentHost):
         self.network.late_endpoints.follow(self.agenda, self.now, PROFILES[self.cluster.profile].ingress, self._speed)
         self.drains = Drains(self.informers, self.agenda, self.transport.execute, self.notes.record, self.cluster_id)
         ChaosMeshController(
-            self.server, self.informers, self.agenda, self.transport.execute, self.outbox.send, self._follow_again
+            self.server, self.informers, self.agenda, self.transport.execute, self.outbox.send, self._request_refresh
         )
 
     def is_report_due(self, progress: float) -> bool:
-        """Whether to report `progress` (`pacing`). Never with a manual clock, which cannot run ahead of its driver."""
+        """Return whether storing `progress`, the virtual time up to which all work is done, would raise the clock's
+        limit.
+
+        A manual clock needs no such reports, because it cannot run ahead of its driver.
+        """
         return not isinstance(self.clock, ManualClock) and pacing.is_report_due(self.cluster, progress)
 
     def refresh(self) -> None:
-        """Read the cluster's row; start and stop units as the components table says; catch the informers up."""
+        """Reload the cluster's row, start and stop components to match the database, and update the informers."""
         self.cluster = store.cluster(self.cluster_id)
         self.api.has_written = False
         self.tasks.kernel.set_speed(self._speed())
@@ -87,7 +91,7 @@ class Host(ComponentHost):
         self.batches.catch_up(self.now(), self.cluster.limits.slice / 2)
         if self.cluster.topology != self.topology:
             self.topology = self.cluster.topology
-            self._follow_topology()
+            self._sync_topology()
             if isinstance(self.clock, WallClock):
                 schedule_skip_end(self.agenda, lambda: self.cluster)
         self.audit_log.catch_up(self.server.configuration.of(self.cluster), self.now())
@@ -97,18 +101,20 @@ class Host(ComponentHost):
         self.webhooks.catch_up()
 
     def _deliver(self) -> None:
-        """Tell the loops what has changed; and whoever watches, which processes were told."""
+        """Deliver new watch events to the control loops. While a dashboard is open, journal which components got
+        them.
+        """
         delivery = Delivery(self.units.paused) if self.notes.is_watched() else None
         if self.informers.catch_up(delivery):
             self.traffic.update()
         self.lapses.catch_up(delivery)
-        for told in delivery.journal_events() if delivery else ():
-            self.notes.record(told)
+        for event in delivery.journal_events() if delivery else ():
+            self.notes.record(event)
         if not isinstance(self.clock, ManualClock):  # an inline host also serves watches and views of the past
             self.server.cache.forget(self.informers.revision)
 
     def has_unsaved(self) -> bool:
-        """Whether something waits for a critical section although no reconcile asks for one."""
+        """Return whether the host has state that needs a transaction now, even without an API request."""
         written = self.disks.have_changed or self.contents.changed or self.requests.is_due(self.agenda.now)
         waits = any((self.outbox, self.notes.is_urgent, self.lapses, self.failures.changed, self.units.fresh, written))
         waits = waits or self.control_plane.is_due or bool(self.systemd.unsaved or self._pod_kills)
@@ -119,7 +125,7 @@ class Host(ComponentHost):
         return bool(self.notes) or self.queues.have_moved
 
     def save(self, transaction: Transaction) -> None:
-        """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""
+        """Write the host's unsaved state in `transaction`. Raises Fenced if another process has claimed the cluster."""
         self.fence.check()
         if self.progress is not None:
             pacing.report(transaction.cluster, self.clock.wall(), self.progress)
@@ -131,7 +137,7 @@ class Host(ComponentHost):
         self.contents.save()
         pod_kills.save(self._pod_kills)
         self.audit_log.save()
-        self.queues.note()
+        self.queues.record()
         self.notes.save(transaction)
         self.requests.save(transaction, self.agenda.now)
         if self.lapses:
@@ -139,19 +145,22 @@ class Host(ComponentHost):
         if self.failures.changed:
             self.failures.save(transaction)
         if self.units.fresh:
-            self.units.note_starts(self.cluster_id)
+            self.units.save_starts(self.cluster_id)
         if self.systemd.unsaved:
             self.systemd.save(transaction)
         while self.units.exited:
             restart_after_lost_lease(transaction, self.units.exited.pop(0))
 
-    def _follow_topology(self) -> None:
+    def _sync_topology(self) -> None:
+        """Apply the stored components and faults: power nodes on and off, cut links, and start or stop control
+        loops.
+        """
         components = {row.target: row for row in Component.objects.filter(cluster_id=self.cluster_id)}
         self.transport.reachable = api_state({target: row.state for target, row in components.items()}) == State.RUNNING
         self._sync_machines(components)
         self.links = Fault.links(self.cluster_id)
         cut = Fault.cut_wires(self.cluster_id) | {wire_of(node) for node in self.links.unreachable_nodes()}
-        rejecting = self._follow_certificate(components)
+        rejecting = self._sync_certificate(components)
         self.systemd.follow(self.cluster, components, cut, has_api=self.transport.reachable)
         disconnected = cut | set(map(wire_of, rejecting))
         desired = desired_units(
@@ -160,12 +169,12 @@ class Host(ComponentHost):
         units = {unit.target: unit for unit in desired}
         self._sync_nodes(components, cut)
         for target in self.lapses.follow(units):
-            self.units.let_go(target)
-        self.units.follow(units)
+            self.units.unload(target)
+        self.units.sync(units)
         for node, disk in self.disks.items():
             disk.serving = _is_up(components.get(f"runtime/{node}")) and disk.settings.is_connected
         self.streams.check_connections(has_api_server=self.transport.reachable)
-        self.store_time.go_on()
+        self.store_time.advance()
         self.experiments.follow()
         if not self._is_api_available():
             self.units.check_leases()
@@ -191,5 +200,5 @@ class Host(ComponentHost):
 
 
 def _is_up(component: Component | None) -> bool:
-    """Whether it runs; what has no row cannot be stopped."""
+    """Return whether a component is running. One without a row cannot be stopped, so it counts as running."""
     return component is None or component.state == State.RUNNING

@@ -68,7 +68,7 @@ class NodeHost(ApiHost):
         self.audit_log = AuditLog(cluster_id, self.control_plane)
         self.health = ControlPlaneHealth(cluster_id, self.control_plane, self.agenda)
         upgrades = Upgrades(self.server.cache)
-        self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again, upgrades)
+        self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._request_refresh, upgrades)
         self.machines = Machines()
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
         self.network.servers.tasks = self.tasks.kernel.tasks
@@ -87,7 +87,7 @@ class NodeHost(ApiHost):
 
     @property
     def has_clients(self) -> bool:
-        """Whether a stream or a webhook call waits for the processes of containers."""
+        """Whether a stream, such as `kubectl exec`, or a webhook call is waiting for a container's processes."""
         return self.streams.are_open or self.webhooks.is_calling
 
     def _create_network(self) -> ClusterNetwork:
@@ -105,7 +105,8 @@ class NodeHost(ApiHost):
         self.server.webhooks, self.api.kernel = client, kernel
         return client
 
-    def _follow_again(self) -> None:
+    def _request_refresh(self) -> None:
+        """Make the driver refresh the host once more before it becomes idle."""
         self.api.has_written = True
 
     def _kernel_time(self) -> float:
@@ -129,7 +130,7 @@ class NodeHost(ApiHost):
         if self.cluster.is_kubeadm:
             self.health.follow(components)
 
-    def _follow_certificate(self, components: Mapping[str, Component]) -> Collection[str]:
+    def _sync_certificate(self, components: Mapping[str, Component]) -> Collection[str]:
         """Let new clients on the nodes verify the API's certificate. Return the nodes whose kubelets reject it."""
         if not self.cluster.is_kubeadm:
             return ()
@@ -140,7 +141,7 @@ class NodeHost(ApiHost):
         return self.systemd.handshake_errors
 
     def _wake_probers(self) -> None:
-        """A prober skips its checks while nothing in the Pod changes, so it has to learn of a fault from outside."""
+        """Resume the probes of Pods that have a network fault. A prober skips its checks while its Pod is unchanged."""
         kernel = self.tasks.kernel
         for pod in list(kernel.pods.values()) if self.links else ():
             if self.links.faults_at(f"pod/{pod.name}"):

@@ -30,74 +30,95 @@ Answers = list[Obj | ApiError]
 
 
 class NodeLinks:
-    """The requests that are on their way over an impaired link."""
+    """Delays the API requests of reconciliations over a slow or lossy node link, or at an overloaded API server."""
 
     def __init__(self, host: Host, reconciles: Reconciles) -> None:
         self.host = host
         self.reconciles = reconciles
 
     def send(self, waiting: list[Reconcile]) -> list[Reconcile]:
-        """Return those whose requests reach the API server now. The others become pending again when theirs do."""
-        waiting = [one for one in waiting if not self._hold_if_paused(one)]
+        """Return the reconciliations whose requests reach the API server now. The others become pending again on
+        arrival.
+        """
+        waiting = [reconcile for reconcile in waiting if not self._hold_if_paused(reconcile)]
         if waiting and (seconds := self.host.network.api_wait(self.host.agenda.now)):
-            waiting = [one for one in waiting if not self._queue(one, seconds)]
+            waiting = [reconcile for reconcile in waiting if not self._queue(reconcile, seconds)]
         if not self.host.links:
             return waiting
-        return [one for one in waiting if one.response is not None or not self._delay(one)]
+        return [reconcile for reconcile in waiting if reconcile.response is not None or not self._delay(reconcile)]
 
-    def respond(self, one: Reconcile, answers: Answers) -> None:
+    def respond(self, reconcile: Reconcile, responses: Answers) -> None:
         """Resume a reconcile when its responses have crossed the link."""
-        trip, one.response = one.response, None
-        one.has_queued = False
+        trip, reconcile.response = reconcile.response, None
+        reconcile.has_queued = False
         if trip is None:
-            self.reconciles.go_on(one, answers)
+            self.reconciles.respond(reconcile, responses)
         else:
-            self._at(trip[0], one, partial(self.reconciles.go_on, one, _timeouts(one) if trip[1] else answers))
+            self._at(
+                trip[0],
+                reconcile,
+                partial(self.reconciles.respond, reconcile, _timeouts(reconcile) if trip[1] else responses),
+            )
 
-    def _hold_if_paused(self, one: Reconcile) -> bool:
-        """Any component can be paused or cut off after a reconciliation has started. Its key stays in progress."""
-        if self.host.units.is_served(one.loop):
+    def _hold_if_paused(self, reconcile: Reconcile) -> bool:
+        """Postpone a reconciliation if its component is paused or cut off, and return whether it was postponed.
+
+        Its key stays in progress in the work queue.
+        """
+        if self.host.units.is_served(reconcile.loop):
             return False
-        self._at(self.host.agenda.now + PAUSED_RETRY, one, lambda: self.reconciles.pending.append(one))
+        self._at(self.host.agenda.now + PAUSED_RETRY, reconcile, lambda: self.reconciles.pending.append(reconcile))
         return True
 
-    def _queue(self, one: Reconcile, seconds: float) -> bool:
-        """Leases and heartbeats do not wait, because API Priority and Fairness gives them their own priority levels."""
-        if one.has_queued or one.response or any(request.resource in HEARTBEATS for request in one.requests):
+    def _queue(self, reconcile: Reconcile, seconds: float) -> bool:
+        """Delay a reconciliation's requests by `seconds` at an overloaded API server, and return whether they were
+        delayed.
+
+        Leases and heartbeats do not wait, because API Priority and Fairness gives them their own priority levels.
+        """
+        if (
+            reconcile.has_queued
+            or reconcile.response
+            or any(request.resource in HEARTBEATS for request in reconcile.requests)
+        ):
             return False
-        one.has_queued = True
-        self._at(self.host.agenda.now + seconds, one, lambda: self.reconciles.pending.append(one))
+        reconcile.has_queued = True
+        self._at(self.host.agenda.now + seconds, reconcile, lambda: self.reconciles.pending.append(reconcile))
         return True
 
-    def _delay(self, one: Reconcile) -> bool:
-        node, now = one.loop.id.node, self.host.agenda.now
+    def _delay(self, reconcile: Reconcile) -> bool:
+        node, now = reconcile.loop.id.node, self.host.agenda.now
         link = combined(self.host.links.api_faults(node)) if node else None
         if link is None or not (link.delay or link.loss):
             return False
-        draw = random.Random(f"{self.host.cluster.seed}:{one.loop.id}:{one.key}:{now}:{one.writes}")
+        draw = random.Random(f"{self.host.cluster.seed}:{reconcile.loop.id}:{reconcile.key}:{now}:{reconcile.writes}")
         there, back = (segment_time(link.delay, link.loss, draw) for _ in range(2))
-        limit = _timeout(one.requests)
+        limit = _timeout(reconcile.requests)
         if there >= limit:
-            self._at(now + limit, one, partial(self.reconciles.go_on, one, _timeouts(one)))
+            self._at(now + limit, reconcile, partial(self.reconciles.respond, reconcile, _timeouts(reconcile)))
         elif there + back:
-            self._at(now + there, one, partial(self._arrive, one, now + min(there + back, limit), there + back > limit))
+            self._at(
+                now + there,
+                reconcile,
+                partial(self._arrive, reconcile, now + min(there + back, limit), there + back > limit),
+            )
         return bool(there + back)
 
-    def _arrive(self, one: Reconcile, resumes: float, is_too_late: bool) -> None:
-        one.response = resumes, is_too_late
-        self.reconciles.pending.append(one)
+    def _arrive(self, reconcile: Reconcile, resumes: float, is_too_late: bool) -> None:
+        reconcile.response = resumes, is_too_late
+        self.reconciles.pending.append(reconcile)
 
-    def _at(self, due: float, one: Reconcile, action: Callable[[], None]) -> None:
+    def _at(self, due: float, reconcile: Reconcile, action: Callable[[], None]) -> None:
         """Run `action` at `due`, or once the paused component runs again. Drop it if the component has ended."""
 
         def fire() -> None:
-            if self.host.units.is_served(one.loop):
-                one.began = self.host.agenda.now
+            if self.host.units.is_served(reconcile.loop):
+                reconcile.began = self.host.agenda.now
                 action()
-            elif one.loop.phase is Phase.RUNNING:
-                self._at(self.host.agenda.now + PAUSED_RETRY, one, action)
+            elif reconcile.loop.phase is Phase.RUNNING:
+                self._at(self.host.agenda.now + PAUSED_RETRY, reconcile, action)
             else:
-                one.coroutine.close()
+                reconcile.coroutine.close()
 
         self.host.agenda.at(due, fire)
 
@@ -106,5 +127,5 @@ def _timeout(requests: Sequence[Request]) -> float:
     return HEARTBEAT_TIMEOUT if any(request.resource in HEARTBEATS for request in requests) else CONNECTION_TIMEOUT
 
 
-def _timeouts(one: Reconcile) -> Answers:
-    return [Unavailable(TIMED_OUT) for _ in one.requests]
+def _timeouts(reconcile: Reconcile) -> Answers:
+    return [Unavailable(TIMED_OUT) for _ in reconcile.requests]

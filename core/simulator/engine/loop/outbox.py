@@ -2,7 +2,7 @@
 
 With the wall clock, a large batch goes first and its Events follow, as they do behind client-go's event queue.
 
-The recorder is told if an Event was not stored, so that it creates the Event again next time. Expected failures are not
+The recorder is notified if an Event was not stored, so that it creates the Event again next time. Expected failures are not
 logged, and other failures are logged once.
 """
 
@@ -33,21 +33,21 @@ WITH_SMALL_BATCH = 120  # Events that go along with any other, so that new work 
 WAITING_MAX = 2_000  # Events that may stay behind
 
 NORMAL_REFUSALS = (StoreFull, StoreTimeout, Unavailable, AlreadyExists, Conflict, NotFound, TooManyRequests)
-"""Why an Event may not be stored though nobody made a mistake: etcd is full or down, the API server is down, an earlier
+"""The expected reasons why an Event is not stored: etcd is full or down, the API server is down, an earlier
 driver has stored it, or it or its namespace is gone. Real components ignore these too (client-go `tools/events`)."""
 
 
 class Outbox:
-    """Requests that nobody awaits, each with whom to tell when it failed.
+    """A buffer of API requests whose senders do not wait for the response, such as Events.
 
-    adopt   follows up on a request that waits for a webhook
+    `adopt` takes over a request that has to wait for a webhook.
     """
 
     def __init__(self, adopt: Callable[[WebhookWait], None] = lambda wait: None) -> None:
         self._adopt = adopt
         self._waiting: list[tuple[Request, Callable[[], object]]] = []
-        self._under_way: list[tuple[Request, Callable[[], object]]] = []
-        self._refused: set[tuple[str, str]] = set()  # (speaker, reason) of refused Events that were warned of
+        self._in_flight: list[tuple[Request, Callable[[], object]]] = []
+        self._refused: set[tuple[str, str]] = set()  # (user, reason) of the refusals that were logged
 
     def __bool__(self) -> bool:
         return bool(self._waiting)
@@ -58,32 +58,38 @@ class Outbox:
         self._waiting.append((request, failed))
 
     def take(self, beside: int | None = None) -> list[Request]:
-        """Return the oldest requests for a batch of `beside` other requests, or all of them. `hear` their answers."""
+        """Remove and return the oldest requests, to send along with `beside` other requests; all of them if that is
+        None.
+
+        Pass their responses to `handle_responses`.
+        """
         count = len(self._waiting)
         if beside is not None:
             count = max(count - WAITING_MAX, WITH_LARGE_BATCH if beside >= LARGE_BATCH else WITH_SMALL_BATCH)
-        self._under_way, self._waiting = self._waiting[:count], self._waiting[count:]
-        return [request for request, _ in self._under_way]
+        self._in_flight, self._waiting = self._waiting[:count], self._waiting[count:]
+        return [request for request, _ in self._in_flight]
 
-    def hear(self, answers: Iterable[Obj | ApiError]) -> None:
-        """The answers to what was taken, in its order."""
-        for (request, failed), answer in zip(self._under_way, answers, strict=True):
-            self._hear(request, failed, answer)
-        self._under_way = []
+    def handle_responses(self, responses: Iterable[Obj | ApiError]) -> None:
+        """Process the responses to the requests from `take`, in the same order, and notify the senders of those that
+        failed.
+        """
+        for (request, failed), response in zip(self._in_flight, responses, strict=True):
+            self._handle_response(request, failed, response)
+        self._in_flight = []
 
-    def _hear(self, request: Request, failed: Callable[[], object], answer: Obj | ApiError) -> None:
-        if isinstance(answer, WebhookWait):
-            answer.on_answer = partial(self._hear, request, failed)
-            self._adopt(answer)
-        elif isinstance(answer, ApiError) and not is_awaited(answer):
+    def _handle_response(self, request: Request, failed: Callable[[], object], response: Obj | ApiError) -> None:
+        if isinstance(response, WebhookWait):
+            response.on_answer = partial(self._handle_response, request, failed)
+            self._adopt(response)
+        elif isinstance(response, ApiError) and not is_awaited(response):
             failed()
-            self._warn(request, answer)
+            self._warn(request, response)
 
-    def _warn(self, request: Request, answer: ApiError) -> None:
-        is_by_webhook = 'webhook "' in answer.message
-        if isinstance(answer, NORMAL_REFUSALS) or answer.has_cause(NAMESPACE_TERMINATING) or is_by_webhook:
+    def _warn(self, request: Request, response: ApiError) -> None:
+        is_by_webhook = 'webhook "' in response.message
+        if isinstance(response, NORMAL_REFUSALS) or response.has_cause(NAMESPACE_TERMINATING) or is_by_webhook:
             return
-        speaker = request.user.name
-        if (speaker, answer.reason) not in self._refused:
-            self._refused.add((speaker, answer.reason))
-            logger.warning("cannot record an Event from %s: %s; repeats are not logged", speaker, answer.message)
+        user = request.user.name
+        if (user, response.reason) not in self._refused:
+            self._refused.add((user, response.reason))
+            logger.warning("cannot record an Event from %s: %s; repeats are not logged", user, response.message)

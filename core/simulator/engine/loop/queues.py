@@ -22,47 +22,49 @@ WAITING, WORKING, RESTING = PLACES = "waiting", "working", "resting"
 
 
 class Queues:
-    """Those of one host. `has_any`: whether it drives controllers; who drives a thousand kubelets need not look for them."""
+    """Journals the contents of the controllers' work queues, so that the dashboard can show them."""
 
     def __init__(self, agenda: Agenda[Reconciler], units: Units, notes: Notes) -> None:
         self.agenda = agenda
         self.units = units
         self.notes = notes
-        self._told: dict[str, QueuesChanged] = {}
+        self._journaled: dict[str, QueuesChanged] = {}
         self._by_target: dict[str, list[tuple[str, WorkQueue]]] = {}
         self._listed = -1  # `units.changes` when `_by_target` was built
-        self._holds_until = inf  # virtual time up to which nothing of it can have changed by itself
+        self._holds_until = inf  # virtual time up to which no journaled queue changes by itself
 
     @property
     def have_moved(self) -> bool:
-        """Whether keys that were told of are somewhere else by now, or some came to a process that rests: then nobody else
-        has a reason for a section."""
+        """Whether a work queue has changed in a way that needs its own transaction to reach the dashboard.
+
+        That is the case if a journaled key has moved on, or if a paused component has received keys.
+        """
         if not self.notes.is_watched():
             return False
-        return (self._holds_until <= self.agenda.now or bool(self.units.paused)) and any(self._news())
+        return (self._holds_until <= self.agenda.now or bool(self.units.paused)) and any(self._changed())
 
-    def note(self) -> None:
-        """Have those journaled that are not as they were told."""
+    def record(self) -> None:
+        """Record a journal event for each component whose work queues have changed since its last such event."""
         if not self.notes.is_watched():
             return
-        for stood in self._news():
-            self._told[stood.target] = stood
-            self.notes.record(stood)
-        self._holds_until = min(chain.from_iterable(map(_ends, self._told.values())), default=inf)
+        for snapshot in self._changed():
+            self._journaled[snapshot.target] = snapshot
+            self.notes.record(snapshot)
+        self._holds_until = min(chain.from_iterable(map(_expiry_times, self._journaled.values())), default=inf)
 
-    def _news(self) -> Iterator[QueuesChanged]:
+    def _changed(self) -> Iterator[QueuesChanged]:
         if self._listed != self.units.changes:
             self._listed, self._by_target = self.units.changes, defaultdict(list)
             for loop_id, loop in self.units.loops.items():
                 if not loop_id.node and loop_id.loop != ELECTION and isinstance(loop.queue, WorkQueue):
                     self._by_target[loop_id.target].append((loop_id.loop, loop.queue))
         for target, queues in self._by_target.items():
-            stood = _standing(target, queues)
-            if stood != self._told.get(target):
-                yield stood
+            snapshot = _snapshot_of(target, queues)
+            if snapshot != self._journaled.get(target):
+                yield snapshot
 
 
-def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesChanged:
+def _snapshot_of(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesChanged:
     depths: list[Depth] = []
     keys: list[QueuedKey] = []
     for loop, queue in queues:
@@ -80,10 +82,12 @@ def _rows(loop: str, look: QueueSnapshot) -> tuple[Depth, list[QueuedKey]]:
     return Depth(loop, *look.depths), keys
 
 
-def _ends(stood: QueuesChanged) -> Iterator[float]:
-    """When each queue may be another: at once for what is under way."""
-    dues = {key.loop: key.due for key in reversed(stood.keys) if key.place == RESTING}
-    for depth in stood.depths:
+def _expiry_times(snapshot: QueuesChanged) -> Iterator[float]:
+    """Yield, for each work queue in `snapshot`, the virtual time at which it changes by itself: 0 if it has active
+    keys.
+    """
+    dues = {key.loop: key.due for key in reversed(snapshot.keys) if key.place == RESTING}
+    for depth in snapshot.depths:
         if depth.waiting or depth.working:
             yield 0.0
         elif depth.resting <= SHOWN:

@@ -9,15 +9,21 @@ from core.kubernetes.client import Agenda, Reconciler
 
 
 class RaftTicker:
-    """`catch_up` lets the ticks pass that are due, and answers in how many virtual seconds the next one is; None: never."""
+    """Schedules the Raft ticks of a cluster's etcd members.
+
+    `catch_up` runs the ticks that are due, and returns the virtual seconds until the next one, or None if etcd is
+    stable.
+    """
 
     def __init__(self, agenda: Agenda[Reconciler], catch_up: Callable[[], float | None]) -> None:
         self._agenda = agenda
         self._catch_up = catch_up
         self._is_ticking = False
 
-    def go_on(self) -> None:
-        """Something may have happened to the group: let its time pass until it has settled."""
+    def advance(self) -> None:
+        """Run the Raft ticks that are due, and keep ticking until etcd is stable. Call this after a fault or a
+        recovery.
+        """
         wait = self._catch_up()
         if wait is not None and not self._is_ticking:
             self._is_ticking = True
@@ -25,4 +31,4 @@ class RaftTicker:
 
     def _tick(self) -> None:
         self._is_ticking = False
-        self.go_on()
+        self.advance()

@@ -12,17 +12,21 @@ from core.kubernetes.client import Call, LoopId, Phase, Reconciler, Result, agai
 from core.lib.kube.errors import ApiError, StoreTimeout
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
-from core.simulator.engine.loop.failures import Failures, words
+from core.simulator.engine.loop.failures import Failures, format_error
 from core.simulator.engine.loop.units import Units
 from core.simulator.engine.notes import Notes
 
 STORE_RETRY = 1.0  # virtual seconds
-REMEMBERED = 1000  # keys of which is known what was found the last time
+REMEMBERED = 1000  # keys whose last observed and desired counts are kept
 
 
 @dataclass(slots=True)
 class Reconcile:
-    """One of them. `cause` is the newest revision that asked for it; `requests` are what it awaits the answers to."""
+    """One running call of a control loop's `reconcile(key)`.
+
+    `cause` is the newest revision that enqueued the key, and `requests` are the API requests that the call is waiting
+    for.
+    """
 
     loop: Reconciler
     key: str
@@ -35,13 +39,15 @@ class Reconcile:
     has_queued: bool = False  # its requests have waited in the queue of an overloaded API server
 
     @property
-    def writes_wanted(self) -> list[Request]:
-        """What it awaits that would change something."""
+    def pending_writes(self) -> list[Request]:
+        """The write requests among the API requests that this reconciliation is waiting for."""
         return [request for request in self.requests if not request.is_read]
 
 
 class Reconciles:
-    """Those of one host. They outlive a slice of driving: `pending` stand at an `await`."""
+    """Runs the reconciliations of one cluster. Those in `pending` have API requests to send, possibly in a later
+    drive.
+    """
 
     def __init__(self, units: Units, failures: Failures, notes: Notes) -> None:
         self.units = units
@@ -51,76 +57,89 @@ class Reconciles:
         self._found: dict[tuple[LoopId, str], tuple[Compared, ...]] = {}
 
     def begin(self, loop: Reconciler, key: str, cause: int) -> None:
-        """Have `loop` handle a key that its queue gave out."""
+        """Start to reconcile a key from the work queue of `loop`, and run up to the first API request."""
         self._resume(Reconcile(loop, key, cause, loop.reconcile(key), began=loop.now), None)
 
     def take(self) -> list[Reconcile]:
-        """Return those that await a response, unless their loop has ended. Call `go_on` with each response."""
+        """Remove and return the reconciliations that have API requests to send. Call `respond` for each of them.
+
+        Those whose loop has stopped are canceled instead.
+        """
         taken, self.pending = self.pending, []
-        return [one for one in taken if one.loop.phase is Phase.RUNNING or one.coroutine.close()]
+        return [
+            reconcile for reconcile in taken if reconcile.loop.phase is Phase.RUNNING or reconcile.coroutine.close()
+        ]
 
-    def go_on(self, one: Reconcile, answers: list[Obj | ApiError]) -> None:
-        """Its requests were answered."""
-        one.writes += sum(not request.is_read for request in one.requests)
-        self._resume(one, answers)
+    def respond(self, reconcile: Reconcile, responses: list[Obj | ApiError]) -> None:
+        """Resume a reconciliation with the responses to its API requests."""
+        reconcile.writes += sum(not request.is_read for request in reconcile.requests)
+        self._resume(reconcile, responses)
 
-    def _resume(self, one: Reconcile, answers: list[Obj | ApiError] | None) -> None:
-        """Run it to its next `await` or to its end."""
-        if not self.units.is_served(one.loop):
-            one.coroutine.close()  # its process was killed meanwhile
+    def _resume(self, reconcile: Reconcile, responses: list[Obj | ApiError] | None) -> None:
+        """Run a reconciliation up to its next API request or its end. If it raises an error, requeue its key."""
+        if not self.units.is_served(reconcile.loop):
+            reconcile.coroutine.close()  # its process was killed meanwhile
             return
-        loop_id = one.loop.id
-        self.notes.handled = (one.key, one.cause)
+        loop_id = reconcile.loop.id
+        self.notes.handled = (reconcile.key, reconcile.cause)
         try:
-            call = one.coroutine.send(answers)  # type: ignore[arg-type]  # None starts it
+            call = reconcile.coroutine.send(responses)  # type: ignore[arg-type]  # None starts it
         except StopIteration as stop:
-            self.failures.key_handled(loop_id, one.key)
-            self._end(one, stop.value)
+            self.failures.key_handled(loop_id, reconcile.key)
+            self._finish(reconcile, stop.value)
         except StoreTimeout as error:
-            self._end(one, again(STORE_RETRY, error.message))
+            self._finish(reconcile, again(STORE_RETRY, error.message))
         except ApiError as error:
-            self.failures.key_handled(loop_id, one.key)
-            self._back_off(one, error.message)
+            self.failures.key_handled(loop_id, reconcile.key)
+            self._back_off(reconcile, error.message)
         except Exception as error:
-            rest = self._back_off(one, words(error))
-            self.failures.key_failed(loop_id, one.key, error, one.loop.now, rest)
+            delay = self._back_off(reconcile, format_error(error))
+            self.failures.key_failed(loop_id, reconcile.key, error, reconcile.loop.now, delay)
         else:
-            one.requests = tuple(call.requests)
-            for request in one.requests:
-                request.cause, request.can_wait, request.timeout = one.cause, True, one.loop.request_timeout
-            self.pending.append(one)
+            reconcile.requests = tuple(call.requests)
+            for request in reconcile.requests:
+                request.cause, request.can_wait, request.timeout = reconcile.cause, True, reconcile.loop.request_timeout
+            self.pending.append(reconcile)
         finally:
             self.notes.handled = ("", 0)
 
-    def _end(self, one: Reconcile, result: Result | None) -> None:
-        queue = one.loop.queue
-        queue.done(one.key)
-        queue.forget(one.key)
+    def _finish(self, reconcile: Reconcile, result: Result | None) -> None:
+        queue = reconcile.loop.queue
+        queue.done(reconcile.key)
+        queue.forget(reconcile.key)
         if result is not None and result.after is not None:
-            queue.add_after(one.key, result.after, one.cause)
-        self._journal(one, result.note if result else "")
+            queue.add_after(reconcile.key, result.after, reconcile.cause)
+        self._journal(reconcile, result.note if result else "")
 
-    def _back_off(self, one: Reconcile, message: str) -> float:
-        """Answers in how many seconds the key comes back."""
-        one.loop.queue.done(one.key)
-        delay = one.loop.queue.add_rate_limited(one.key, one.cause)
-        self._journal(one, message, retry_after=delay)
+    def _back_off(self, reconcile: Reconcile, message: str) -> float:
+        """Requeue the key of a failed reconciliation with rate limiting, and return the delay in seconds."""
+        reconcile.loop.queue.done(reconcile.key)
+        delay = reconcile.loop.queue.add_rate_limited(reconcile.key, reconcile.cause)
+        self._journal(reconcile, message, retry_after=delay)
         return delay
 
-    def _journal(self, one: Reconcile, note: str, retry_after: float | None = None) -> None:
-        """Only what did something, failed, or found something else than the last time is worth a line, and is built only for
-        somebody who watches."""
-        found = one.loop.found.pop(one.key, ())
+    def _journal(self, reconcile: Reconcile, note: str, retry_after: float | None = None) -> None:
+        """Journal a finished reconciliation if it wrote, failed, left a note or counted something new.
+
+        This happens only while a dashboard is open.
+        """
+        found = reconcile.loop.found.pop(reconcile.key, ())
         if not self.notes.is_watched():
             return
-        if self._is_news(one, found) or note or retry_after is not None or one.writes:
-            target, loop = one.loop.id.target, one.loop.id.loop
-            user = one.loop.user.name
-            self.notes.record(Reconciled(target, loop, one.key, one.writes, note, one.cause, retry_after, user, found))
+        if self._has_new_counts(reconcile, found) or note or retry_after is not None or reconcile.writes:
+            target, loop = reconcile.loop.id.target, reconcile.loop.id.loop
+            user = reconcile.loop.user.name
+            self.notes.record(
+                Reconciled(
+                    target, loop, reconcile.key, reconcile.writes, note, reconcile.cause, retry_after, user, found
+                )
+            )
 
-    def _is_news(self, one: Reconcile, found: tuple[Compared, ...]) -> bool:
-        """Whether it found something else than the last time. What was not asked for lately is forgotten."""
-        key = one.loop.id, one.key
+    def _has_new_counts(self, reconcile: Reconcile, found: tuple[Compared, ...]) -> bool:
+        """Return whether the observed and desired counts differ from the key's last reconciliation, and remember
+        them.
+        """
+        key = reconcile.loop.id, reconcile.key
         before = self._found.pop(key, ())
         if found:
             self._found[key] = found

@@ -1,4 +1,5 @@
-"""Restarting a process that lost its Lease, as the kubelet restarts the static pod of a real control plane component.
+"""Restarts a component that has lost its Lease, as the kubelet restarts the static Pod of a real control plane
+component.
 
 The restart is stored like any other, as a new value of `Component.starts`. `Component.driven` goes back to 0 and stays there
 until the new process holds the Lease. So any worker that drives it, also in a fork, keeps its loops stopped until then.
@@ -8,8 +9,8 @@ In the `kubeadm` layout the row only stops. That ends its container, which a sim
 
 from functools import partial
 
-from django.db import transaction
 from django.db.models import F
+from django.db.transaction import on_commit
 
 from core.journal import announce
 from core.journal.events import Before, ComponentChanged, LeaseLost
@@ -17,18 +18,18 @@ from core.kubernetes.etcd import Transaction
 from core.models import Cluster, Component, State
 
 
-def restart_after_lost_lease(section: Transaction, target: str) -> None:
+def restart_after_lost_lease(transaction: Transaction, target: str) -> None:
     """Store the restart of `target`, unless a fault has stopped or paused it in the meantime."""
-    rows = Component.objects.filter(cluster=section.cluster, target=target, state=State.RUNNING)
+    rows = Component.objects.filter(cluster=transaction.cluster, target=target, state=State.RUNNING)
     if (before := rows.values().first()) is not None:
-        is_static = section.cluster.is_kubeadm
+        is_static = transaction.cluster.is_kubeadm
         rows.update(
-            driven=0, since=section.now, **{"state": State.STOPPED} if is_static else {"starts": F("starts") + 1}
+            driven=0, since=transaction.now, **{"state": State.STOPPED} if is_static else {"starts": F("starts") + 1}
         )
-        section.record(Before("component", {target: dict(before)}))
-        section.record(LeaseLost(target))
+        transaction.record(Before("component", {target: dict(before)}))
+        transaction.record(LeaseLost(target))
         if is_static:
-            section.record(ComponentChanged(target, State.STOPPED))
-            transaction.on_commit(partial(announce, section, topology=True))
-    section.cluster.topology += 1
-    Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)
+            transaction.record(ComponentChanged(target, State.STOPPED))
+            on_commit(partial(announce, transaction, topology=True))
+    transaction.cluster.topology += 1
+    Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)

@@ -1,4 +1,4 @@
-"""Holds the reconciliations whose writes wait for a webhook or a commit, and resumes each when it has all its answers."""
+"""Suspends the reconciliations whose writes wait for a webhook or an etcd commit, until all their responses arrive."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -17,7 +17,10 @@ Answers = list[Obj | ApiError]
 
 @dataclass(slots=True)
 class Suspended:
-    """A reconciliation of `loop`, or a request that no loop awaits, with its answers so far."""
+    """A reconciliation that waits for a webhook or an etcd commit, with its responses so far.
+
+    `loop` is None for a request that no control loop waits for, such as an Event.
+    """
 
     loop: Reconciler | None
     answers: Answers
@@ -25,7 +28,9 @@ class Suspended:
 
 
 class SlowWrites:
-    """`also` runs in each critical section, as for the host's other requests."""
+    """Tracks the writes that wait for a webhook or an etcd commit. `also` saves the host's state in each
+    transaction.
+    """
 
     def __init__(
         self, server: ApiServer, agenda: Agenda[Reconciler], units: Units, also: Callable[[Transaction], None]
@@ -37,28 +42,35 @@ class SlowWrites:
         self._is_due = False
 
     def suspend(self, loop: Reconciler | None, answers: Answers, resume: Callable[[Answers], None]) -> None:
-        """Call `resume` when none of the answers is awaited anymore."""
+        """Hold a reconciliation whose writes are still in flight, and call `resume` when all have a final response."""
         if not self._suspended:
             self._revision = self._server.revision
         self._suspended.append(Suspended(loop, answers, resume))
         self._set_timer(min(each.check_at for each in answers if isinstance(each, Awaited)))
 
     def adopt(self, wait: WebhookWait) -> None:
-        """Follow up on a request whose sender does not."""
+        """Take over a request that waits for a webhook, so that it completes although its sender does not wait for
+        it.
+        """
         wait.request.can_wait = True
         self.suspend(None, [wait], lambda answers: wait.on_answer(answers[0]))
 
     @property
     def has_news(self) -> bool:
-        """Whether `catch_up` has something to do."""
+        """Whether a waiting write may have completed: a webhook has responded, a timer has fired, or etcd has
+        committed.
+        """
         if not self._suspended:
             return False
         has_outcome = any(wait.is_over for wait in self._webhook_waits())
         return has_outcome or self._is_due or self._server.revision != self._revision
 
     def catch_up(self) -> None:
-        """Resume what can go on. Call this right before the informers deliver: a loop relies on getting a response before
-        the event of its write, and that event before its next reconciliation."""
+        """Check the waiting writes, and resume the reconciliations that have all their responses.
+
+        Call this right before the informers deliver. A loop relies on getting a response before the watch event of its
+        write, and that event before its next reconciliation.
+        """
         if self._suspended and (waits := self._webhook_waits()):
             self._server.webhooks.poll([call for wait in waits for call in wait.calls])
         if self.has_news:
@@ -86,7 +98,7 @@ class SlowWrites:
                 self._server.conclude(write.request, answer)
 
     def _resume(self) -> None:
-        """A paused process gets its answers when it runs again."""
+        """Resume the reconciliations that have all their responses, except those of paused components."""
         suspended, self._suspended = self._suspended, []
         for one in suspended:
             loop = one.loop

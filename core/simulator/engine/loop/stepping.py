@@ -19,12 +19,12 @@ from core.simulator.engine.loop.host import Host
 from core.simulator.engine.loop.reconciles import Reconcile
 
 NOTHING = noted("No change is due within the next hour.")
-AT_ONCE = 0.05  # virtual seconds that are not worth telling
+AT_ONCE = 0.05  # virtual seconds; a shorter wait is described as immediate
 SHOWN = 3  # writes of one reconcile
 
 
 class Verb(NamedTuple):
-    """`past` and `future` go around what the write is about."""
+    """The message templates that describe one kind of write, in the past tense and as an upcoming action."""
 
     past: str
     future: str
@@ -39,66 +39,69 @@ VERBS = {
 }
 CHANGE = Verb(noted("changed {kind} {name}"), noted("change {kind} {name}"))
 BECAUSE = {
-    # by the version of what woke it
+    # by the version of the object that triggered the reconciliation
     0: noted("Next, {who} will {do}, because {kind} {name} was deleted."),
     1: noted("Next, {who} will {do}, because {kind} {name} was created."),
 }
 BECAUSE_CHANGED = noted("Next, {who} will {do}, because {kind} {name} was changed.")
 
 
-class Doer(NamedTuple):
-    """`LoopId.title` with its article, which is not the same for all in every language: in a sentence, and beginning one."""
+class Actor(NamedTuple):
+    """The message templates that name a component: inside a sentence (`named`), and as its subject (`did`).
+
+    Each component has its own, because the article depends on the noun in some languages.
+    """
 
     named: str
     did: str
 
 
-DOERS = {
-    "kubelet": Doer(noted("the kubelet on {node}"), noted("The kubelet on {node} {did}")),
-    "scheduler": Doer(noted("the scheduler"), noted("The scheduler {did}")),
-    "scheduler-2": Doer(noted("the second scheduler"), noted("The second scheduler {did}")),
-    "controller-manager": Doer(noted("the controller manager"), noted("The controller manager {did}")),
-    "controller-manager-2": Doer(noted("the second controller manager"), noted("The second controller manager {did}")),
-    "cloud-controller-manager": Doer(
+ACTORS = {
+    "kubelet": Actor(noted("the kubelet on {node}"), noted("The kubelet on {node} {did}")),
+    "scheduler": Actor(noted("the scheduler"), noted("The scheduler {did}")),
+    "scheduler-2": Actor(noted("the second scheduler"), noted("The second scheduler {did}")),
+    "controller-manager": Actor(noted("the controller manager"), noted("The controller manager {did}")),
+    "controller-manager-2": Actor(noted("the second controller manager"), noted("The second controller manager {did}")),
+    "cloud-controller-manager": Actor(
         noted("the cloud controller manager"), noted("The cloud controller manager {did}")
     ),
 }
-CONTROLLER = Doer(noted("the {loop} controller"), noted("The {loop} controller {did}"))
-ON_NODE = Doer(noted("the {component} on {node}"), noted("The {component} on {node} {did}"))
+CONTROLLER = Actor(noted("the {loop} controller"), noted("The {loop} controller {did}"))
+ON_NODE = Actor(noted("the {component} on {node}"), noted("The {component} on {node} {did}"))
 
 
-def said(driven: Driven) -> str:
-    """`The replicaset controller created Pod web-a and created Pod web-b`."""
-    if not driven.deeds:
+def describe_step(driven: Driven) -> str:
+    """Return a sentence about what a step wrote, such as `The replicaset controller created Pod web-a`."""
+    if not driven.step_writes:
         return NOTHING
-    first = driven.deeds[0].loop
-    did = _all([_did(one.request, one.answer) for one in driven.deeds if one.loop == first])
-    return _doer(first).did.format(**first._asdict(), did=did)
+    first = driven.step_writes[0].loop
+    did = _join([_describe_result(one.request, one.answer) for one in driven.step_writes if one.loop == first])
+    return _actor(first).did.format(**first._asdict(), did=did)
 
 
-def written(driven: Driven) -> tuple[str, ...]:
-    """The objects that were: `pods/default/web-a`."""
-    found = ((deed.request, _name(deed.request, deed.answer)) for deed in driven.deeds)
+def written_objects(driven: Driven) -> tuple[str, ...]:
+    """Return the objects that a step wrote, each in the form `pods/default/web-a`."""
+    found = ((write.request, _name(write.request, write.answer)) for write in driven.step_writes)
     return tuple("/".join(filter(None, (request.resource, request.namespace, name))) for request, name in found if name)
 
 
-def ahead(driver: Driver) -> str:
-    """Who will do what with the next step, and why."""
+def describe_next_step(driver: Driver) -> str:
+    """Return a sentence that says which component acts in the next step, what it writes, and why."""
     one = driver.look_ahead()
     if one is None:
-        return _by_timer(driver.host)
-    who, do = _named(one.loop.id), _all([_wanted(request) for request in one.writes_wanted[:SHOWN]])
-    woken = _woken(driver.host, one)
-    if woken is None:
+        return _describe_next_timer(driver.host)
+    who, do = _named(one.loop.id), _join([_describe_request(request) for request in one.pending_writes[:SHOWN]])
+    trigger = _trigger_of(driver.host, one)
+    if trigger is None:
         return noted("Next, {who} will {do}.", who=who, do=do)
-    resource, key, version = woken
+    resource, key, version = trigger
     return BECAUSE.get(version, BECAUSE_CHANGED).format(
         who=who, do=do, kind=_kind(resource), name=key.rpartition("/")[2]
     )
 
 
-def _by_timer(host: Host) -> str:
-    """Nobody has anything to do now: time has to pass."""
+def _describe_next_timer(host: Host) -> str:
+    """Return a sentence about the next timer that wakes a control loop, or an empty string if there is none."""
     found = host.agenda.next_timer(host.units.is_served)
     if found is None:
         return ""
@@ -109,43 +112,45 @@ def _by_timer(host: Host) -> str:
     return noted("Next, in {seconds:.1f} s, a timer wakes {who}.", seconds=wait, who=_named(loop.id))
 
 
-def _woken(host: Host, one: Reconcile) -> tuple[str, str, int] | None:
-    """What the revision was that woke it; nothing for who was woken by a timer alone."""
+def _trigger_of(host: Host, one: Reconcile) -> tuple[str, str, int] | None:
+    """Return the resource, key and version of the change that triggered a reconciliation, or None if a timer did."""
     rows = Revision.objects.filter(cluster_id=host.cluster_id, revision=one.cause)
     return rows.values_list("resource", "key", "version").first() if one.cause else None
 
 
-def _doer(loop: LoopId) -> Doer:
+def _actor(loop: LoopId) -> Actor:
     if loop.is_controller:
         return CONTROLLER
-    other = ON_NODE if loop.node else Doer(f"the {loop.title}", f"The {loop.title} {{did}}")
-    return DOERS.get(loop.component) or DOERS.get(kind_of(loop.component), other)
+    other = ON_NODE if loop.node else Actor(f"the {loop.title}", f"The {loop.title} {{did}}")
+    return ACTORS.get(loop.component) or ACTORS.get(kind_of(loop.component), other)
 
 
 def _named(loop: LoopId) -> str:
-    return _doer(loop).named.format(**loop._asdict())
+    return _actor(loop).named.format(**loop._asdict())
 
 
-def _all(deeds: list[str]) -> str:
-    return noted("{one} and {other}", one=deeds[0], other=_all(deeds[1:])) if deeds[1:] else "".join(deeds)
+def _join(phrases: list[str]) -> str:
+    return noted("{one} and {other}", one=phrases[0], other=_join(phrases[1:])) if phrases[1:] else "".join(phrases)
 
 
-def _did(request: Request, answer: Any) -> str:
-    if is_awaited(answer):
-        return noted("asked to {do}, and is waiting for etcd to commit the write", do=_wanted(request))
-    if isinstance(answer, ApiError):
+def _describe_result(request: Request, response: Any) -> str:
+    if is_awaited(response):
+        return noted("asked to {do}, and is waiting for etcd to commit the write", do=_describe_request(request))
+    if isinstance(response, ApiError):
         return noted(
-            "tried to {do}, but the request was rejected: {verbatim}", do=_wanted(request), verbatim=answer.message
+            "tried to {do}, but the request was rejected: {verbatim}",
+            do=_describe_request(request),
+            verbatim=response.message,
         )
-    return _verb(request).past.format(kind=_kind(request.resource), name=_name(request, answer), node=_node(request))
+    return _verb(request).past.format(kind=_kind(request.resource), name=_name(request, response), node=_node(request))
 
 
 def _verb(request: Request) -> Verb:
     return VERBS.get(request.subresource) or VERBS.get(request.verb, CHANGE)
 
 
-def _wanted(request: Request) -> str:
-    """Before it is written: a name that the server will make up is told by its beginning."""
+def _describe_request(request: Request) -> str:
+    """Describe a write that has not happened yet, such as `create Pod web-…` for one that uses `generateName`."""
     meta = (request.body or {}).get("metadata", {}) if isinstance(request.body, dict) else {}
     name = request.name or meta.get("name") or f"{meta.get('generateName', '')}…"
     return _verb(request).future.format(kind=_kind(request.resource), name=name, node=_node(request))
@@ -155,10 +160,10 @@ def _node(request: Request) -> str:
     return str(request.body["target"]["name"]) if request.subresource == "binding" else ""
 
 
-def _name(request: Request, answer: Any) -> str:
-    """Who creates may have left the name to the server."""
-    told = answer.get("metadata") or {} if isinstance(answer, dict) else {}
-    return request.name or str(told.get("name", ""))
+def _name(request: Request, response: Any) -> str:
+    """Return the name of the written object, from the request, or from the response if the request has none."""
+    metadata = response.get("metadata") or {} if isinstance(response, dict) else {}
+    return request.name or str(metadata.get("name", ""))
 
 
 def _kind(resource: str) -> str:

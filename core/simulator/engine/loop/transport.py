@@ -12,7 +12,7 @@ from core.lib.language import noted
 
 
 class InProcess:
-    """`also` runs inside the critical section of a batch: fencing, and the node disks that belong to it."""
+    """A client transport that calls the API server of this process directly. `reachable` is False during an outage."""
 
     def __init__(self, server: ApiServer) -> None:
         self.server = server
@@ -21,7 +21,11 @@ class InProcess:
     def execute(
         self, requests: Sequence[Request], also: Callable[[Transaction], None] | None = None
     ) -> list[Obj | ApiError]:
-        """Each with its own answer; a server that cannot be reached answers none, but `also` is done all the same."""
+        """Send a batch of requests, and return a response or an error for each.
+
+        `also` runs in the batch's transaction, for example to save the node disks, even if the API server is
+        unreachable.
+        """
         if not self.reachable:
             if also is not None:
                 self.server.execute((), also)  # node disks and the journal do not need an API server
@@ -29,10 +33,12 @@ class InProcess:
         return self.server.execute(requests, also)
 
     def list_all(self, resource: str) -> tuple[list[Obj], int]:
-        """As of what the cache holds: whoever lists is told of the rest by `events_since`."""
+        """Return all objects of a resource from the watch cache, and the revision from which to watch."""
         return self.server.cache.all(resource), self.server.cache.revision
 
     def events_since(self, revision: int) -> Sequence[Event]:
-        """As of what the cache holds, too; the host lets it catch up once a round. While the server is away, nothing:
-        what was missed comes later. Raises Expired."""
+        """Return the watch events after `revision`. Raises Expired if the watch cache no longer has them.
+
+        While the API server is unreachable, the result is empty, and the events arrive later.
+        """
         return self.server.cache.since(revision) if self.reachable else ()

@@ -16,7 +16,7 @@ from core.simulator.engine.loop.failures import Failures
 
 @dataclass(slots=True)
 class Running:
-    """A started unit, whether it is served, and whether it leads: if not, none of its loops works but the election."""
+    """The state of a started component process. Unless it `leads`, it runs only its leader election loop."""
 
     unit: Unit
     paused: bool
@@ -24,7 +24,7 @@ class Running:
 
 
 class Units:
-    """`context` makes what a loop is given."""
+    """Starts, pauses and stops the component processes (units) of a cluster. `context` builds a loop's dependencies."""
 
     def __init__(
         self, agenda: Agenda[Reconciler], failures: Failures, context: Callable[[Unit, LoopFactory], Context]
@@ -33,7 +33,7 @@ class Units:
         self.failures = failures
         self.loops: dict[LoopId, Reconciler] = {}
         self.changes = 0  # counts the changes of `loops`
-        self.fresh: dict[str, int] = {}  # what is driven for the first time: which start it is, not noted yet
+        self.fresh: dict[str, int] = {}  # target → start number, of new processes that are not stored yet
         self.exited: list[str] = []  # targets that lost their Lease, and whose restart is not stored yet
         self._running: dict[str, Running] = {}
         self._elections: dict[str, LeaderElection] = {}
@@ -43,13 +43,15 @@ class Units:
     def __bool__(self) -> bool:
         return bool(self._running)
 
-    def follow(self, wanted: Mapping[str, Unit]) -> None:
-        """Stop what is not wanted or was started anew since, start what is missing, and let rest what is paused."""
+    def sync(self, desired: Mapping[str, Unit]) -> None:
+        """Match the running processes to `desired`: stop the removed and restarted ones, start the new, and apply
+        pauses.
+        """
         for target, running in list(self._running.items()):
-            unit = wanted.get(target)
+            unit = desired.get(target)
             if unit is None or unit.starts != running.unit.starts:
                 self._stop(running.unit)
-        for target, unit in wanted.items():
+        for target, unit in desired.items():
             if target in self._running:
                 self._running[target].paused = unit.paused
                 self._update_election(unit)
@@ -61,38 +63,47 @@ class Units:
                         self.agenda.mark_ready(loop)
 
     def check_leases(self) -> None:
-        """The API is away: have the leaders find that out now, so that their renew deadline begins."""
+        """Make each leader try to renew its Lease now, so that its renew deadline starts when the API becomes
+        unavailable.
+        """
         for election in self._elections.values():
             if election.leads:
                 election.check_now()
 
-    def let_go(self, target: str) -> None:
-        """Stop a unit without its having ended: `follow` starts it again, as if another process went on with it."""
+    def unload(self, target: str) -> None:
+        """Remove a component's loops from memory. The next `sync` creates them again, which does not count as a
+        restart.
+        """
         if target in self._running:
             self._stop(self._running[target].unit)
 
     @property
     def paused(self) -> frozenset[str]:
-        """The targets that neither work nor hear: somebody paused them, or their node is cut off."""
+        """The names of the components that are paused, or whose node cannot reach the API server."""
         return frozenset(target for target, running in self._running.items() if running.paused)
 
     def is_served(self, loop: Reconciler) -> bool:
-        """Whether the loop runs, and its process lives and is not paused. Of an earlier start of the same component there
-        may still be timers and answers under way: they find nobody."""
+        """Return whether a control loop may run now: it has not stopped, and its component is not paused.
+
+        Timers and responses check this, because they can arrive after their component has restarted.
+        """
         running = self._running.get(loop.target)
         return loop.phase is Phase.RUNNING and running is not None and not running.paused
 
     def crash(self, loop: Reconciler, error: Exception) -> None:
-        """The loop raised outside of a reconcile: what it remembers may be half done. It starts over from a list."""
+        """Stop a loop that raised an error outside `reconcile`, and restart it with fresh state after a backoff."""
         if self.loops.get(loop.id) is not loop:
             return
         del self.loops[loop.id]
         self.changes += 1
         loop.stop()
-        self._rest(self._running[loop.id.target].unit, type(loop), loop.id, error)
+        self._back_off(self._running[loop.id.target].unit, type(loop), loop.id, error)
 
-    def note_starts(self, cluster_id: int) -> None:
-        """Write which starts were driven, inside a critical section: for the next process these are nothing new."""
+    def save_starts(self, cluster_id: int) -> None:
+        """Store which component processes have started up, so that the next worker does not repeat their startup.
+
+        Call this inside a transaction.
+        """
         with connection.cursor() as cursor:
             cursor.executemany(
                 f"UPDATE {Component._meta.db_table} SET driven = %s WHERE cluster_id = %s AND target = %s",
@@ -110,7 +121,7 @@ class Units:
             self.fresh[unit.target] = unit.starts
         for factory in unit.loops:
             if running.leads or issubclass(factory, LeaderElection):
-                self._begin(unit, factory)
+                self._start_loop(unit, factory)
 
     def _join_election(self, unit: Unit, election: LeaderElection) -> None:
         self._elections[unit.target] = election
@@ -118,7 +129,9 @@ class Units:
         election.has_rival, election.running_since = unit.is_contested, unit.since
         election.host, election.steady_from = unit.machine or election.host, unit.steady_from
         # Through a timer, because the election calls this while the driver hands out responses.
-        election.on_turn = lambda leads: self.agenda.at(self.agenda.now, lambda: self._turn(unit, leads))
+        election.on_turn = lambda leads: self.agenda.at(
+            self.agenda.now, lambda: self._on_leadership_change(unit, leads)
+        )
 
     def _update_election(self, unit: Unit) -> None:
         if (election := self._elections.get(unit.target)) is not None:
@@ -127,8 +140,8 @@ class Units:
             election.steady_from = unit.steady_from
             election.has_rival, election.running_since = unit.is_contested, unit.since
 
-    def _turn(self, unit: Unit, leads: bool) -> None:
-        """The process was elected and starts its loops, or it lost the Lease and exits."""
+    def _on_leadership_change(self, unit: Unit, leads: bool) -> None:
+        """Start a component's loops when it becomes the leader, or make it exit when it loses the Lease."""
         running = self._running.get(unit.target)
         if running is None or running.unit.starts != unit.starts:
             return
@@ -141,9 +154,9 @@ class Units:
             self.fresh[unit.target] = unit.starts
         for factory in unit.loops:
             if not issubclass(factory, LeaderElection):
-                self._begin(unit, factory)
+                self._start_loop(unit, factory)
 
-    def _begin(self, unit: Unit, factory: LoopFactory) -> None:
+    def _start_loop(self, unit: Unit, factory: LoopFactory) -> None:
         loop_id, loop = unit.loop_id(factory), None
         try:
             loop = factory(self._context(unit, factory))
@@ -152,34 +165,34 @@ class Units:
             loop.start()
             loop.open()
         except DatabaseError:
-            raise  # not the loop's own failure: nobody can be started
+            raise  # not the loop's own failure: no other loop could start either
         except Exception as error:
             if loop is not None:
                 loop.stop()
-            self._rest(unit, factory, loop_id, error)
+            self._back_off(unit, factory, loop_id, error)
         else:
             self.loops[loop_id] = loop
             self.changes += 1
             self.failures.loop_runs(loop_id)
 
-    def _rest(self, unit: Unit, factory: LoopFactory, loop_id: LoopId, error: Exception) -> None:
-        rest = self.failures.loop_failed(loop_id, error, self.agenda.now)
-        self.agenda.at(self.agenda.now + rest, lambda: self._begin_again(unit, factory, loop_id))
+    def _back_off(self, unit: Unit, factory: LoopFactory, loop_id: LoopId, error: Exception) -> None:
+        delay = self.failures.loop_failed(loop_id, error, self.agenda.now)
+        self.agenda.at(self.agenda.now + delay, lambda: self._restart_loop(unit, factory, loop_id))
 
-    def _begin_again(self, unit: Unit, factory: LoopFactory, loop_id: LoopId) -> None:
+    def _restart_loop(self, unit: Unit, factory: LoopFactory, loop_id: LoopId) -> None:
         running = self._running.get(unit.target)
         if running is None or running.unit.starts != unit.starts or loop_id in self.loops:
             return
         if running.leads or issubclass(factory, LeaderElection):
-            self._begin(unit, factory)
+            self._start_loop(unit, factory)
 
     def _stop(self, unit: Unit) -> None:
         del self._running[unit.target]
         self._elections.pop(unit.target, None)
         for factory in unit.loops:
-            self._end(unit, factory)
+            self._stop_loop(unit, factory)
 
-    def _end(self, unit: Unit, factory: LoopFactory) -> None:
+    def _stop_loop(self, unit: Unit, factory: LoopFactory) -> None:
         loop = self.loops.pop(unit.loop_id(factory), None)
         if loop is not None:
             self.changes += 1
