@@ -327,3 +327,7 @@
 - storage of this type is assumed to exist
 - the simulated image determines how a container terminates
 - 'specify the requests per second for {target}: an integer from 1 to 1000000'
+- "the prediction ended without a result; see the server log"
+- "the server is busy with other predictions; try again in a moment"
+- "the server is too busy for a prediction; try again in a moment"
+- "the simulation ended without a result; try fewer workloads, or see the server log"
