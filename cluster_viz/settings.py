@@ -77,7 +77,9 @@ MIDDLEWARE = [
     "core.web.common.guards.middleware.check_permissions",
     "core.hosting.bodies.body_refusals",
 ]
-DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # of a form without its files: the editor's limit (core.hosting.limits)
+DATA_UPLOAD_MAX_MEMORY_SIZE = (
+    8 * 1024 * 1024
+)  # of a form without its files: the editor's limit (core.web.common.body_limits)
 SESSION_ENGINE = "core.web.common.access.sessions"
 ROOT_URLCONF = "cluster_viz.urls"
 ASGI_APPLICATION = "cluster_viz.asgi.application"
@@ -106,13 +108,15 @@ TEMPLATES = [
         },
     },
 ]
-DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.web.common.hooks)
+DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.common.hooks)
     "before_reset": "core.teaching.labs.pages.views.lock_predictions",
     "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
     "holds_download": "core.teaching.labs.runs.downloads.holds_download",
     "lab_progress": "core.teaching.labs.learn.overview.Overview",
+    "student_home": "core.teaching.classroom.student_views.home_url",
 }
+LOGIN_URL = "login"
 
 # Where `install_clients` puts kubectl and Helm. They take precedence over those on the PATH.
 CLIENTS_DIR = DATA_DIR / "bin"

@@ -1,13 +1,14 @@
-"""All doors of the web server; the Kubernetes API is another application (see asgi.py)."""
+"""All routes of the web server; the Kubernetes API is another application (see asgi.py)."""
 
 from django.contrib import admin
 from django.urls import include, path
 
 from core.teaching.classroom.access_views import Login
+from core.web.common.policies import ENTER, TEACH, include_app, route
 
 urlpatterns = [
-    path("admin/login/", Login.as_view(), name="admin-login"),
-    path("admin/", admin.site.urls),
+    route("admin/login/", Login.as_view(), "admin-login", ENTER),
+    include_app("admin/", admin.site.urls, TEACH),
     path("", include("core.web.dashboard.urls")),
     path("", include("core.web.reports.urls")),
     path("", include("core.teaching.labs.urls")),

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).resolve().parent.parent
 PAGE = (ROOT / "docs" / "internals/extending.md").read_text()
-RECIPES = ("controller", "scheduler plugin", "fault", "impairment", "panel", "lab")
+RECIPES = ("controller", "scheduler plugin", "fault", "impairment", "panel", "route", "lab")
 STEP = re.compile(r"(Create|Edit)\s`([^`]+)`:\n\n```\w+\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 
 

@@ -24,13 +24,14 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django_htmx.http import reswap
 
-from core.hosting import limits
-from core.hosting.limits import BodyLimit
 from core.lib.language import tr
+from core.web.common import body_limits
 from core.web.common.access.visitor import Visitor
+from core.web.common.body_limits import BodyLimit
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.web.common.notifications import said
 from core.web.common.pages import Pages
+from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.feed.broadcast import in_thread
@@ -100,14 +101,14 @@ class BodyReader:
 
     async def _check(self, size: int) -> Refusal | None:
         """Whether the body may have `size` bytes. If so, they count against the process's total."""
-        if size <= max(limits.ANONYMOUS.size, self.reserved):
+        if size <= max(body_limits.ANONYMOUS.size, self.reserved):
             return None
         if self.limit is None:
             found: BodyLimit = await in_thread(partial(limit_of, self.scope), _threads)
             self.limit = found
         if size > self.limit.size + self.limit.overhead:
             return Refusal(413, self.limit.explain)
-        if self.pages.reserved + size - self.reserved > limits.UPLOADS_MAX:
+        if self.pages.reserved + size - self.reserved > body_limits.UPLOADS_MAX:
             return BUSY
         self.pages.reserved += size - self.reserved
         self.reserved = size
@@ -149,10 +150,10 @@ def limit_of(scope: dict[str, Any]) -> BodyLimit:
         if not visitor.is_host and (
             visitor == Visitor() or not (route and is_allowed(visitor, route, scope["method"]))
         ):
-            return limits.ANONYMOUS
+            return body_limits.ANONYMOUS
     except (UnicodeDecodeError, DatabaseError):  # Django runs into the same error next, and responds to it
-        return limits.ANONYMOUS
-    return limits.ROUTES.get(route.url_name or "", limits.DEFAULT) if route else limits.DEFAULT
+        return body_limits.ANONYMOUS
+    return route_policy(route).body_limit
 
 
 def body_refusals(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HtmxHttpRequest], HttpResponse]:
@@ -172,7 +173,7 @@ def _parse_form(request: HttpRequest) -> Refusal | None:
     try:
         request.POST  # noqa: B018  parses the body
     except RequestDataTooBig:
-        return Refusal(413, BodyLimit(settings.DATA_UPLOAD_MAX_MEMORY_SIZE, limits.DEFAULT.message).explain)
+        return Refusal(413, BodyLimit(settings.DATA_UPLOAD_MAX_MEMORY_SIZE, body_limits.DEFAULT.message).explain)
     except (TooManyFieldsSent, TooManyFilesSent):
         most = {"fields": settings.DATA_UPLOAD_MAX_NUMBER_FIELDS, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES}
         return Refusal(413, lambda: tr("a form can have at most {fields} fields and {files} files", **most))

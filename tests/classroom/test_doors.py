@@ -1,7 +1,7 @@
 """Every door of the program, tried by everybody who has no business behind it.
 
 The doors come from the program's own tables: routes, sockets, the control API and the paths of the Kubernetes API. So a new
-one is tried as soon as it is there, and fails the first test until `guards/permissions.py` lists its permission.
+one is tried as soon as it is there, without a change to this file.
 """
 
 import re
@@ -26,11 +26,11 @@ from core.simulator.engine.lifecycle.servers import server_by_name
 from core.web.common.access.links import key_of
 from core.web.common.access.rights import Permission
 from core.web.common.converters import ClusterName
-from core.web.common.guards.permissions import BY_METHOD, BY_ROUTE, CLUSTERS
-from core.web.dashboard.api.operations import OPERATIONS
+from core.web.common.guards.permissions import CLUSTERS
 from core.web.dashboard.routing import SOCKETS, websocket_application
 from core.web.dashboard.socket_guard import FORBIDDEN, guarded
 from tests.classroom.people import OUTSIDERS, People, allow_embedding, gather
+from tests.dashboard.routes.policies import POLICIES
 from tests.http.client import Client as KubernetesClient
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -68,16 +68,12 @@ def people(settings: Any, monkeypatch: pytest.MonkeyPatch) -> People:
     return gather()
 
 
-def test_each_door_says_what_it_asks_for() -> None:
-    assert [str(route) for route in (*ROUTES, *SOCKETS) if route.name not in BY_ROUTE] == []
-    assert set(OPERATIONS) <= set(BY_ROUTE)
-
-
 def test_each_door_of_a_cluster_is_kept_for_it() -> None:
     for route in ROUTES:
         named = {name for name, converter in route.pattern.converters.items() if isinstance(converter, ClusterName)}
         assert named <= set(CLUSTERS), route
-        assert bool(named) == (BY_ROUTE[str(route.name)] in (Permission.LOOK, Permission.WORK, Permission.KEEP)), route
+        permission = POLICIES[route.name].permission
+        assert bool(named) == (permission in (Permission.LOOK, Permission.WORK, Permission.KEEP)), route
 
 
 def is_refused(answer: HttpResponse) -> bool:
@@ -93,7 +89,7 @@ def test_nobody_opens_a_door_of_somebody_elses_cluster(people: People) -> None:
     for route, method, who in product(doors, ("GET", "POST", "DELETE"), OUTSIDERS):
         below = f"/shared/{people.his.cluster.link.door}" if who == "vic" else ""
         address = below + reverse(str(route.name), kwargs={name: SAMPLES[name] for name in route.pattern.converters})
-        makes_another = BY_METHOD.get((method, str(route.name))) == Permission.MAKE
+        makes_another = POLICIES[route.name].by_method.get(method) == Permission.MAKE
         if not makes_another and not is_refused(people.browsers[who].generic(method, address)):
             opened.append(f"{who}: {method} {address}")
     assert opened == []

@@ -9,7 +9,6 @@ import pytest
 from django.db import connection
 from django.test import Client
 
-from core.hosting import limits
 from core.hosting.bodies import limit_of
 from core.journal.events import Continued
 from core.models import Classroom, Cluster, Enrollment, LabRun, Student
@@ -18,6 +17,7 @@ from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle import checkpoint
 from core.teaching.classroom import recovery_words, roster
 from core.teaching.labs.loading.registry import lab_named
+from core.web.common import body_limits
 from core.web.common.guards import rate_limits
 from core.web.dashboard.socket_guard import admitted
 
@@ -182,7 +182,7 @@ def test_one_browser_is_in_several_classes(room):
     assert admitted({"path": f"/ws/clusters/{first.cluster.name}/", "cookies": cookies}).student == first
     cookie = f"sessionid={cookies['sessionid']}".encode()
     scope = {"method": "POST", "path": f"/clusters/{first.cluster.name}/do/apply", "headers": [(b"cookie", cookie)]}
-    assert limit_of(scope).size > limits.ANONYMOUS.size
+    assert limit_of(scope).size > body_limits.ANONYMOUS.size
     assert browser.get(f"/clusters/{roster.join(room, 'Bob').cluster.name}/lab/").status_code == 403
     browser.post(f"/me/?class={later.code}", {"deed": "forget"})
     assert browser.get("/").headers["Location"] == pages[0]

@@ -17,9 +17,9 @@ from core.teaching.labs.authoring import uploads
 from core.teaching.labs.exams.activity import ExamActivity
 from core.teaching.labs.exams.running import drill_domains
 from core.teaching.labs.loading.registry import DRILLS, lab_names
-from core.web.common import api_paths as api
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.middleware import is_allowed
+from core.web.dashboard.api import paths as api
 from core.web.dashboard.routing import SOCKETS
 from core.web.dashboard.socket_guard import admitted
 from tests.classroom.test_doors import ROUTES, SAMPLES

@@ -16,21 +16,20 @@ from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.loading.registry import DRILLS
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
-from core.web.common import api_paths as api
 from core.web.common.access.rights import Permission
-from core.web.common.guards.drill_routes import CLOSED_ROUTES
-from core.web.common.guards.permissions import BY_ROUTE
+from core.web.dashboard.api import paths as api
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
 from core.web.dashboard.inspect import drill_panels
 from core.web.dashboard.inspect.registry import PANELS
-from core.web.dashboard.routing import SOCKETS
 from tests.classroom.people import address_of
 from tests.classroom.test_doors import ROUTES
+from tests.dashboard.routes.policies import POLICIES
 from tests.drills.test_runs import NAME, Learner, broken_cluster
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
+CLOSED_ROUTES = {name for name, policy in POLICIES.items() if policy.closed_in_drill}
 PAGES = {
     *("home", "labs", "drills", "begin-drill", "stage", "lab", "lab-step", "text", "compare", "outlook", "find"),
     *("snapshot", "replay", "timeline", api.CLUSTERS, api.CLUSTER, api.STATUS, api.FAULTS),
@@ -159,7 +158,7 @@ def places(found, text):
 
 def test_every_route_and_panel_is_classified():
     """If this fails, decide whether the new route or panel can give the cause of a drill away."""
-    reachable = {route.name for route in (*ROUTES, *SOCKETS) if BY_ROUTE[route.name] != Permission.TEACH}
+    reachable = {name for name, policy in POLICIES.items() if policy.permission != Permission.TEACH}
     classified = [*CLOSED_ROUTES, *PAGES, *TRIED_SEPARATELY, *LIKE_KUBECTL, *WITHOUT_CLUSTER_STATE]
     assert (reachable | CLOSED_ROUTES) ^ set(classified) == set()
     shown = [*drill_panels.TOOLS, *drill_panels.OBJECTS, *drill_panels.LISTS, *drill_panels.COMPONENTS]

@@ -12,15 +12,14 @@ from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
-from django.urls import get_resolver
 
 from cluster_viz import asgi
-from core.hosting import limits
-from core.hosting.limits import MIB
 from core.models import Cluster
 from core.simulator.engine.history import forks
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.registry import lab_named
+from core.web.common import body_limits
+from core.web.common.body_limits import MIB
 from tests.hosting.asgi import request
 from tests.world import World
 
@@ -45,10 +44,6 @@ def large_cluster_file():
         metadata = {"name": f"c{number}", "namespace": "default"}
         world.create("configmaps", {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data})
     return forks.pack(Cluster.objects.get())
-
-
-def test_routes_with_their_own_limit_exist():
-    assert limits.ROUTES.keys() <= get_resolver().reverse_dict.keys()
 
 
 async def test_large_cluster_file_is_imported_by_the_api_and_the_home_page():
@@ -126,7 +121,7 @@ async def test_student_gets_the_editors_limit_in_each_class(settings):
 
 
 async def test_uploads_share_one_budget(monkeypatch):
-    monkeypatch.setattr(asgi.pages, "reserved", limits.UPLOADS_MAX - MIB)
+    monkeypatch.setattr(asgi.pages, "reserved", body_limits.UPLOADS_MAX - MIB)
     assert (await request("POST", "/api/clusters/a/file", GZIP, bytes(2 * MIB))).status == 503
     assert (await request("POST", "/api/clusters/a/file", GZIP, bytes(MIB))).status == 400
 

@@ -22,13 +22,14 @@ LAZY = (ROOT / "core/web/dashboard/inspect/registry.py", ROOT / "core/web/dashbo
 LAZY_IMPORT = re.compile(r'(?:_lazy|lazy_consumer)\("(.+?)"\)')
 
 FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
-BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
-"""Files whose names Django looks for."""
+BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", "core/moved/route_tables.py", *FORMATS}
+"""Files whose names Django or released programs look for."""
 
 ENTRIES = {
     "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
     "core/admin.py",
     "core/apps.py",
+    "core/moved/route_tables.py",  # the aliases name it
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",

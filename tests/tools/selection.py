@@ -35,6 +35,7 @@ REQUIRED = {
         "access/test_permissions.py",
         "apiserver/access/*",
         "dashboard/access/*",
+        "dashboard/routes/test_policies.py",
         "dashboard/test_security.py",
         "dashboard/test_admin.py",
         "classroom/test_*access.py",

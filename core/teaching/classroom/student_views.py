@@ -7,13 +7,14 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
 from core.lib.language import ENGLISH, marked, speaking, tr
-from core.models import Classroom, Enrollment, Student
+from core.models import Classroom, Cluster, Enrollment, Student
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.teaching.classroom.grade_labels import work_of
@@ -237,3 +238,9 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
 def _enrollment(request: HtmxHttpRequest) -> Enrollment | None:
     """Return the session's person in the class `?class=CODE`; without a code, the one who joined last."""
     return enrollment_in(request, request.GET.get("class", ""))
+
+
+def home_url(enrollment: Enrollment, cluster: Cluster | None) -> str:
+    """Return the URL of the student's lab if it is the only assignment, and otherwise that of the assignments."""
+    is_one_lab = list(enrollment.course.assignments.values_list("kind", flat=True)) == ["lab"]
+    return reverse("lab", args=[cluster.name]) if cluster and is_one_lab else reverse("my-labs")

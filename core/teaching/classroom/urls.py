@@ -1,7 +1,8 @@
 """The routes of the classroom, the login page and read-only links."""
 
+from dataclasses import replace
+
 from django.contrib.auth.views import LogoutView
-from django.urls import path
 
 from core.teaching.classroom import (
     course_views,
@@ -22,58 +23,91 @@ from core.teaching.classroom.access_views import Login, embedded, shared
 from core.teaching.classroom.room import views as room_views
 from core.teaching.classroom.room.ballot import ballot
 from core.teaching.classroom.submissions import views as submission_views
+from core.terminal.kits.folders import ZIP_MAX
+from core.web.common.access.staff import StaffRole
+from core.web.common.body_limits import DEFAULT, FORM_OVERHEAD, MIB, ZIP_TOO_LARGE, BodyLimit
+from core.web.common.policies import ASSISTANTS_READ, ENTER, POLLED, TEACH, route
+
+CLASS = "class/<slug:code>"
+ASSIGNMENT, STUDENT = f"{CLASS}/assignments/<int:number>", f"{CLASS}/students/<int:number>"
+RUN, SUBMISSION = f"{CLASS}/runs/<int:number>", f"{CLASS}/submissions/<int:number>"
+SUBMISSIONS_HELP = "reference/classes/#frozen-submissions"
+KIT_ZIP = BodyLimit(ZIP_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
+ROSTER = BodyLimit(2 * MIB, DEFAULT.message)  # the preview sends the largest roster file back in Base64
+SEND_ROSTER = replace(TEACH, body_limit=ROSTER)
+ASSISTANTS_WRITE = replace(ASSISTANTS_READ, write_role=StaffRole.ASSISTANT)
+OWNER_WRITES = replace(ASSISTANTS_READ, write_role=StaffRole.OWNER)
+OWN_ASSIGNMENT = replace(ENTER, opens_assignment=True)
 
 urlpatterns = [
-    path("login/", Login.as_view(), name="login"),
-    path("logout/", LogoutView.as_view(next_page="home"), name="logout"),
-    path("shared/<slug:door>/", shared, name="shared"),
-    path("shared/<slug:door>/<path:rest>", shared, name="shared-page"),
-    path("embed/<slug:door>/<slug:key>/<slug:lang>/", embedded, name="embed"),
-    path("embed/<slug:door>/<slug:key>/<slug:lang>/<path:rest>", embedded, name="embed-page"),
-    path("class/", course_views.classes, name="classes"),
-    path("class/<slug:code>/", views.console, name="class"),
-    path("class/<slug:code>/load", load_views.warning, name="class-load"),
-    path("class/<slug:code>/stuck", views.stuck, name="class-stuck"),
-    path("class/<slug:code>/projector/", views.projector, name="projector"),
-    path("class/<slug:code>/room/", room_views.room_view, name="room-view"),
-    path("class/<slug:code>/polls/new", room_views.new_poll, name="new-poll"),
-    path("class/<slug:code>/polls/do", room_views.do_poll, name="do-poll"),
-    path("class/<slug:code>/do/<slug:deed>", views.do, name="do-class"),
-    path("class/<slug:code>/results.<slug:form>", views.results, name="results"),
-    path("class/<slug:code>/assignments/<int:number>/results/", views.class_results, name="exam-results"),
-    path("class/<slug:code>/settings/", course_views.class_settings, name="class-settings"),
-    path("class/<slug:code>/images/", image_views.class_images, name="class-images"),
-    path("class/<slug:code>/kit/", kit_views.class_kit, name="class-kit"),
-    path("class/<slug:code>/assignments/", course_views.assignment_list, name="assignments"),
-    path("class/<slug:code>/assignments/topics", course_views.assign_topics, name="assign-topics"),
-    path("class/<slug:code>/assignments/<int:number>/", course_views.assignment_page, name="assignment"),
-    path("class/<slug:code>/assignments/<int:number>/tasks/", exam_views.tasks, name="exam-tasks"),
-    path("class/<slug:code>/grading", exam_views.grading, name="exam-grading"),
-    path("class/<slug:code>/gradebook/", gradebook_views.page, name="gradebook"),
-    path("class/<slug:code>/gradebook.csv", gradebook_views.export, name="gradebook-csv"),
-    path("class/<slug:code>/runs/<int:number>/", gradebook_views.run, name="student-run"),
-    path("class/<slug:code>/written-answers/", written_views.page, name="written-answers"),
-    path("class/<slug:code>/roster/", roster_views.import_roster, name="import-roster"),
-    path("class/<slug:code>/access-words/", roster_views.access_words, name="access-words"),
-    path("class/<slug:code>/students/", roster_views.students, name="students"),
-    path("class/<slug:code>/students/<int:number>/", roster_views.student, name="student"),
-    path("class/<slug:code>/students/<int:number>/grades/<int:assignment_id>/", grade_views.page, name="grade"),
-    path("class/<slug:code>/students/add", roster_views.add_student, name="add-student"),
-    path("class/<slug:code>/runs/<int:number>/review/", review_views.page, name="review-run"),
-    path("class/<slug:code>/runs/<int:number>/changes", review_views.allow_changes, name="allow-changes"),
-    path("class/<slug:code>/submissions/<int:number>/", submission_views.page, name="submission"),
-    path("class/<slug:code>/submissions/<int:number>/cluster.cvz", submission_views.download, name="submission-file"),
-    path("class/<slug:code>/submissions/<int:number>/copy", submission_views.open_copy, name="submission-copy"),
-    path("class/<slug:code>/staff/", staff_views.class_staff, name="class-staff"),
-    path("own-labs/<slug:pack>/staff/", staff_views.upload_staff, name="upload-staff"),
-    path("join/", student_views.join, name="join"),
-    path("join/<slug:code>", student_views.join, name="join-class"),
-    path("me/", student_views.me, name="me"),
-    path("me/labs/", student_views.my_assignments, name="my-labs"),
-    path("me/assignments/next", student_views.open_next_assignment, name="next-assignment"),
-    path("me/assignments/<int:number>/open", student_views.open_assignment, name="open-assignment"),
-    path("me/assignments/<int:number>/wait", student_views.wait, name="wait-for-cluster"),
-    path("me/assignments/<int:number>/hand-in", student_views.hand_in, name="hand-in-assignment"),
-    path("me/poll/<slug:code>/", ballot, name="ballot"),
-    path("me/word", student_views.word, name="word"),
+    route("login/", Login.as_view(), "login", ENTER, "security/#logins-and-permissions"),
+    route("logout/", LogoutView.as_view(next_page="home"), "logout", ENTER),
+    route("shared/<slug:door>/", shared, "shared", ENTER),
+    route("shared/<slug:door>/<path:rest>", shared, "shared-page", ENTER),
+    route("embed/<slug:door>/<slug:key>/<slug:lang>/", embedded, "embed", ENTER),
+    route("embed/<slug:door>/<slug:key>/<slug:lang>/<path:rest>", embedded, "embed-page", ENTER),
+    route("class/", course_views.classes, "classes", TEACH, "first-class/"),
+    route(f"{CLASS}/", views.console, "class", ASSISTANTS_READ, "classroom/#use-the-console"),
+    route(f"{CLASS}/load", load_views.warning, "class-load", ASSISTANTS_READ),
+    route(f"{CLASS}/stuck", views.stuck, "class-stuck", ASSISTANTS_READ),
+    route(f"{CLASS}/projector/", views.projector, "projector", ASSISTANTS_READ),
+    route(f"{CLASS}/room/", room_views.room_view, "room-view", ASSISTANTS_READ),
+    route(f"{CLASS}/polls/new", room_views.new_poll, "new-poll", TEACH, "classroom/#ask-your-own-question"),
+    route(f"{CLASS}/polls/do", room_views.do_poll, "do-poll", TEACH),
+    route(f"{CLASS}/do/<slug:deed>", views.do, "do-class", TEACH),
+    route(f"{CLASS}/results.<slug:form>", views.results, "results", ASSISTANTS_READ),
+    route(
+        f"{ASSIGNMENT}/results/",
+        views.class_results,
+        "exam-results",
+        ASSISTANTS_READ,
+        "reference/classes/#class-results",
+    ),
+    route(f"{CLASS}/settings/", course_views.class_settings, "class-settings", TEACH),
+    route(f"{CLASS}/images/", image_views.class_images, "class-images", TEACH),
+    route(f"{CLASS}/kit/", kit_views.class_kit, "class-kit", replace(TEACH, body_limit=KIT_ZIP), "kits/"),
+    route(
+        f"{CLASS}/assignments/", course_views.assignment_list, "assignments", ASSISTANTS_READ, "classroom/#run-a-course"
+    ),
+    route(f"{CLASS}/assignments/topics", course_views.assign_topics, "assign-topics", TEACH),
+    route(f"{ASSIGNMENT}/", course_views.assignment_page, "assignment", TEACH, "grades/#the-policy"),
+    route(f"{ASSIGNMENT}/tasks/", exam_views.tasks, "exam-tasks", TEACH, "grades/#assign-an-exam"),
+    route(f"{CLASS}/grading", exam_views.grading, "exam-grading", ASSISTANTS_READ),
+    route(f"{CLASS}/gradebook/", gradebook_views.page, "gradebook", ASSISTANTS_READ, "grades/#the-gradebook"),
+    route(f"{CLASS}/gradebook.csv", gradebook_views.export, "gradebook-csv", ASSISTANTS_READ),
+    route(f"{RUN}/", gradebook_views.run, "student-run", ASSISTANTS_READ),
+    route(
+        f"{CLASS}/written-answers/",
+        written_views.page,
+        "written-answers",
+        ASSISTANTS_WRITE,
+        "reference/labs/#written-answers",
+    ),
+    route(f"{CLASS}/roster/", roster_views.import_roster, "import-roster", SEND_ROSTER, "reference/formats/#rosters"),
+    route(f"{CLASS}/access-words/", roster_views.access_words, "access-words", TEACH),
+    route(
+        f"{CLASS}/students/", roster_views.students, "students", ASSISTANTS_READ, "classroom/#keep-the-roster-current"
+    ),
+    route(f"{STUDENT}/", roster_views.student, "student", ASSISTANTS_READ),
+    route(
+        f"{STUDENT}/grades/<int:assignment_id>/", grade_views.page, "grade", ASSISTANTS_WRITE, "grades/#change-a-grade"
+    ),
+    route(f"{CLASS}/students/add", roster_views.add_student, "add-student", TEACH),
+    route(f"{RUN}/review/", review_views.page, "review-run", ASSISTANTS_READ, SUBMISSIONS_HELP),
+    route(f"{RUN}/changes", review_views.allow_changes, "allow-changes", TEACH),
+    route(f"{SUBMISSION}/", submission_views.page, "submission", ASSISTANTS_READ, SUBMISSIONS_HELP),
+    route(f"{SUBMISSION}/cluster.cvz", submission_views.download, "submission-file", TEACH),
+    route(f"{SUBMISSION}/copy", submission_views.open_copy, "submission-copy", TEACH),
+    route(f"{CLASS}/staff/", staff_views.class_staff, "class-staff", OWNER_WRITES),
+    route("own-labs/<slug:pack>/staff/", staff_views.upload_staff, "upload-staff", OWNER_WRITES),
+    route("join/", student_views.join, "join", ENTER, "classroom/#recovery-words"),
+    route("join/<slug:code>", student_views.join, "join-class", ENTER, "classroom/#recovery-words"),
+    route("me/", student_views.me, "me", ENTER, "security/#student-data"),
+    route("me/labs/", student_views.my_assignments, "my-labs", ENTER, "grades/#handing-in"),
+    route("me/assignments/next", student_views.open_next_assignment, "next-assignment", ENTER),
+    route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
+    route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", OWN_ASSIGNMENT),
+    route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
+    route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
+    route("me/word", student_views.word, "word", POLLED),
 ]

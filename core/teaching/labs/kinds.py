@@ -31,7 +31,7 @@ class Kind:
     page       a subclass of `pages.page.Page`: how a run starts, and its column on the lab page
     check      a subclass of `authoring.check.Check`: what `lab check` and an upload run
     activity   a subclass of `runs.activities.Activity`, if a class can assign it
-    urls       a module with `urlpatterns`
+    urls       a module with `urlpatterns`, each with a policy (`core.web.common.policies`)
     practice   a function that takes a request, and returns more context for the page that lists the drills
     warm_up    a function that the job server calls once, so that its children inherit imports and caches
     """

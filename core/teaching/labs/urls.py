@@ -1,26 +1,48 @@
 """The routes of labs, and those that the other kinds of exercise register."""
 
+from dataclasses import replace
+
 from django.urls import include, path
 
+from core.teaching.labs.authoring.uploads import PACKED_MAX
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.learn import continue_views
 from core.teaching.labs.learn import views as learn
 from core.teaching.labs.pages import picture_views, study_views, upload_views, views
+from core.web.common.body_limits import FORM_OVERHEAD, ZIP_TOO_LARGE, BodyLimit
+from core.web.common.policies import ASSISTANTS_READ, CLUSTER, ENTER, EXPORT, MAKE, TEACH, WORK, route
+
+LAB_ZIP = BodyLimit(PACKED_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
+ANSWER = replace(WORK, student_only=True)
+LAB_ACTION = replace(ANSWER, clock_actions=("over", "rewind", "start-experiment"))
 
 urlpatterns = [
-    path("learn/continue/", continue_views.continue_course, name="learn-continue"),
-    path("learn/steps/<slug:lab>/<path:step>/", study_views.lab_step, name="learn-step"),
-    path("learn/", learn.path_page, name="learn"),
-    path("learn/topics/<slug:topic>/", learn.topic_page, name="learn-topic"),
-    path("labs/", views.labs, name="labs"),
-    path("labs/<slug:lab>/", views.begin, name="begin-lab"),
-    path("own-labs/", upload_views.labs, name="own-labs"),
-    path("own-labs/<slug:pack>.zip", upload_views.download, name="own-labs-zip"),
-    path("clusters/<cluster:name>/lab/", views.lab_page, name="lab"),
-    path("clusters/<cluster:name>/lab/step", views.step, name="lab-step"),
-    path("clusters/<cluster:name>/lab/pictures/<slug:key>", picture_views.picture, name="lab-picture"),
-    path("clusters/<cluster:name>/lab/draft", views.draft, name="lab-draft"),
-    path("clusters/<cluster:name>/lab/hand-in", views.hand_in, name="hand-in"),
-    path("clusters/<cluster:name>/lab/do/<slug:deed>", views.do, name="do-lab"),
+    # The first two views also require a login or a class.
+    route(
+        "learn/continue/",
+        continue_views.continue_course,
+        "learn-continue",
+        ENTER,
+        "reference/progress/#where-continue-leads",
+    ),
+    route(
+        "learn/steps/<slug:lab>/<path:step>/",
+        study_views.lab_step,
+        "learn-step",
+        ENTER,
+        "reference/progress/#links-after-a-failure",
+    ),
+    route("learn/", learn.path_page, "learn", MAKE, "drills/#follow-the-learning-path"),
+    route("learn/topics/<slug:topic>/", learn.topic_page, "learn-topic", MAKE, "drills/#follow-the-learning-path"),
+    route("labs/", views.labs, "labs", MAKE, "drills/#take-a-lab"),
+    route("labs/<slug:lab>/", views.begin, "begin-lab", MAKE),
+    route("own-labs/", upload_views.labs, "own-labs", replace(TEACH, body_limit=LAB_ZIP), "first-lab/"),
+    route("own-labs/<slug:pack>.zip", upload_views.download, "own-labs-zip", ASSISTANTS_READ),
+    route(f"{CLUSTER}/lab/", views.lab_page, "lab", WORK, "dashboard/"),
+    route(f"{CLUSTER}/lab/step", views.step, "lab-step", replace(WORK, is_polled=True)),
+    route(f"{CLUSTER}/lab/pictures/<slug:key>", picture_views.picture, "lab-picture", WORK),
+    route(f"{CLUSTER}/lab/draft", views.draft, "lab-draft", ANSWER),
+    route(f"{CLUSTER}/lab/hand-in", views.hand_in, "hand-in", EXPORT),
+    route(f"{CLUSTER}/lab/do/<slug:deed>", views.do, "do-lab", LAB_ACTION),
     *(path("", include(module)) for module in paths_of("urls").values()),
 ]

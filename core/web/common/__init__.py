@@ -1,4 +1,4 @@
-"""What all pages share: logins, permissions, rate limits, error responses, forms and static files.
+"""What all pages share: route policies, logins, permissions, rate limits, error responses, forms and static files.
 
-Start with: `guards/middleware.py`.
+Start with: `policies.py`.
 """

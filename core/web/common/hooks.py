@@ -11,7 +11,7 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.module_loading import import_string
 
-from core.models import Cluster
+from core.models import Cluster, Enrollment
 
 
 def before_reset(name: str) -> None:
@@ -40,6 +40,11 @@ def lab_progress(request: HttpRequest) -> object | None:
     """Return the visitor's progress along the learning path, for the home page."""
     progress: object | None = _hook("lab_progress", lambda request: None)(request)
     return progress
+
+
+def student_home(enrollment: Enrollment, cluster: Cluster | None) -> str:
+    """Return the URL that a student gets in place of the home page, or an empty string."""
+    return str(_hook("student_home", lambda enrollment, cluster: "")(enrollment, cluster))
 
 
 def _hook(name: str, default: Callable[..., Any]) -> Callable[..., Any]:

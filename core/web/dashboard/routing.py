@@ -2,14 +2,19 @@
 
 import asyncio
 from collections.abc import MutableMapping
+from dataclasses import replace
 from typing import Any
 
 from channels.routing import URLRouter  # type: ignore[import-untyped]
-from django.urls import path
 from django.utils.module_loading import import_string
 
 from core.web.common.languages import Application, interpreted
 from core.web.common.origins import same_origin_only
+from core.web.common.policies import (
+    LOOK,
+    WORK,
+    route,
+)
 from core.web.dashboard.feed.consumers import ClusterConsumer
 
 TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a message can carry a manifest or a file
@@ -44,16 +49,19 @@ workstation = with_message_limit(
     TERMINAL_MESSAGE_MAX, lazy_consumer("core.web.dashboard.terminal.workstation.WorkstationConsumer")
 )
 shell = lazy_consumer("core.web.dashboard.terminal.container_shell.ContainerShellConsumer")
+TERMINAL = replace(WORK, is_terminal=True)
+
 SOCKETS = [
-    path("ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="feed"),
-    path("ws/clusters/<slug:name>/terminal/", terminal, name="terminal"),
-    path("ws/clusters/<slug:name>/workstation/", workstation, name="workstation"),
-    path("ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", shell, name="shell"),
-    path("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="shared-feed"),
-    path(
+    route("ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), "feed", LOOK),
+    route("ws/clusters/<slug:name>/terminal/", terminal, "terminal", TERMINAL),
+    route("ws/clusters/<slug:name>/workstation/", workstation, "workstation", TERMINAL),
+    route("ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", shell, "shell", TERMINAL),
+    route("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), "shared-feed", LOOK),
+    route(
         "embed/<slug:door>/<slug:key>/<slug:lang>/ws/clusters/<slug:name>/",
         ClusterConsumer.as_asgi(),
-        name="embed-feed",
+        "embed-feed",
+        LOOK,
     ),
 ]
 

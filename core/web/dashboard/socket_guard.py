@@ -26,8 +26,8 @@ from core.web.common.access.visitor import Visitor
 from core.web.common.guards import exam_access
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.web.common.guards.paused_input import PausedInput
-from core.web.common.guards.permissions import TERMINALS
 from core.web.common.guards.staff_routes import needs_changes_allowed
+from core.web.common.policies import route_policy
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.routing import SOCKETS
 
@@ -65,7 +65,7 @@ def guarded(application: Application) -> Any:
 async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:
     """Only the terminals of an exam pay for the checks."""
     found, student = _route_of(scope), visitor.student
-    if student is None or found is None or found.url_name not in TERMINALS:
+    if student is None or not route_policy(found).is_terminal:
         return receive
     if not await in_thread(student.exams.exists, _threads):
         return receive

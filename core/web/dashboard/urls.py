@@ -1,10 +1,27 @@
 """The dashboard's routes."""
 
-from django.urls import path, re_path, register_converter
+from dataclasses import replace
+
 from django.views.decorators.http import require_GET
 
 from core.web.common import trouble
-from core.web.common.converters import ClusterName
+from core.web.common.body_limits import CLUSTER_FILE, MANIFEST
+from core.web.common.policies import (
+    CLUSTER,
+    COSTLY,
+    ENTER,
+    EXPORT,
+    KEEP,
+    KEEP_UNLESS_DRILL,
+    LOOK,
+    LOOK_UNLESS_DRILL,
+    MAKE,
+    MOVE_CLOCK,
+    POLLED,
+    WORK,
+    WORK_UNLESS_DRILL,
+    route,
+)
 from core.web.dashboard.api.copies import download
 from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
@@ -22,56 +39,60 @@ from core.web.dashboard.views.sharing import share
 from core.web.dashboard.views.stage import replay, snapshot, stage, timeline
 from core.web.dashboard.views.text import text
 
-register_converter(ClusterName, "cluster")
+PANEL = replace(LOOK, closed_in_pause=True)
+BUTTON = replace(WORK, closed_in_exam=True)
+SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
 
 urlpatterns = [
-    path("", home, name="home"),
-    path("open", open_file, name="open-file"),
-    path("glossary/", glossary, name="glossary"),
-    path("manual/", manual.index, name="manual"),
-    path("manual/<path:address>", manual.page, name="manual-page"),
-    path("trouble", trouble.banner, name="trouble"),
-    path("clusters/<cluster:name>/", stage, name="stage"),
-    path("clusters/<cluster:name>/delete", commands.delete, name="delete"),
-    path("clusters/<cluster:name>/do/fault", commands.fault, name="do-fault"),
-    path("clusters/<cluster:name>/do/clock/<slug:action>", commands.clock, name="do-clock"),
-    path("compare/<cluster:one>/<cluster:other>/", compare, name="compare"),
-    path("clusters/<cluster:name>/do/reset", commands.reset, name="do-reset"),
-    path("clusters/<cluster:name>/do/fork", commands.fork, name="do-fork"),
-    path("clusters/<cluster:name>/do/keep", commands.keep, name="do-keep"),
-    path("clusters/<cluster:name>/do/share", share, name="do-share"),
-    path("clusters/<cluster:name>/file", require_GET(download), name="cluster-file"),
-    path("clusters/<cluster:name>/record/", recording.form, name="record"),
-    path("clusters/<cluster:name>/recording.html", recording.download, name="recording"),
-    path("clusters/<cluster:name>/do/admission", commands.admission, name="do-admission"),
-    path("clusters/<cluster:name>/do/deed", commands.deed, name="do-deed"),
-    path("clusters/<cluster:name>/do/apply", editor.apply, name="do-apply"),
-    path("clusters/<cluster:name>/do/save", editor.save, name="do-save"),
-    path("clusters/<cluster:name>/editor/check", editor.checked, name="cluster-check"),
-    path("clusters/<cluster:name>/editor/schema/", editor.kinds, name="cluster-kinds"),
-    path("clusters/<cluster:name>/editor/schema/<path:version>/<str:kind>", editor.schema, name="cluster-schema"),
-    path("editor/check", editor.checked, name="check"),
-    path("editor/schema/", editor.kinds, name="kinds"),
-    path("editor/schema/<path:version>/<str:kind>", editor.schema, name="schema"),
-    path("clusters/<cluster:name>/do/guess", trials.guess, name="do-guess"),
-    path("clusters/<cluster:name>/do/look", trials.look, name="do-look"),
-    path("clusters/<cluster:name>/do/test-cause", try_cause, name="do-test-cause"),
-    path("clusters/<cluster:name>/do/undo-cause", undo_cause, name="do-undo-cause"),
-    path("clusters/<cluster:name>/do/programme", trials.programme, name="do-programme"),
-    path("clusters/<cluster:name>/faults/<int:seq>/", trials.page, name="fault-page"),
-    path("clusters/<cluster:name>/kubeconfig", kubeconfig, name="kubeconfig"),
-    path("clusters/<cluster:name>/snapshot.json", snapshot, name="snapshot"),
-    path("clusters/<cluster:name>/replay.json", replay, name="replay"),
-    path("clusters/<cluster:name>/timeline.json", timeline, name="timeline"),
-    path("clusters/<cluster:name>/outlook.json", outlook, name="outlook"),
-    path("clusters/<cluster:name>/history/", history.page, name="history"),
-    path("clusters/<cluster:name>/history.json", history.data, name="history-data"),
-    path("clusters/<cluster:name>/find", find, name="find"),
-    path("clusters/<cluster:name>/part", part, name="part"),
-    path("clusters/<cluster:name>/matrix.json", matrix, name="matrix"),
-    path("clusters/<cluster:name>/text/", text, name="text"),
-    path("clusters/<cluster:name>/inspect/<str:kind>/", inspect, name="inspect"),
-    path("clusters/<cluster:name>/inspect/<str:kind>/<path:subject>", inspect, name="inspect-subject"),
-    re_path(r"^clusters/[^/]+/inspect/(?P<rest>.*)$", misspelt, name="nowhere"),
+    route("", home, "home", MAKE, "first-failure/"),
+    route("open", open_file, "open-file", replace(MAKE, body_limit=CLUSTER_FILE)),
+    route("glossary/", glossary, "glossary", ENTER),
+    route("manual/", manual.index, "manual", ENTER),
+    route("manual/<path:address>", manual.page, "manual-page", ENTER),
+    route("trouble", trouble.banner, "trouble", POLLED),
+    route(f"{CLUSTER}/", stage, "stage", LOOK, "dashboard/"),
+    route(f"{CLUSTER}/delete", commands.delete, "delete", KEEP),
+    route(f"{CLUSTER}/do/fault", commands.fault, "do-fault", WORK),
+    route(f"{CLUSTER}/do/clock/<slug:action>", commands.clock, "do-clock", MOVE_CLOCK),
+    route("compare/<cluster:one>/<cluster:other>/", compare, "compare", WORK, "time-travel/#fork-a-cluster"),
+    route(f"{CLUSTER}/do/reset", commands.reset, "do-reset", MOVE_CLOCK),
+    route(f"{CLUSTER}/do/fork", commands.fork, "do-fork", KEEP_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/keep", commands.keep, "do-keep", WORK),
+    route(f"{CLUSTER}/do/share", share, "do-share", KEEP),
+    route(f"{CLUSTER}/file", require_GET(download), "cluster-file", EXPORT),
+    route(f"{CLUSTER}/record/", recording.form, "record", WORK_UNLESS_DRILL, "time-travel/#save-a-recording"),
+    route(f"{CLUSTER}/recording.html", recording.download, "recording", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/admission", commands.admission, "do-admission", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/deed", commands.deed, "do-deed", BUTTON),
+    route(f"{CLUSTER}/do/apply", editor.apply, "do-apply", SEND_MANIFEST),
+    route(f"{CLUSTER}/do/save", editor.save, "do-save", SEND_MANIFEST),
+    route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", WORK),
+    route(f"{CLUSTER}/editor/schema/", editor.kinds, "cluster-kinds", WORK),
+    route(f"{CLUSTER}/editor/schema/<path:version>/<str:kind>", editor.schema, "cluster-schema", WORK),
+    route("editor/check", editor.checked, "check", replace(COSTLY, body_limit=MANIFEST)),
+    route("editor/schema/", editor.kinds, "kinds", COSTLY),
+    route("editor/schema/<path:version>/<str:kind>", editor.schema, "schema", COSTLY),
+    route(f"{CLUSTER}/do/guess", trials.guess, "do-guess", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/look", trials.look, "do-look", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/test-cause", try_cause, "do-test-cause", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/undo-cause", undo_cause, "do-undo-cause", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/programme", trials.programme, "do-programme", WORK_UNLESS_DRILL),
+    route(
+        f"{CLUSTER}/faults/<int:seq>/", trials.page, "fault-page", LOOK_UNLESS_DRILL, "reference/faults/#impact-reports"
+    ),
+    route(f"{CLUSTER}/kubeconfig", kubeconfig, "kubeconfig", WORK),
+    route(f"{CLUSTER}/snapshot.json", snapshot, "snapshot", LOOK),
+    route(f"{CLUSTER}/replay.json", replay, "replay", LOOK),
+    route(f"{CLUSTER}/timeline.json", timeline, "timeline", LOOK),
+    route(f"{CLUSTER}/outlook.json", outlook, "outlook", LOOK),
+    route(f"{CLUSTER}/history/", history.page, "history", LOOK_UNLESS_DRILL, "why/#read-an-incident"),
+    route(f"{CLUSTER}/history.json", history.data, "history-data", LOOK_UNLESS_DRILL),
+    route(f"{CLUSTER}/find", find, "find", PANEL),
+    route(f"{CLUSTER}/part", part, "part", PANEL),
+    route(f"{CLUSTER}/matrix.json", matrix, "matrix", PANEL),
+    route(f"{CLUSTER}/text/", text, "text", LOOK, "dashboard/#find-out-what-happened"),
+    route(f"{CLUSTER}/inspect/<str:kind>/", inspect, "inspect", PANEL),
+    route(f"{CLUSTER}/inspect/<str:kind>/<path:subject>", inspect, "inspect-subject", PANEL),
+    route(r"^clusters/[^/]+/inspect/(?P<rest>.*)$", misspelt, "nowhere", ENTER),
     *routes(),
 ]

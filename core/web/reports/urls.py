@@ -1,20 +1,28 @@
 """Each route exists for a cluster, and for a user's files outside any cluster."""
 
-from django.urls import path
+from dataclasses import replace
 
+from core.web.common.body_limits import FORM_OVERHEAD, BodyLimit
+from core.web.common.policies import CLUSTER, MAKE, WORK_UNLESS_DRILL, route
 from core.web.reports import views
+from core.web.reports.forms import TOO_LARGE, UPLOAD_MAX
+
+HELP = "reference/resilience/#in-the-dashboard"
+REPORT_FILES = BodyLimit(UPLOAD_MAX, TOO_LARGE, FORM_OVERHEAD)
+START_IN_CLUSTER = replace(WORK_UNLESS_DRILL, body_limit=REPORT_FILES)
 
 urlpatterns = [
-    path("resilience/", views.page, name="resilience"),
-    path("resilience/start", views.start, name="resilience-start"),
-    path("resilience/cancel", views.cancel, name="resilience-cancel"),
-    path("resilience/delete", views.delete, name="resilience-delete"),
-    path("resilience/report.html", views.download, name="resilience-file"),
-    path("resilience/replay.html", views.replay, name="resilience-replay"),
-    path("clusters/<cluster:name>/resilience/", views.page, name="report"),
-    path("clusters/<cluster:name>/resilience/start", views.start, name="report-start"),
-    path("clusters/<cluster:name>/resilience/cancel", views.cancel, name="report-cancel"),
-    path("clusters/<cluster:name>/resilience/delete", views.delete, name="report-delete"),
-    path("clusters/<cluster:name>/resilience/report.html", views.download, name="report-file"),
-    path("clusters/<cluster:name>/resilience/replay.html", views.replay, name="report-replay"),
+    route("resilience/", views.page, "resilience", MAKE, HELP),
+    route("resilience/start", views.start, "resilience-start", replace(MAKE, body_limit=REPORT_FILES)),
+    route("resilience/cancel", views.cancel, "resilience-cancel", MAKE),
+    route("resilience/delete", views.delete, "resilience-delete", MAKE),
+    route("resilience/report.html", views.download, "resilience-file", MAKE),
+    route("resilience/replay.html", views.replay, "resilience-replay", MAKE),
+    # Advice quotes uploaded files, which a share link must not show.
+    route(f"{CLUSTER}/resilience/", views.page, "report", WORK_UNLESS_DRILL, HELP),
+    route(f"{CLUSTER}/resilience/start", views.start, "report-start", START_IN_CLUSTER),
+    route(f"{CLUSTER}/resilience/cancel", views.cancel, "report-cancel", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/resilience/delete", views.delete, "report-delete", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/resilience/report.html", views.download, "report-file", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/resilience/replay.html", views.replay, "report-replay", WORK_UNLESS_DRILL),
 ]

@@ -8,12 +8,12 @@ from django.http import HttpRequest
 from django.urls import resolve, reverse
 
 from core.simulator.engine.injection.dispatch import VERBS
-from core.web.common.api_paths import CLOCK, route
 from core.web.common.errors import BadRequest, refusal
 from core.web.dashboard.actions import CLOCK_ACTIONS, CLUSTER_DEFAULTS
 from core.web.dashboard.api.answers import body_of
 from core.web.dashboard.api.document import document
 from core.web.dashboard.api.operations import FAULT, NEW_CLUSTER, OPERATIONS, Operation
+from core.web.dashboard.api.paths import CLOCK, route
 
 ROWS = {f"{method} {path}": (path, method, one) for path, found in OPERATIONS.items() for method, one in found.items()}
 VALUES = {"name": "lab", "action": "pause", "seq": 7, "revision": 7, "subject": "pod/default/web"}

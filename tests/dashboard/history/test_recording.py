@@ -10,11 +10,11 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from core.simulator.engine.lifecycle.servers import server_of
-from core.web.common.guards.permissions import BY_ROUTE
 from core.web.dashboard.feed import replay
 from core.web.dashboard.recording import assets
 from core.web.dashboard.recording.redaction import redacted
 from tests.dashboard.history.incident import HOST_PATH, MARKUP, PASSWORD, TOKEN, incident
+from tests.dashboard.routes.policies import POLICIES
 from tests.world import START
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -37,7 +37,7 @@ def test_recording_holds_nothing_confidential(client, settings):
     paths = HOST_PATH, str(settings.DATA_DIR), str(settings.BASE_DIR)
     unwanted = PASSWORD, b64encode(PASSWORD.encode()).decode(), TOKEN, *paths, "csrfmiddlewaretoken", "killed by ada"
     assert [each for each in unwanted if each in text] == []
-    assert BY_ROUTE["recording"] == BY_ROUTE["cluster-file"]
+    assert POLICIES["recording"].permission == POLICIES["cluster-file"].permission
 
 
 def test_redaction_keeps_names_and_drops_text_that_it_cannot_check():

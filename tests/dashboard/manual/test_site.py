@@ -8,10 +8,9 @@ from urllib.parse import urldefrag, urljoin
 import pytest
 from django.test import Client
 
-from core.web.common.guards.permissions import BY_ROUTE
 from core.web.dashboard.manual.files import page_names
 from core.web.dashboard.manual.pages import contents
-from core.web.dashboard.manual.topics import TOPICS
+from tests.dashboard.routes.policies import POLICIES
 from tests.language.english import english_in
 
 pytestmark = pytest.mark.django_db
@@ -41,7 +40,7 @@ class Document(HTMLParser):
 def test_every_page_is_reachable_and_every_link_and_help_topic_exists(client: Client) -> None:
     documents: dict[str, Document] = {}
     waiting = ["/manual/"]
-    links = {f"/manual/{topic}" for topic in TOPICS.values()}
+    links = {f"/manual/{policy.help_page}" for policy in POLICIES.values()}
     while waiting:
         url = waiting.pop()
         if url not in documents:
@@ -54,10 +53,6 @@ def test_every_page_is_reachable_and_every_link_and_help_topic_exists(client: Cl
     anchors = {f"{url}#{each}" for url, document in documents.items() for each in document.ids}
     assert links - anchors - documents.keys() == set()
     assert [url for url, document in documents.items() if len(set(document.ids)) < len(document.ids)] == []
-
-
-def test_help_topics_name_routes() -> None:
-    assert TOPICS.keys() <= BY_ROUTE.keys()
 
 
 def test_five_task_pages_come_first() -> None:

@@ -16,7 +16,7 @@ from django.contrib.auth.models import User
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.test import Client, RequestFactory, override_settings
-from django.urls import URLPattern, get_resolver, resolve
+from django.urls import resolve
 
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
 from core.hosting import bodies
@@ -38,6 +38,7 @@ from core.web.dashboard import socket_guard
 from core.web.dashboard.routing import SOCKETS
 from core.web.dashboard.templatetags.navigation import help_url
 from tests.classroom.people import student_in
+from tests.dashboard.routes.policies import HTTP_ROUTES
 from tests.world import World
 
 CLUSTER = "ada-task-1"
@@ -63,21 +64,25 @@ LEGEND = f"""\
 """
 
 
-def patterns(entries):
-    """Yield every URL pattern outside Django admin."""
-    for each in entries:
-        if isinstance(each, URLPattern):
-            yield each
-        elif each.app_name != "admin":
-            yield from patterns(each.url_patterns)
-
-
 def view(request, **parameters):
     return HttpResponse()
 
 
 def render(request, template, context, status):
     return HttpResponse(context.get("why", ""), status=status)
+
+
+def once_per_route(guard):
+    """Cache a guard that treats all visitors alike."""
+    responses = {}
+
+    def cached(request, found):
+        key = request.path_info, request.method
+        if key not in responses:
+            responses[key] = guard(request, found)
+        return responses[key]
+
+    return cached
 
 
 def decision_in(response):
@@ -133,7 +138,7 @@ class Site:
         return {route.name: "/" + re.sub(r"<(\w+:)?(\w+)>", value, str(route.pattern)) for route in routes}
 
     def http_paths(self):
-        paths = self.paths(patterns(get_resolver().url_patterns))
+        paths = self.paths(HTTP_ROUTES)
         paths |= {"nowhere": f"/clusters/{CLUSTER}/inspect/", "nothing-here": "/api/x"}
         assert [name for name, path in paths.items() if resolve(path).url_name != name] == []
         for action in ("over", "rewind", "start-experiment"):
@@ -166,18 +171,23 @@ class Site:
 
     @contextmanager
     def temporary_state(self):
-        """Roll back afterward. For speed, skip the templates, and cache the lookups that do not depend on the route."""
+        """Roll back afterward. For speed, skip the templates, and cache the lookups."""
         lookups = [
             (middleware, "identify"),
             (Visitor, "role"),
             (staff, "student_with"),
             (staff_routes, "role_in"),
+            (staff_routes, "_resource_of"),
+            (exam_access, "admit"),
+            (middleware, "reverse"),
+            (middleware, "redirect"),
             (class_pause, "is_in_paused_exam"),
         ]
         replacements = [
             *((owner, name, cache(getattr(owner, name))) for owner, name in lookups),
             *((module, "render", render) for module in (middleware, drill_routes, exam_access)),
             (access_views, "resolve", cache(resolve)),
+            (drill_routes, "refusal", once_per_route(drill_routes.refusal)),
             (class_pause, "messages", Mock()),
             (middleware, "record_seen", lambda *_: setattr(self, "was_seen", True)),
             (hooks, "holds_download", lambda _: self.is_held),

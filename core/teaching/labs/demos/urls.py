@@ -1,12 +1,11 @@
 """The routes of demos."""
 
-from django.urls import path
-
 from core.teaching.labs.demos import views
+from core.web.common.policies import CLUSTER, MAKE, WORK, route
 
 urlpatterns = [
-    path("demos/", views.demo_list, name="demos"),
-    path("scripts/<slug:script>/", views.begin, name="begin-script"),
-    path("clusters/<cluster:name>/showing/", views.showing, name="showing"),
-    path("clusters/<cluster:name>/showing/do/<slug:deed>", views.do, name="do-showing"),
+    route("demos/", views.demo_list, "demos", MAKE, "first-demo/"),
+    route("scripts/<slug:script>/", views.begin, "begin-script", MAKE),
+    route(f"{CLUSTER}/showing/", views.showing, "showing", WORK, "first-demo/"),
+    route(f"{CLUSTER}/showing/do/<slug:deed>", views.do, "do-showing", WORK),
 ]

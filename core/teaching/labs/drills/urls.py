@@ -1,13 +1,14 @@
-"""The routes of drills."""
-
-from django.urls import path
+"""The routes of drills. The view that saves a drill also requires the permission to teach."""
 
 from core.teaching.labs.drills import views
 from core.teaching.labs.drills.saving import views as saving
+from core.web.common.policies import CLUSTER, KEEP_UNLESS_DRILL, MAKE, WORK_UNLESS_DRILL, route
 
 urlpatterns = [
-    path("drills/", views.drill_list, name="drills"),
-    path("drills/<slug:drill>/", views.begin, name="begin-drill"),
-    path("clusters/<cluster:name>/lab/post-mortem.md", views.download_post_mortem, name="post-mortem"),
-    path("clusters/<cluster:name>/save-as-drill/", saving.save, name="save-drill"),
+    route("drills/", views.drill_list, "drills", MAKE, "drills/"),
+    route("drills/<slug:drill>/", views.begin, "begin-drill", MAKE, "drills/"),
+    route(f"{CLUSTER}/lab/post-mortem.md", views.download_post_mortem, "post-mortem", WORK_UNLESS_DRILL),
+    route(
+        f"{CLUSTER}/save-as-drill/", saving.save, "save-drill", KEEP_UNLESS_DRILL, "drills/#save-a-cluster-as-a-drill"
+    ),
 ]

@@ -1,10 +1,9 @@
 """The routes of game days."""
 
-from django.urls import path
-
 from core.teaching.labs.game_days import views
+from core.web.common.policies import CLUSTER, WORK, route
 
 urlpatterns = [
-    path("clusters/<cluster:name>/lab/runs", views.compare, name="game-day-runs"),
-    path("clusters/<cluster:name>/lab/report.html", views.report, name="game-day-report"),
+    route(f"{CLUSTER}/lab/runs", views.compare, "game-day-runs", WORK, "drills/#play-a-game-day"),
+    route(f"{CLUSTER}/lab/report.html", views.report, "game-day-report", WORK),
 ]

@@ -13,21 +13,22 @@ from core.models import Exam, Student
 from core.models.exam_pause import is_in_paused_exam
 from core.web.common.guards.permissions import moves_clock
 from core.web.common.guards.responses import conflict
+from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
 FROZEN = marked("your instructor has paused all clusters; wait until the class resumes")
-PANELS = frozenset({"inspect", "inspect-subject", "part", "matrix", "find"})
 
 
 def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: Student) -> HttpResponse | None:
     """Return a 409 in the route's own format, or None if the request may go on. Ending the class ends the pause."""
+    policy = route_policy(found)
     is_post = request.method == "POST"
     if is_post and moves_clock(found) and student.classroom.frozen and student.classroom.closed is None:
         return conflict(request, tr(FROZEN))
-    if found.url_name == "exam-task" and Exam.objects.filter(pk=found.kwargs["exam_id"], is_paused=True, ended=None):
+    if policy.pause_redirect and Exam.objects.filter(pk=found.kwargs["exam_id"], is_paused=True, ended=None):
         messages.error(request, tr(FROZEN))
-        return redirect("exam", found.kwargs["exam_id"])
-    is_work = request.method not in ("GET", "HEAD") or found.url_name in PANELS
+        return redirect(policy.pause_redirect, found.kwargs["exam_id"])
+    is_work = request.method not in ("GET", "HEAD") or policy.closed_in_pause
     if is_work and "name" in found.kwargs and is_in_paused_exam(found.kwargs["name"]):
         return conflict(request, tr(FROZEN))
     return None

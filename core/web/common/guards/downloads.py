@@ -5,12 +5,11 @@ from django.urls import ResolverMatch
 
 from core.lib.language import marked, tr
 from core.models import Student
-from core.web.common import api_paths as api
 from core.web.common import hooks
 from core.web.common.guards.responses import conflict
+from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
-ROUTES = frozenset({"cluster-file", "hand-in", api.FILE})
 HELD = marked(
     "the file reveals the seed and hidden faults, so you can download it only after you finish or the assignment closes"
 )
@@ -18,6 +17,6 @@ HELD = marked(
 
 def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: Student) -> HttpResponse | None:
     """Return a 409, or None if the request may go on."""
-    if found.url_name in ROUTES and student.cluster and hooks.holds_download(student.cluster):
+    if route_policy(found).reveals_seed and student.cluster and hooks.holds_download(student.cluster):
         return conflict(request, tr(HELD))
     return None

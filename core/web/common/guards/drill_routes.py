@@ -8,30 +8,19 @@ from django_htmx.http import reswap
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
 from core.lib.language import retold
 from core.models import LabRun
-from core.web.common import api_paths as api
-from core.web.common.guards.permissions import REPORTS
 from core.web.common.notifications import said
+from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
-CLOSED_ROUTES = frozenset(
-    {
-        *("do-fork", api.FORK, "cluster-file", api.FILE, "hand-in", "post-mortem"),  # a copy hides nothing
-        *("history", "history-data", "record", "recording", *REPORTS),
-        *("do-guess", "do-look", api.PREDICTIONS, "do-programme", api.PROGRAMMES, "fault-page", api.COST),
-        *("save-drill", "do-admission", api.ADMISSION, api.WHY, api.FOLLOW, "do-test-cause", "do-undo-cause"),
-    }
-)
-"""`tests/drills/test_secrecy.py` tries every other route."""
-BUTTON_ROUTES = frozenset({"do-deed", "do-apply", "do-save"})
-"""An exam also closes these."""
 CONFLICT = 409
 
 
 def refusal(request: HtmxHttpRequest, found: ResolverMatch | None) -> HttpResponse | None:
     """Return a 409 in the route's own format, or None if the request may go on."""
-    if found is None or found.url_name not in CLOSED_ROUTES | BUTTON_ROUTES:
+    policy = route_policy(found)
+    if found is None or not (policy.closed_in_drill or policy.closed_in_exam):
         return None
-    key, reason = (BUTTONS, TERMINAL_ONLY) if found.url_name in BUTTON_ROUTES else (EXPLANATIONS, CLOSED)
+    key, reason = (EXPLANATIONS, CLOSED) if policy.closed_in_drill else (BUTTONS, TERMINAL_ONLY)
     hidden = LabRun.objects.filter(cluster__name=found.kwargs["name"]).values_list("fog", flat=True).first()
     if key not in (hidden or ()):
         return None

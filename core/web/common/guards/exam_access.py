@@ -21,6 +21,7 @@ from core.web.common.access.student_sessions import enrollments_of, has_campus_l
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.permissions import CLUSTERS
 from core.web.common.notifications import said
+from core.web.common.policies import route_policy
 from core.web.common.security import HtmxHttpRequest
 
 BROWSERS_MAX = 20  # that are recorded for one exam
@@ -34,7 +35,7 @@ def admit(session: SessionBase, visitor: Visitor, found: ResolverMatch) -> bool:
     """Return whether the session may use the route. Call it after the permission check."""
     if visitor.enrollment is None:
         return True
-    if found.route.startswith("me/assignments/<"):
+    if route_policy(found).opens_assignment:
         required = Classroom.objects.filter(pk=found.kwargs["number"], requires_campus_login=True)
         classes = set(required.values_list("course", flat=True))
         return all(has_campus_login(session, each.pk) for each in enrollments_of(session) if each.course_id in classes)

@@ -1,12 +1,13 @@
 """The permission check for pages, commands and the control API.
 
-`permissions.py` lists the permission that each route needs, and `core.web.common.access.rights` lists the roles that
+A route's policy names the permission that it needs, and `core.web.common.access.rights` lists the roles that
 have it. A browser that has joined a class acts as a student, and can reach only that student's clusters.
 """
 
 from collections.abc import Callable
 from urllib.parse import quote
 
+from django.conf import settings
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import AnonymousUser, User
 from django.contrib.sessions.backends.base import SessionBase
@@ -16,21 +17,21 @@ from django.urls import ResolverMatch, reverse
 
 from core.lib.language import marked, tr
 from core.models import maker
+from core.web.common import hooks
 from core.web.common.access.rights import LOOKS_ON, Permission
 from core.web.common.access.student_sessions import identify, record_seen
 from core.web.common.access.visitor import EDITING, Visitor
 from core.web.common.guards import class_pause, downloads, drill_routes, exam_access, rate_limits, staff_routes
-from core.web.common.guards.permissions import CLUSTERS, COSTLY, required
+from core.web.common.guards.permissions import CLUSTERS, required
 from core.web.common.guards.responses import conflict
 from core.web.common.notifications import said
+from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
 from core.web.common.security import HtmxHttpRequest
 
 STRANGER = marked("this server is shared, so you must log in")
 NOT_YOURS = marked("you do not have permission to do this")
 SITE_WIDE = (Permission.ENTER, Permission.MAKE, Permission.TEACH)
-POLLED = frozenset({"lab-step", "ballot", "trouble", "word"})
-"""Routes that a lab page requests periodically. They do not wait for the write lock; the view `word` records presence."""
 
 
 def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> bool:
@@ -39,7 +40,7 @@ def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> b
         return False
     permission, clusters = required(found, method)
     if permission is None:
-        return visitor.is_host
+        return False
     if permission in SITE_WIDE:
         return permission in visitor.rights()
     return (bool(clusters) or visitor.is_host) and all(permission in visitor.rights(name) for name in clusters)
@@ -70,7 +71,7 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
         was_postponed = hasattr(request, "visitor")
         request.visitor = visitor
         if visitor.enrollment is not None and not was_postponed:
-            if found is None or found.url_name not in POLLED:
+            if not route_policy(found).is_polled:
                 is_working = Permission.WORK in visitor.rights(cluster_in(found))
                 record_seen(visitor.enrollment, visitor.student if is_working else None)
             if visitor.student and (too_many := rate_limits.refusal(visitor.student)):
@@ -97,11 +98,10 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
     if request.htmx:
         return said(HttpResponse(why, "text/plain", 403), why, "wait")
     if is_stranger:
-        return redirect(f"{reverse('login')}?next={quote(request.get_full_path())}")
+        return redirect(f"{reverse(settings.LOGIN_URL)}?next={quote(request.get_full_path())}")
     own = visitor.student.cluster if visitor.student else None
-    if request.path == "/" and visitor.enrollment:
-        is_one_lab = list(visitor.enrollment.course.assignments.values_list("kind", flat=True)) == ["lab"]
-        return redirect("lab", own.name) if own and is_one_lab else redirect("my-labs")
+    if request.path == "/" and visitor.enrollment and (home := hooks.student_home(visitor.enrollment, own)):
+        return redirect(home)
     context = {"own": own, "is_student": visitor.enrollment is not None, "looks_on": visitor.link is not None}
     return render(request, "dashboard/forbidden.html", context, status=403)
 
@@ -120,4 +120,5 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         return held
     if staff_routes.needs_changes_allowed(visitor, found, request.method or ""):
         return conflict(request, tr(staff_routes.READ_ONLY))
-    return rate_limits.costly_refusal(request, visitor) if found.url_name in COSTLY and not visitor.is_host else None
+    is_limited = route_policy(found).is_costly and not visitor.is_host
+    return rate_limits.costly_refusal(request, visitor) if is_limited else None

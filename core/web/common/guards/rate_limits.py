@@ -55,7 +55,7 @@ def refusal(student: Student) -> HttpResponse | None:
 
 
 def costly_refusal(request: HttpRequest, visitor: Visitor) -> HttpResponse | None:
-    """Limit `permissions.COSTLY` for each student, login or anonymous address. Return the 429, or None."""
+    """Limit the costly routes for each student, login or anonymous address. Return the 429, or None."""
     declared = request.headers.get("Content-Length", "")
     size = int(declared) if declared.isdecimal() and len(declared) < 10 else len(request.body)
     client = visitor.enrollment or visitor.user or request.META.get("REMOTE_ADDR", "")

@@ -10,11 +10,11 @@ from core.lib.language import tr
 from core.models import Cluster
 from core.simulator.engine.lifecycle.kubeconfigs import export_line
 from core.web.common.access.visitor import visitor_of
-from core.web.common.api_paths import FAULTS, STATUS
 from core.web.common.errors import BadRequest
 from core.web.common.found import cluster_named
 from core.web.dashboard.actions import CLUSTER_DEFAULTS, create_cluster, delete_cluster
 from core.web.dashboard.api.answers import body_of
+from core.web.dashboard.api.paths import FAULTS, STATUS
 
 
 def every(request: HttpRequest) -> JsonResponse:

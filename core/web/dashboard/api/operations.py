@@ -1,5 +1,6 @@
 """The table of the control API: path → method → handler and description. To add an operation, add a row.
 
+A new path also needs a route in `urls.py`.
 The limits in the schemas are imported from the modules that enforce them.
 """
 
@@ -15,7 +16,10 @@ from core.simulator.engine.creation.clusters import MEMBERS, NAME_MAX, SEEDS, WO
 from core.simulator.engine.injection.dispatch import VERBS
 from core.simulator.faults.experiments import SHIPPED
 from core.simulator.faults.experiments.parsing import TEXT_MAX
-from core.web.common.api_paths import (
+from core.web.dashboard.actions import CLUSTER_DEFAULTS
+from core.web.dashboard.api import admission, clock, clusters, consequences, copies, faults, trials, why
+from core.web.dashboard.api.answers import Handler
+from core.web.dashboard.api.paths import (
     ADMISSION,
     CLOCK,
     CLUSTER,
@@ -31,9 +35,6 @@ from core.web.common.api_paths import (
     STATUS,
     WHY,
 )
-from core.web.dashboard.actions import CLUSTER_DEFAULTS
-from core.web.dashboard.api import admission, clock, clusters, consequences, copies, faults, trials, why
-from core.web.dashboard.api.answers import Handler
 
 Schema = dict[str, Any]
 """JSON schema, as OpenAPI 3.1 has it."""

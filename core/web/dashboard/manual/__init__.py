@@ -5,7 +5,6 @@
 - `pages.py` caches the rendered pages, and reads the table of contents from the README.
 - `redirects.py` has the new addresses of pages and headings that have moved.
 - `search.py` finds sections by their words.
-- `topics.py` names the part of the manual that explains each page of the product.
 
 Start with: `views.py`.
 """

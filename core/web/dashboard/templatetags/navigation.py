@@ -10,8 +10,8 @@ from core.models import Cluster, Course
 from core.web.common.access import staff
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor, visitor_of
+from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
-from core.web.dashboard.manual.topics import TOPICS
 
 register = template.Library()
 
@@ -43,8 +43,7 @@ def site_sections(context: template.Context) -> list[Link]:
 def help_url(context: template.Context) -> str:
     """Return the URL of the part of the manual that explains the page, or an empty string."""
     request = context.get("request")
-    route = route_of(request) if request else None
-    topic = TOPICS.get(route.url_name or "") if route else None
+    topic = route_policy(route_of(request)).help_page if request else ""
     return reverse("manual") + topic if topic else ""
 
 
