@@ -25,7 +25,7 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
 
 def fill() -> None:
     """Write the rows directly, in the instance's own Django: 6,000 real runs would take hours."""
-    from core.models import Course, Enrollment, Student
+    from core.models import AssignmentWork, Course, Enrollment
     from core.teaching.labs.runs.activities import activities
 
     now = time.time()
@@ -41,8 +41,8 @@ def fill() -> None:
         assignment = course.assignments.create(kind=kind, lab=choice.name, due=due)
         results = [(due - 600, choice.maximum / 2), (due + 7200, choice.maximum)]
         submissions = [{"time": at, "points": points, "seconds": 1500} for at, points in results]
-        Student.objects.bulk_create(
-            Student(
+        AssignmentWork.objects.bulk_create(
+            AssignmentWork(
                 classroom=assignment,
                 enrollment=person,
                 joined=due - 3600,

@@ -13,26 +13,32 @@ import json
 from collections.abc import Callable, Iterable
 from typing import Any, ClassVar
 
+from django.apps import apps
 from django.contrib import admin
 from django.contrib.admin.views.main import ChangeList
 from django.core.paginator import Paginator
 from django.db.models import Max, Model, QuerySet
 from django.http import HttpRequest
+from django.urls import URLPattern, URLResolver, include, path
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 
 from core.admin_access import VisibleClusters, visible_rows
+from core.apps import RENAMED_MODELS
 from core.lib.instance.paths import COMMAND
 from core.lib.kube.times import timestamp
 from core.models import (
     ApiToken,
+    Assignment,
+    AssignmentWork,
     AuditBatch,
-    Classroom,
+    ChaosExperiment,
     Cluster,
     ClusterObject,
     Component,
     Container,
     Course,
+    DemoRun,
     DrillEvent,
     Enrollment,
     EtcdMember,
@@ -49,14 +55,11 @@ from core.models import (
     LogChunk,
     OwnPoll,
     Prediction,
-    Programme,
     Revision,
     RoleState,
     Sandbox,
     SavedCheckpoint,
     ServerLoad,
-    Showing,
-    Student,
     ViewLink,
     VolumeContent,
     WaitingStudent,
@@ -85,6 +88,15 @@ BYTES = ("packed",)  # a file of its own
 
 admin.site.site_header = admin.site.site_title = "cluster-viz"
 admin.site.index_title = "Database tables (read-only)"
+
+
+def urls() -> tuple[list[URLResolver | URLPattern], str, str]:
+    """Return the routes of Django admin, which also serve each renamed model at its released address."""
+    aliases = [
+        path(f"core/{name}/", include(admin.site.get_model_admin(apps.get_model("core", name)).urls))
+        for name in RENAMED_MODELS
+    ]
+    return [*aliases, *admin.site.get_urls()], "admin", admin.site.name
 
 
 def newest(queryset: QuerySet[Any]) -> QuerySet[Any]:
@@ -168,7 +180,7 @@ def as_time(seconds: float | None) -> str:
         return f"{seconds:g} s"
 
 
-def moment(name: str, about: str) -> Callable[[Model], str]:
+def time_column(name: str, about: str) -> Callable[[Model], str]:
     """A column of the time in the field `name`."""
 
     @admin.display(description=about)
@@ -270,7 +282,7 @@ class ClusterObjects(LookOnly):
 @admin.register(Revision)
 class Revisions(LookOnly):
     written_by = "etcd, and never changed afterward"
-    list_display = ("index", "cluster", "term", "revision", "key", "version", "actor", moment("time", "when"))
+    list_display = ("index", "cluster", "term", "revision", "key", "version", "actor", time_column("time", "when"))
     list_filter = ("cluster", ByResource)
     search_fields = ("key", "actor")
 
@@ -286,7 +298,7 @@ class EtcdMembers(LookOnly):
 @admin.register(Component)
 class Components(LookOnly):
     written_by = f"fault injection: the dashboard, `{COMMAND} fault`, /api/"
-    list_display = ("target", "cluster", "kind", "node", "state", "starts", moment("since", "since"))
+    list_display = ("target", "cluster", "kind", "node", "state", "starts", time_column("since", "since"))
     list_filter = ("cluster", "state", ByComponent)
     search_fields = ("target",)
 
@@ -294,7 +306,7 @@ class Components(LookOnly):
 @admin.register(Fault)
 class Faults(LookOnly):
     written_by = f"fault injection: the dashboard, `{COMMAND} fault`, /api/"
-    list_display = ("kind", "cluster", "target", "peer", moment("since", "since"), moment("healed", "healed"))
+    list_display = ("kind", "cluster", "target", "peer", time_column("since", "since"), time_column("healed", "healed"))
     list_filter = ("cluster",)
     search_fields = ("kind", "target", "peer")
 
@@ -302,14 +314,14 @@ class Faults(LookOnly):
 @admin.register(SavedCheckpoint)
 class SavedCheckpoints(LookOnly):
     written_by = "the engine: periodically, before a fault or a reset, and on request"
-    list_display = ("revision", "cluster", "why", "about", "size", moment("time", "when"))
+    list_display = ("revision", "cluster", "why", "about", "size", time_column("time", "when"))
     list_filter = ("cluster", "why")
 
 
 @admin.register(JournalEntry)
 class JournalEntries(LookOnly):
     written_by = "every component that records a journal event"
-    list_display = ("seq", "cluster", "kind", "actor", "revision", moment("time", "when"))
+    list_display = ("seq", "cluster", "kind", "actor", "revision", time_column("time", "when"))
     list_filter = ("cluster", ByKind)
     search_fields = ("kind", "actor")
 
@@ -317,7 +329,7 @@ class JournalEntries(LookOnly):
 @admin.register(RoleState)
 class RoleStates(LookOnly):
     written_by = "the Celery worker that runs the cluster"
-    list_display = ("role", "cluster", "owner", "epoch", "seen_revision", moment("driven_at", "driven"))
+    list_display = ("role", "cluster", "owner", "epoch", "seen_revision", time_column("driven_at", "driven"))
     list_filter = ("cluster", ByRole)
     search_fields = ("owner",)
 
@@ -325,7 +337,7 @@ class RoleStates(LookOnly):
 @admin.register(WebhookCall)
 class WebhookCalls(LookOnly):
     written_by = "the API server while it waits for a webhook, and the worker that runs the nodes"
-    list_display = ("id", "cluster", moment("time", "when"))
+    list_display = ("id", "cluster", time_column("time", "when"))
     list_filter = ("cluster",)
 
 
@@ -339,7 +351,7 @@ class AuditBatches(LookOnly):
 @admin.register(ApiToken)
 class ApiTokens(LookOnly):
     written_by = f"`{COMMAND} kubeconfig`; only the token's hash is stored"
-    list_display = ("username", "cluster", moment("expires", "expires"))
+    list_display = ("username", "cluster", time_column("expires", "expires"))
     list_filter = ("cluster",)
     search_fields = ("username",)
 
@@ -409,14 +421,14 @@ class ImageRecords(LookOnly):
 @admin.register(Failure)
 class Failures(LookOnly):
     written_by = "the worker that runs the failing control loop"
-    list_display = ("component", "cluster", "node", "loop", "key", "tries", moment("since", "since"))
+    list_display = ("component", "cluster", "node", "loop", "key", "tries", time_column("since", "since"))
     list_filter = ("cluster",)
 
 
 @admin.register(LabRun)
 class LabRuns(LookOnly):
     written_by = "the lab page"
-    list_display = ("lab", "cluster", "step", moment("moved", "at this step since"))
+    list_display = ("lab", "cluster", "step", time_column("moved", "at this step since"))
     list_filter = ("lab",)
 
 
@@ -432,7 +444,7 @@ class DrillEvents(LookOnly):
 class Exams(LookOnly):
     written_by = "the exam page"
     list_select_related = ("owner",)
-    list_display = ("name", "owner", "student", moment("started", "started"))
+    list_display = ("name", "owner", "student", time_column("started", "started"))
 
 
 @admin.register(ExamTask)
@@ -453,8 +465,8 @@ class ExperimentRuns(LookOnly):
     list_display = ("run", "number", "is_over")
 
 
-@admin.register(Showing)
-class Showings(LookOnly):
+@admin.register(DemoRun)
+class DemoRuns(LookOnly):
     written_by = "the controls of a demo"
     list_display = ("script", "cluster", "act", "problem")
     list_filter = ("script",)
@@ -464,14 +476,14 @@ class Showings(LookOnly):
 class Courses(LookOnly):
     written_by = "/class/"
     list_select_related = ("teacher",)
-    list_display = ("code", "name", "teacher", moment("opened", "opened"), moment("closed", "closed"))
+    list_display = ("code", "name", "teacher", time_column("opened", "opened"), time_column("closed", "closed"))
 
 
-@admin.register(Classroom)
-class Classrooms(LookOnly):
+@admin.register(Assignment)
+class Assignments(LookOnly):
     written_by = "/class/"
     list_select_related = ("course",)
-    list_display = ("lab", "kind", "course", moment("opens", "opens"), moment("due", "due"))
+    list_display = ("lab", "kind", "course", time_column("opens", "opens"), time_column("due", "due"))
     list_filter = ("lab",)
 
 
@@ -479,15 +491,22 @@ class Classrooms(LookOnly):
 class Enrollments(LookOnly):
     written_by = "/join/ and the import of a roster"
     list_select_related = ("course",)
-    list_display = ("name", "student_id", "course", moment("joined", "joined"), moment("seen", "seen"))
+    list_display = ("name", "student_id", "course", time_column("joined", "joined"), time_column("seen", "seen"))
     search_fields = ("name", "student_id")
 
 
-@admin.register(Student)
-class Students(LookOnly):
+@admin.register(AssignmentWork)
+class AssignmentWorks(LookOnly):
     written_by = "/join/ and /me/"
     list_select_related = ("cluster", "enrollment", "classroom__course")
-    list_display = ("name", "classroom", "cluster", "points", moment("joined", "joined"), moment("seen", "seen"))
+    list_display = (
+        "name",
+        "classroom",
+        "cluster",
+        "points",
+        time_column("joined", "joined"),
+        time_column("seen", "seen"),
+    )
     search_fields = ("enrollment__name",)
 
 
@@ -495,14 +514,14 @@ class Students(LookOnly):
 class WaitingStudents(LookOnly):
     written_by = "/join/ and /me/"
     list_select_related = ("student__enrollment", "student__classroom__course")
-    list_display = ("student", moment("polled", "polled"))
+    list_display = ("student", time_column("polled", "polled"))
 
 
 @admin.register(ServerLoad)
 class ServerLoads(LookOnly):
     written_by = "the web processes"
     list_select_related = ()
-    list_display = ("running", "slow", "page_wait", moment("strained_at", "strained"))
+    list_display = ("running", "slow", "page_wait", time_column("strained_at", "strained"))
 
 
 @admin.register(OwnPoll)
@@ -512,10 +531,10 @@ class OwnPolls(LookOnly):
     list_display = ("question", "course", "phase")
 
 
-@admin.register(Programme)
-class Programmes(LookOnly):
+@admin.register(ChaosExperiment)
+class ChaosExperiments(LookOnly):
     written_by = "users who start and stop chaos experiments"
-    list_display = ("title", "cluster", moment("began", "began"), moment("ended", "ended"))
+    list_display = ("title", "cluster", time_column("began", "began"), time_column("ended", "ended"))
     list_filter = ("cluster",)
     search_fields = ("title",)
 
@@ -523,6 +542,11 @@ class Programmes(LookOnly):
 @admin.register(Prediction)
 class Predictions(LookOnly):
     written_by = "users who predict the effect of a fault"
-    list_display = ("verb", "target", "peer", "cluster", moment("time", "time"))
+    list_display = ("verb", "target", "peer", "cluster", time_column("time", "time"))
     list_filter = ("cluster",)
     search_fields = ("target",)
+
+
+# Released names.
+Classrooms, Students, Programmes, Showings = Assignments, AssignmentWorks, ChaosExperiments, DemoRuns
+moment = time_column

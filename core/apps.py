@@ -3,9 +3,18 @@
 from typing import Any
 
 from django.apps import AppConfig
+from django.db.models import Model
 from django.db.models.signals import post_delete
 
 from core.simulator.engine.hooks import KitFiles, hooks
+
+RENAMED_MODELS = {
+    "classroom": "Assignment",
+    "programme": "ChaosExperiment",
+    "showing": "DemoRun",
+    "student": "AssignmentWork",
+}
+"""The current name of each renamed model, by its released name in lowercase."""
 
 
 class CoreConfig(AppConfig):
@@ -14,6 +23,10 @@ class CoreConfig(AppConfig):
     name = "core"
     default_auto_field = "django.db.models.BigAutoField"
     verbose_name = "Cluster"
+
+    def get_model(self, model_name: str, require_ready: bool = True) -> type[Model]:
+        """Return the model with this current or released name."""
+        return super().get_model(RENAMED_MODELS.get(model_name.lower(), model_name), require_ready)
 
     def ready(self) -> None:
         """Register the engine's hooks, and return a deleted cluster's disk space, whichever code deletes it."""

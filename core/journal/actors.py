@@ -6,7 +6,7 @@ from django.db.models import Q
 
 from core.lib.kube.requests import SERVICE_ACCOUNT
 from core.lib.language import noted
-from core.models import Cluster, LabRun, Student
+from core.models import AssignmentWork, Cluster, LabRun
 from core.models.turns import turn
 
 STUDENT = "student"
@@ -43,7 +43,7 @@ def author(cluster: Cluster, by: str) -> str:
 
     If anyone but the student acts in a student's lab cluster, return TEACHER, and flag the lab run for grading.
     """
-    if not cluster.guest or by == STUDENT or Student.owning(cluster.pk) is None:
+    if not cluster.guest or by == STUDENT or AssignmentWork.owning(cluster.pk) is None:
         return by
     runs = LabRun.objects.filter(cluster=cluster)
     if runs.filter(has_teacher_faults=True).exists():

@@ -6,7 +6,7 @@
 - `Component` and `Fault` record what runs and what is broken. `Failure` records an error in the simulator's own control
   loops.
 - `Sandbox`, `Container`, `Image` and `VolumeContent` are node state that the API server cannot see.
-- `SavedCheckpoint`, `Programme` and `Prediction` are checkpoints, chaos experiments and predictions.
+- `SavedCheckpoint`, `ChaosExperiment` and `Prediction` are checkpoints, chaos experiments and predictions.
 - `ResilienceRun` is a resilience report that a user ran from the dashboard.
 - `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
@@ -28,7 +28,7 @@ from core.models.access import ApiToken, ViewLink, maker
 from core.models.audit import AuditBatch
 from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin
 from core.models.checkpoints import SavedCheckpoint
-from core.models.classroom import Classroom, Course, Enrollment, Student
+from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student
 from core.models.cluster import Cluster, RoleState
 from core.models.commands import StudentCommand
 from core.models.drills import DrillEvent, Exam, ExamTask
@@ -62,7 +62,7 @@ from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
 from core.models.kits import StoredKit
-from core.models.labs import ExperimentRun, LabRun, Showing
+from core.models.labs import DemoRun, ExperimentRun, LabRun, Showing
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
@@ -70,7 +70,7 @@ from core.models.resilience import ResilienceRun
 from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.submissions import FrozenSubmission, latest_submission
-from core.models.trials import Prediction, Programme
+from core.models.trials import ChaosExperiment, Prediction, Programme
 from core.models.webhooks import WebhookCall
 
 connection_created.connect(adapt_text)
@@ -95,13 +95,17 @@ __all__ = [
     "SLOW_DISK",
     "ApiToken",
     "ArchivedRun",
+    "Assignment",
+    "AssignmentWork",
     "AuditBatch",
+    "ChaosExperiment",
     "Classroom",
     "Cluster",
     "ClusterObject",
     "Component",
     "Container",
     "Course",
+    "DemoRun",
     "DrillEvent",
     "Enrollment",
     "EtcdMember",
@@ -124,6 +128,7 @@ __all__ = [
     "Link",
     "Links",
     "LogChunk",
+    "OtherCluster",
     "OutgoingScore",
     "OwnPoll",
     "Prediction",

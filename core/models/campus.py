@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from core.models.classroom import Classroom, Enrollment
+from core.models.classroom import Assignment, Enrollment
 from core.models.fields import JSONField
 
 
@@ -83,7 +83,7 @@ class ResourceLink(models.Model):
     provider = models.ForeignKey(IdentityProvider, on_delete=models.CASCADE, related_name="links")
     context = models.TextField(help_text="the IDs of the deployment and of the platform's course")
     key = models.CharField(max_length=255, help_text="the platform's ID of the link")
-    assignment = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="links")
+    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="links")
     line_item = models.TextField(
         blank=True, help_text="URL of the platform's grade column; empty if it takes no scores"
     )

@@ -1,4 +1,4 @@
-"""A `Course` has assignments (`Classroom`) and people (`Enrollment`); a `Student` is one person in one assignment."""
+"""Classes, with their assignments, their enrolled students, and each student's work on each assignment."""
 
 import re
 import unicodedata
@@ -28,7 +28,7 @@ class Course(Staffed):
         Cluster, blank=True, related_name="forked_in", help_text="of its students' clusters; only its staff opens them"
     )
     current = models.ForeignKey(
-        "Classroom",
+        "Assignment",
         null=True,
         on_delete=models.SET_NULL,
         related_name="+",
@@ -58,7 +58,7 @@ class Course(Staffed):
         return re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", typed).upper())
 
 
-class Classroom(models.Model):
+class Assignment(models.Model):
     """An assignment of a class, with the state of its console."""
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="assignments")
@@ -107,7 +107,7 @@ class Classroom(models.Model):
     )
     projected_step = models.TextField(blank=True, default="", help_text="id of the step whose poll is in the room view")
     mirrored = models.ForeignKey(
-        "Student",
+        "AssignmentWork",
         null=True,
         blank=True,
         on_delete=models.SET_NULL,
@@ -116,6 +116,7 @@ class Classroom(models.Model):
     )
 
     class Meta:
+        db_table = "core_classroom"
         verbose_name = "assignment"
 
     def __str__(self) -> str:
@@ -142,7 +143,7 @@ class Classroom(models.Model):
 
     @cached_property
     def seated(self) -> list[Any]:
-        """The students who have a cluster, each with it and its run: as they were when this was first asked."""
+        """The work of each student who has a cluster, with that cluster and its run. It is read once."""
         students = self.students.exclude(cluster=None).select_related("cluster__run", "enrollment")
         return list(students.order_by("enrollment__name", "pk"))
 
@@ -150,7 +151,7 @@ class Classroom(models.Model):
 class Enrollment(models.Model):
     """A person in a class. There is no account: the browser keeps a session cookie, and the person keeps a word.
 
-    Deleting the row deletes the person's `Student` rows and home directory.
+    Deleting the row deletes the person's `AssignmentWork` rows and home directory.
     """
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="enrollments")
@@ -177,7 +178,7 @@ class Enrollment(models.Model):
         return f"{self.name} in {self.course}"
 
 
-class Student(models.Model):
+class AssignmentWork(models.Model):
     """One person's work on one assignment. The row is created by the first opening, or by an extension.
 
     The score is stored here, so that it outlives the cluster and the gradebook needs no lab run.
@@ -190,11 +191,15 @@ class Student(models.Model):
         NAMED = "named", marked("Show with my name")
         NOT = "not", marked("Do not show my cluster")
 
-    classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="students")
+    classroom = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="students")
     enrollment = models.ForeignKey(Enrollment, on_delete=models.CASCADE, related_name="students")
     cluster = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="student")
     other_clusters = models.ManyToManyField(
-        Cluster, blank=True, related_name="other_students", help_text="of a run that has several, such as an exam"
+        Cluster,
+        through="OtherCluster",
+        blank=True,
+        related_name="other_students",
+        help_text="of a run that has several, such as an exam",
     )
     joined = models.FloatField(null=True, help_text="wall-clock time of the first opening")
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
@@ -217,6 +222,8 @@ class Student(models.Model):
     frozen_closing = models.FloatField(null=True, help_text="the closing time for which the work was last frozen")
 
     class Meta:
+        db_table = "core_student"
+        verbose_name_plural = "assignment work"
         constraints = [models.UniqueConstraint(fields=["classroom", "enrollment"], name="one_student_per_enrollment")]
 
     def __str__(self) -> str:
@@ -237,8 +244,8 @@ class Student(models.Model):
         return [*Cluster.objects.filter(student=self), *self.other_clusters.all()]
 
     @classmethod
-    def owning(cls, cluster_id: int) -> "Student | None":
-        """Return the student whose run has this cluster, or None."""
+    def owning(cls, cluster_id: int) -> "AssignmentWork | None":
+        """Return the work that this cluster belongs to, or None."""
         try:
             student = (_with_cluster(cluster_id) or _with_other_cluster(cluster_id))[0]
             student.classroom = _assignment(student.classroom_id)[0]
@@ -248,19 +255,38 @@ class Student(models.Model):
         return student
 
 
-@prepared
-def _with_cluster(cluster_id: int) -> models.QuerySet[Student]:
-    return Student.objects.filter(cluster=cluster_id)
+class OtherCluster(models.Model):
+    """The join table of `AssignmentWork.other_clusters`. Declaring it keeps the stored name of its first column."""
+
+    student = models.ForeignKey(AssignmentWork, on_delete=models.CASCADE, related_name="+")
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
+
+    class Meta:
+        db_table = "core_student_other_clusters"
+        unique_together = [("student", "cluster")]
+
+    def __str__(self) -> str:
+        return f"{self.cluster} of {self.student}"
+
+
+# Released names.
+Classroom = Assignment
+Student = AssignmentWork
 
 
 @prepared
-def _with_other_cluster(cluster_id: int) -> models.QuerySet[Student]:
-    return Student.objects.filter(other_clusters=cluster_id)
+def _with_cluster(cluster_id: int) -> models.QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(cluster=cluster_id)
 
 
 @prepared
-def _assignment(pk: int) -> models.QuerySet[Classroom]:
-    return Classroom.objects.filter(pk=pk)
+def _with_other_cluster(cluster_id: int) -> models.QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(other_clusters=cluster_id)
+
+
+@prepared
+def _assignment(pk: int) -> models.QuerySet[Assignment]:
+    return Assignment.objects.filter(pk=pk)
 
 
 @prepared

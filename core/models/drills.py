@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from core.models.classroom import Student
+from core.models.classroom import AssignmentWork
 from core.models.fields import JSONField
 from core.models.labs import LabRun
 
@@ -36,7 +36,7 @@ class Exam(models.Model):
     name = models.CharField(max_length=20, help_text="the kind of exam, such as cka or ckad-short")
     seed = models.BigIntegerField()
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
-    student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="exams")
+    student = models.ForeignKey(AssignmentWork, null=True, on_delete=models.CASCADE, related_name="exams")
     prefix = models.CharField(max_length=63, help_text="the start of the names of its clusters")
     started = models.FloatField(help_text="wall-clock seconds")
     deadline = models.FloatField(help_text="wall-clock seconds")

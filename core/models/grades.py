@@ -4,9 +4,9 @@ from django.conf import settings
 from django.db import models
 
 from core.lib.language import marked
-from core.models.classroom import Classroom, Student
+from core.models.classroom import Assignment, AssignmentWork
 from core.models.fields import JSONField
-from core.models.labs import ExperimentRun, LabRun, Showing
+from core.models.labs import DemoRun, ExperimentRun, LabRun
 
 
 class GradeChange(models.Model):
@@ -36,8 +36,8 @@ class GradeChange(models.Model):
         ANY_LOGIN = "any-login", marked("Campus login no longer required")
         ANSWERS = "answers", marked("Attempts per question")
 
-    assignment = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="changes")
-    student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="changes")
+    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="changes")
+    student = models.ForeignKey(AssignmentWork, null=True, on_delete=models.CASCADE, related_name="changes")
     time = models.FloatField(help_text="wall-clock seconds")
     author = models.CharField(max_length=200, blank=True, help_text="a user name; empty on a server without logins")
     action = models.CharField(max_length=10, choices=Action)
@@ -52,7 +52,7 @@ class ArchivedRun(models.Model):
     """The records of a `LabRun` without its cluster. It belongs to a student, to a user, or else to the local user."""
 
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
-    student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="archived_runs")
+    student = models.ForeignKey(AssignmentWork, null=True, on_delete=models.CASCADE, related_name="archived_runs")
     lab = models.CharField(max_length=63)
     steps = JSONField(default=dict)
     experiments = JSONField(default=list, help_text="the number and the outcome of each run of a game day")
@@ -65,11 +65,11 @@ class ArchivedRun(models.Model):
     @classmethod
     def archive(cls, cluster_id: int, wall: float) -> None:
         """Keep the run or demo of a cluster that is about to be deleted. An exam keeps the results of its own tasks."""
-        for showing in Showing.objects.filter(cluster=cluster_id).select_related("cluster"):
+        for showing in DemoRun.objects.filter(cluster=cluster_id).select_related("cluster"):
             demo = showing.as_run()
             cls.objects.create(owner_id=showing.cluster.owner_id, lab=demo.lab, steps=demo.steps, ended=wall)
         for run in LabRun.objects.filter(cluster=cluster_id, exam_task=None).select_related("cluster"):
-            student = Student.owning(cluster_id)
+            student = AssignmentWork.owning(cluster_id)
             if student or not run.cluster.guest:
                 experiments = list(run.experiments.values("id", "number", "outcome", "is_over"))
                 cls.objects.create(

@@ -1,4 +1,4 @@
-"""Somebody's way through a lab."""
+"""Runs of labs, game days and demos."""
 
 from django.db import models
 
@@ -57,8 +57,8 @@ class ExperimentRun(models.Model):
         return f"run {self.number} of {self.run}"
 
 
-class Showing(models.Model):
-    """A stage script that is shown on a cluster of its own: how far it is, and what it needs to go on and back."""
+class DemoRun(models.Model):
+    """A demo that runs in its own cluster: its position in the script, and the checkpoints for going back."""
 
     cluster = models.OneToOneField(Cluster, on_delete=models.CASCADE, related_name="showing")
     script = models.CharField(max_length=63, help_text="the script's name")
@@ -74,6 +74,7 @@ class Showing(models.Model):
     since = JSONField(default=dict, help_text="position of the script's last change")
 
     class Meta:
+        db_table = "core_showing"
         verbose_name = "demo"
 
     def __str__(self) -> str:
@@ -82,3 +83,6 @@ class Showing(models.Model):
     def as_run(self) -> LabRun:
         """Return an unsaved run that has an empty record for each scene that was started."""
         return LabRun(lab=DEMO_PREFIX + self.script, steps={scene: {} for scene in (*self.acts, str(self.act))})
+
+
+Showing = DemoRun  # a released name

@@ -2,7 +2,7 @@
 
 from django.db import models
 
-from core.models.classroom import Student
+from core.models.classroom import AssignmentWork
 
 
 class ServerLoad(models.Model):
@@ -38,7 +38,7 @@ class ServerLoad(models.Model):
 class WaitingStudent(models.Model):
     """A student who waits for a cluster (`core.teaching.classroom.waiting`). The ID gives the order of arrival."""
 
-    student = models.OneToOneField(Student, on_delete=models.CASCADE, related_name="+")
+    student = models.OneToOneField(AssignmentWork, on_delete=models.CASCADE, related_name="+")
     polled = models.FloatField(help_text="approximate wall-clock time of the waiting page's last request")
 
     def __str__(self) -> str:

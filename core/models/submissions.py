@@ -6,7 +6,7 @@ from typing import Any
 from django.db import models
 
 from core.lib.language import ENGLISH, language, marked
-from core.models.classroom import Student
+from core.models.classroom import AssignmentWork
 from core.models.cluster import Cluster
 from core.models.drills import ExamTask
 from core.models.fields import JSONField, dump_json, load_json
@@ -27,7 +27,7 @@ class FrozenSubmission(models.Model):
         REGRADE = "regrade", marked("Regraded")
         DELETION = "deletion", marked("Cluster deleted")
 
-    student = models.ForeignKey(Student, on_delete=models.CASCADE, related_name="frozen_submissions")
+    student = models.ForeignKey(AssignmentWork, on_delete=models.CASCADE, related_name="frozen_submissions")
     task = models.ForeignKey(ExamTask, null=True, on_delete=models.CASCADE, related_name="frozen_submissions")
     attempt = models.PositiveSmallIntegerField(default=1)
     reason = models.CharField(max_length=10, choices=Reason)
@@ -89,7 +89,7 @@ class FrozenSubmission(models.Model):
         return _translation(self.timelines) or []
 
 
-def latest_submission(student: Student, task: ExamTask | None = None) -> FrozenSubmission | None:
+def latest_submission(student: AssignmentWork, task: ExamTask | None = None) -> FrozenSubmission | None:
     """Return the newest submission of an assignment, or of one task of an exam."""
     return student.frozen_submissions.filter(task=task).last()
 

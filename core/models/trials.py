@@ -1,4 +1,4 @@
-"""What people try on a cluster: programmes of faults that run by themselves, and what was expected of a fault."""
+"""Chaos experiments, and predictions of the impact of a fault."""
 
 from django.db import models
 from django.db.models import QuerySet
@@ -8,8 +8,8 @@ from core.models.fields import JSONField
 from core.models.prepared import prepared
 
 
-class Programme(models.Model):
-    """A chaos programme that runs, or has run. What is left of it is in the row, so it survives whoever drives it."""
+class ChaosExperiment(models.Model):
+    """A running or finished chaos experiment. The row holds the remaining steps, so any worker can continue it."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="programmes")
     title = models.CharField(max_length=120)
@@ -21,6 +21,7 @@ class Programme(models.Model):
     guesses = models.PositiveIntegerField(default=0, help_text="number of wrong answers about the hidden targets")
 
     class Meta:
+        db_table = "core_programme"
         ordering = ["id"]
         verbose_name = "chaos experiment"
 
@@ -28,8 +29,8 @@ class Programme(models.Model):
         return self.title
 
     @classmethod
-    def running(cls, cluster_id: int) -> "Programme | None":
-        """The one that runs, if any does: there is never more than one."""
+    def running(cls, cluster_id: int) -> "ChaosExperiment | None":
+        """Return the cluster's running experiment, or None. A cluster runs at most one at a time."""
         return next(iter(_running(cluster_id)), None)
 
     @classmethod
@@ -39,13 +40,16 @@ class Programme(models.Model):
         return row.hides if row is not None else []
 
 
+Programme = ChaosExperiment  # a released name
+
+
 @prepared
-def _running(cluster_id: int) -> QuerySet[Programme]:
-    return Programme.objects.filter(cluster_id=cluster_id, ended=None)
+def _running(cluster_id: int) -> QuerySet[ChaosExperiment]:
+    return ChaosExperiment.objects.filter(cluster_id=cluster_id, ended=None)
 
 
 class Prediction(models.Model):
-    """What somebody guessed would come of a fault, and what a copy of the cluster that ran ahead came to."""
+    """A user's guess at the impact of a fault, and the impact that was measured on a copy of the cluster."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="predictions")
     verb = models.CharField(max_length=32)

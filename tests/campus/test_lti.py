@@ -7,7 +7,7 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from core.models import Enrollment, IdentityProvider, OutgoingScore, Student
+from core.models import AssignmentWork, Enrollment, IdentityProvider, OutgoingScore
 from core.teaching.campus import lti, outbox
 from core.teaching.campus.lti import CLAIM
 from core.teaching.classroom import runs
@@ -99,7 +99,7 @@ def grade(exam, points):
     for enrollment in Enrollment.objects.all():
         runs.student_in(exam, enrollment)
     submissions = [] if points is None else [{"time": 1, "points": points, "seconds": 1}]
-    Student.objects.update(maximum=8, submissions=submissions)
+    AssignmentWork.objects.update(maximum=8, submissions=submissions)
     IdentityProvider.objects.update(next_delivery=0)
     OutgoingScore.objects.exclude(retry_at=None).update(retry_at=0)
     outbox.deliver_due()

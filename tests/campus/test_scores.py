@@ -5,7 +5,7 @@ import pytest
 from django.test import Client
 from django.utils.http import http_date
 
-from core.models import Classroom, Enrollment, IdentityProvider, Student
+from core.models import Assignment, AssignmentWork, Enrollment, IdentityProvider
 from core.teaching.campus import outbox
 from core.teaching.classroom import runs
 from tests.campus.modes import Canvas, Moodle
@@ -32,14 +32,14 @@ def send(platform, exam, wall_clock):
     key = jwt.PyJWK(platform.tool_keys["keys"][0])
     unchecked = {"verify_aud": False, "verify_iat": False}  # Open edX would compare `iat` with the real clock
     platform.lti.tool_jwt.validate_and_decode = lambda token: jwt.decode(token, key, options=unchecked)
-    Classroom.objects.update(due=DUE)
+    Assignment.objects.update(due=DUE)
 
     def run_round(*hand_ins, after=60, **fields):
         for enrollment in Enrollment.objects.all():
             runs.student_in(exam, enrollment)
         if hand_ins:
             fields["submissions"] = [{"time": time, "points": points, "seconds": 1} for time, points in hand_ins]
-        Student.objects.update(**{"maximum": 8} | fields)
+        AssignmentWork.objects.update(**{"maximum": 8} | fields)
         wall_clock.advance(after)
         IdentityProvider.objects.update(last_resync=0)
         outbox.deliver_due()

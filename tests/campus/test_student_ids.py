@@ -7,7 +7,7 @@ import yaml
 from django.core.management import call_command
 from django.test import Client
 
-from core.models import Enrollment, Student
+from core.models import AssignmentWork, Enrollment
 from core.teaching.campus.lti import CLAIM
 from core.teaching.classroom import assignments, roster, roster_import, runs
 from core.teaching.classroom.roster_file import Entry
@@ -45,7 +45,7 @@ def test_an_entry_with_work_needs_its_word(platform, exam, entry, work):
     if work == "joined":
         enter_word(Client(), entry, "/join/")
     elif work == "graded":
-        Student.objects.filter(pk=runs.student_in(exam, entry).pk).update(override=3)
+        AssignmentWork.objects.filter(pk=runs.student_in(exam, entry).pk).update(override=3)
     else:
         launch(platform, exam, "u2")
         Client().post(f"/class/{exam.code}/campus/", {"disconnect": entry.identities.get().pk})

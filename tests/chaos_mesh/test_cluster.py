@@ -16,7 +16,7 @@ from core.lib.kube.errors import Forbidden, Invalid
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.resources import CRDS
 from core.lib.language import retold, speaking
-from core.models import Cluster, Fault, LabRun, Programme
+from core.models import ChaosExperiment, Cluster, Fault, LabRun
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
@@ -103,7 +103,7 @@ def test_requests_fail_for_the_duration(world, begin, name):
     assert not responds(world)
     world.run(70)
     assert responds(world)
-    assert Programme.running(world.cluster.pk) is None
+    assert ChaosExperiment.running(world.cluster.pk) is None
 
 
 @pytest.mark.parametrize("begin", [create, start])

@@ -8,7 +8,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from core.lib.instance.public import parse_origin
-from core.models import Classroom, Cluster, Course, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.registry import lab_named
 from core.web.common.access.links import key_of, share
@@ -24,7 +24,7 @@ class People:
 
     hers: World
     his: World
-    classroom: Classroom
+    classroom: Assignment
     browsers: dict[str, Client]
 
 
@@ -39,12 +39,12 @@ def gather() -> People:
         browsers[name].force_login(user)
     browsers["grace"].force_login(User.objects.create_superuser("grace"))
     browsers["eve"].post("/join/", {"code": classroom.code, "name": "Eve"})
-    assert Student.objects.get().cluster is not None
+    assert AssignmentWork.objects.get().cluster is not None
     browsers["vic"].get(address_of(his.cluster))
     return People(hers, his, classroom, browsers)
 
 
-def student_in(cluster: Cluster, name: str, lab: str = "why-three") -> Student:
+def student_in(cluster: Cluster, name: str, lab: str = "why-three") -> AssignmentWork:
     """Make `cluster` that of the only student in a new class."""
     course = Course.objects.create(code="ABCDE", opened=0)
     enrollment = Enrollment.objects.create(course=course, name=name, word="amber oak", joined=0)

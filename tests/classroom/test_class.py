@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 
 from core.kubernetes.apiserver.http.rates import Rates
-from core.models import Classroom, Cluster, Component, Course, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Cluster, Component, Course, Enrollment
 from core.models.limits import GUEST
 from core.teaching.classroom import roster
 from core.web.common.guards import rate_limits
@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 def code(client: Client) -> str:
     """Of a class that was just opened, on the lab about quorums."""
     client.post("/class/", {"lab": "why-three"})
-    return Classroom.objects.get().code
+    return Assignment.objects.get().code
 
 
 def joined(code: str, name: str, word: str = "") -> tuple[Client, str]:
@@ -42,7 +42,7 @@ def test_name_that_is_taken_wants_its_word(code: str) -> None:
     _, hers = joined(code, "Ada")
     refused = Client().post("/join/", {"code": code, "name": "ada"})
     assert (refused.status_code, b"the name Ada is taken" in refused.content) == (400, True)
-    assert joined(code, "ada", Student.objects.get().word.upper())[1] == hers
+    assert joined(code, "ada", AssignmentWork.objects.get().word.upper())[1] == hers
 
 
 def test_home_page_does_not_list_every_students_cluster(client: Client, code: str) -> None:
@@ -75,7 +75,7 @@ DOORS = (
 def test_student_opens_nobody_elses_door(code: str, door: str) -> None:
     ada, _ = joined(code, "Ada")
     joined(code, "Bob")
-    other = Student.objects.get(enrollment__name="Bob").cluster
+    other = AssignmentWork.objects.get(enrollment__name="Bob").cluster
     assert other is not None
     assert ada.get(door.format(other=other.name, code=code)).status_code == 403
 
@@ -122,9 +122,9 @@ def test_what_the_teacher_does_happens_to_everybody(client: Client, code: str) -
 
 def test_student_sees_and_deletes_all_that_is_kept(code: str) -> None:
     ada, _ = joined(code, "Ada")
-    assert Student.objects.get().word in ada.get("/me/").content.decode()
+    assert AssignmentWork.objects.get().word in ada.get("/me/").content.decode()
     ada.post("/me/", {"deed": "forget"})
-    assert not Student.objects.exists()
+    assert not AssignmentWork.objects.exists()
     assert not Enrollment.objects.exists()
     assert not Cluster.objects.exists()
 
@@ -172,7 +172,7 @@ def test_second_teacher_does_not_undo_the_first_unawares(client: Client, code: s
 def test_projector_names_only_who_agreed(client: Client, code: str) -> None:
     ada, _ = joined(code, "Ada")
     joined(code, "Bob")
-    client.post(f"/class/{code}/do/mirror", {"student": Student.objects.get(enrollment__name="Ada").pk})
+    client.post(f"/class/{code}/do/mirror", {"student": AssignmentWork.objects.get(enrollment__name="Ada").pk})
     projector = f"/class/{code}/projector/"
     page = client.get(projector).content.decode()
     assert "<h1>A student’s cluster</h1>" in page
@@ -190,7 +190,7 @@ def test_ended_class_is_deleted_with_all_that_is_kept(client: Client, code: str)
     assert "has ended" in client.get(f"/class/{code}/").content.decode()
     assert Cluster.objects.get(student__enrollment__name="Ada").paused
     assert client.post(f"/class/{code}/do/delete").headers["Location"] == "/class/"
-    assert not any(model.objects.exists() for model in (Course, Classroom, Enrollment, Student, Cluster))
+    assert not any(model.objects.exists() for model in (Course, Assignment, Enrollment, AssignmentWork, Cluster))
 
 
 def test_word_of_somebody_else_cannot_be_found_by_trying(code: str) -> None:

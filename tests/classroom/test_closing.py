@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 from django.db import transaction
 
-from core.models import Classroom, Enrollment, Exam, IdentityProvider, OutgoingScore, Student
+from core.models import Assignment, AssignmentWork, Enrollment, Exam, IdentityProvider, OutgoingScore
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import outbox
 from core.teaching.labs.drills import jobs
@@ -33,7 +33,7 @@ def inline_checks(four_tasks, monkeypatch):
 
 def link_to_platform(line_item="scores"):
     platform = IdentityProvider.objects.create(name="Campus LMS", kind=IdentityProvider.Kind.LTI)
-    platform.links.create(assignment=Classroom.objects.get(), context="course", line_item=line_item)
+    platform.links.create(assignment=Assignment.objects.get(), context="course", line_item=line_item)
     platform.identities.create(subject="ada", enrollment=Enrollment.objects.get(), contexts=["course"])
 
 
@@ -66,7 +66,7 @@ def counts(kind, due, closes, extension, way):
 
 def readers(work, points):
     """Return, for each reader, whether it counts the points."""
-    outbox.enqueue(Classroom.objects.get().course)
+    outbox.enqueue(Assignment.objects.get().course)
     console = work.teacher.get(work.base, headers={"HX-Request": "true"}).text
     return {
         "outbox": OutgoingScore.objects.filter(points=points).exists(),
@@ -83,16 +83,16 @@ def readers(work, points):
 @pytest.mark.parametrize("kind", activities())
 def test_all_readers_agree(kind, way):
     work = Assigned(f"{kind}/{NAMES.get(kind) or activities()[kind].choices()[0].name}")
-    Classroom.objects.update(manual_maximum=5)
+    Assignment.objects.update(manual_maximum=5)
     work.open()
     link_to_platform()
     points = {"cluster": 0, "exam": 2}.get(kind, 1)
     if kind != "exam":
-        Student.objects.update(points=points, scored=in_hours(-4))
+        AssignmentWork.objects.update(points=points, scored=in_hours(-4))
     for (due, closes), extension in list(product(DATES, EXTENSIONS))[:: WAYS[way]]:
         with transaction.atomic():
-            Classroom.objects.update(due=in_hours(due), closes=in_hours(closes))
-            Student.objects.update(extension=in_hours(extension))
+            Assignment.objects.update(due=in_hours(due), closes=in_hours(closes))
+            AssignmentWork.objects.update(extension=in_hours(extension))
             close(work, way)
             found = readers(work, points)
             assert found == dict.fromkeys(found, counts(kind, due, closes, extension, way)), (due, closes, extension)
@@ -102,17 +102,17 @@ def test_all_readers_agree(kind, way):
 def test_extra_time_outlasts_the_end_of_the_class():
     work = Assigned("exam/cka")
     work.open()
-    Student.objects.update(extra_minutes=10)
+    AssignmentWork.objects.update(extra_minutes=10)
     close(work, "end the class")
-    assert Exam.objects.values_list("ended", "deadline").get() == (None, Classroom.objects.get().closed + 600)
+    assert Exam.objects.values_list("ended", "deadline").get() == (None, Assignment.objects.get().closed + 600)
 
 
 def test_a_manual_grade_replaces_the_collected_points_on_the_console_and_in_the_history():
     work = Assigned("cluster/managed")
-    Classroom.objects.update(manual_maximum=5)
+    Assignment.objects.update(manual_maximum=5)
     work.open()
-    Student.objects.update(points=1)
-    Classroom.objects.update(closes=in_hours(-1))
+    AssignmentWork.objects.update(points=1)
+    Assignment.objects.update(closes=in_hours(-1))
     assert "1 → 0.5" in work.change("override", points=0.5)
     assert "0.5 / " in work.teacher.get(work.base).text
 

@@ -6,7 +6,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from core.models import Cluster, Component, Course, Enrollment, LabRun, Student
+from core.models import AssignmentWork, Cluster, Component, Course, Enrollment, LabRun
 from core.teaching.classroom import progress
 from core.teaching.classroom.console_rows import render_rows
 from core.teaching.labs.loading.registry import lab_named
@@ -40,8 +40,8 @@ def test_a_row_follows_the_time_the_run_and_the_cluster(classroom):
     for change, text in (
         (lambda: LabRun.objects.update(step=1), "2 · What if the leader fails?"),
         (lambda: Component.objects.update(state="stopped"), 'title="scheduler: stopped"'),
-        (lambda: Student.objects.update(submissions=[{"time": 1, "points": 1, "seconds": 1}]), "handed in"),
-        (lambda: Student.objects.update(override=0), "graded manually"),
+        (lambda: AssignmentWork.objects.update(submissions=[{"time": 1, "points": 1, "seconds": 1}]), "handed in"),
+        (lambda: AssignmentWork.objects.update(override=0), "graded manually"),
     ):
         assert text not in html(105)
         change()

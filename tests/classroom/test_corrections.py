@@ -8,7 +8,7 @@ import pytest
 from django.db.models import F
 from django.utils.html import strip_tags
 
-from core.models import Classroom, Course, Exam, ExamTask, GradeChange, IdentityProvider, OutgoingScore, Student
+from core.models import Assignment, AssignmentWork, Course, Exam, ExamTask, GradeChange, IdentityProvider, OutgoingScore
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import outbox
 from core.teaching.classroom import gradebook, roster, runs
@@ -52,9 +52,9 @@ def pass_due_date():
     """Move the exam three hours back, and make it due an hour later."""
     hours = 3 * 3600
     Exam.objects.update(**{name: F(name) - hours for name in ("started", "deadline", "ended", "heartbeat")})
-    student = Student.objects.get()
-    Student.objects.update(submissions=[each | {"time": each["time"] - hours} for each in student.submissions])
-    Classroom.objects.update(due=Exam.objects.get().ended + 3600)
+    student = AssignmentWork.objects.get()
+    AssignmentWork.objects.update(submissions=[each | {"time": each["time"] - hours} for each in student.submissions])
+    Assignment.objects.update(due=Exam.objects.get().ended + 3600)
 
 
 def text_of(browser, url):
@@ -89,7 +89,7 @@ def correct(work, points, number=1, attempt=1, note="Seen in the review"):
 
 
 def exam_without_clusters(name, seed):
-    student = runs.student_in(Classroom.objects.get(), roster.admit(Course.objects.get(), name))
+    student = runs.student_in(Assignment.objects.get(), roster.admit(Course.objects.get(), name))
     return start_exam(FORMATS["cka"], seed, student=student)
 
 
@@ -208,7 +208,7 @@ def test_zero_points_have_no_sign(work):
 
 
 def review_url(work):
-    return f"{work.base}runs/{Student.objects.get().pk}/review/"
+    return f"{work.base}runs/{AssignmentWork.objects.get().pk}/review/"
 
 
 def test_the_review_names_an_unopened_task_and_its_correction(work):

@@ -9,7 +9,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from core.models import Classroom, Cluster, Course, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import dates
 from core.teaching.labs.runs.activities import assign_cluster
@@ -50,7 +50,7 @@ def base(client):
 def assign(client, base, title, **fields):
     for _ in range(2):
         assert client.post(f"{base}assignments/", {"activity": "lab/why-three", "title": title, **fields}).url
-    return Classroom.objects.get(title=title)
+    return Assignment.objects.get(title=title)
 
 
 def join(name, word):
@@ -115,7 +115,7 @@ def test_work_is_graded_kept_and_exported(client, base):
         kim.post(f"/me/assignments/{past.pk}/hand-in")
     kim.post(f"{page}do/over")
     kim.post(f"/me/assignments/{past.pk}/hand-in")
-    student = Student.objects.get(classroom=past)
+    student = AssignmentWork.objects.get(classroom=past)
     assert len(student.submissions) == 1
     assert client.get(f"{base}runs/{student.pk}/").url == page
     clusters.delete(student.cluster)
@@ -145,7 +145,7 @@ def test_work_is_graded_kept_and_exported(client, base):
     kim.post("/me/", {"deed": "forget"})
     assert "007" in exported(client, base)
     client.post(f"{base}do/remove", {"student": student.enrollment_id})
-    assert (set(exported(client, base)), Student.objects.count()) == ({"008", "009"}, 0)
+    assert (set(exported(client, base)), AssignmentWork.objects.count()) == ({"008", "009"}, 0)
 
 
 def test_console_acts_on_the_selected_assignment_and_a_run_can_have_several_clusters(client, base):
@@ -170,8 +170,8 @@ def test_console_acts_on_the_selected_assignment_and_a_run_can_have_several_clus
 
     now, student = time.time(), first.students.get()
     for seen, touched, expected in ((30, 5, 30), (30, 600, 30), (600, 5, 30), (40, 5, 70)):
-        Student.objects.update(seen=now - seen)
+        AssignmentWork.objects.update(seen=now - seen)
         student.refresh_from_db()
         student.cluster.touched = now - touched
         record_seen(student.enrollment, student)
-        assert Student.objects.get().active_seconds == pytest.approx(expected, abs=9)
+        assert AssignmentWork.objects.get().active_seconds == pytest.approx(expected, abs=9)

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.models import ApiToken, Classroom, Cluster, Course, Enrollment, Exam, GradeChange, limits
+from core.models import ApiToken, Assignment, Cluster, Course, Enrollment, Exam, GradeChange, limits
 from core.teaching.classroom import assignments, roster
 from core.web.common.guards.permissions import CLUSTERS
 from core.web.dashboard.routing import SOCKETS
@@ -26,7 +26,7 @@ def with_word(browser=None):
 
 
 def with_campus_login(platform):
-    browser = launch(platform, Classroom.objects.get())
+    browser = launch(platform, Assignment.objects.get())
     browser.post(ENTER, {"name": "Ada", "word": Enrollment.objects.get().word})
     return browser
 
@@ -130,6 +130,6 @@ def test_a_word_opens_other_work_but_does_not_restore_a_campus_login(platform):
 )
 def test_a_campus_login_that_cannot_be_enforced_is_refused(fields, error):
     work = Assigned("exam/cka")
-    Classroom.objects.update(**fields)
+    Assignment.objects.update(**fields)
     assert error in work.configure("login", requires_campus_login="on")
-    assert not Classroom.objects.get().requires_campus_login
+    assert not Assignment.objects.get().requires_campus_login

@@ -7,7 +7,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils.html import strip_tags
 
-from core.models import Cluster, Exam, ExamTask, LabRun, Student
+from core.models import AssignmentWork, Cluster, Exam, ExamTask, LabRun
 from core.teaching.classroom import assignments, courses
 
 pytestmark = pytest.mark.django_db
@@ -122,5 +122,5 @@ def test_the_gradebook_averages_the_grades_that_count(exam, client):
     enroll(exam, "Cy", is_excused=True, **graded(4))
     enroll(exam, "Di")
     assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average 2.5 2.5 2 grades"
-    Student.objects.all().delete()
+    AssignmentWork.objects.all().delete()
     assert rows_at(client, f"/class/{exam.code}/gradebook/")[-1] == "Average – –"

@@ -3,7 +3,7 @@
 import pytest
 
 from core.kubernetes.apiserver.access.tokens import signing_key
-from core.models import Classroom, Cluster, Enrollment, Exam, ExamTask
+from core.models import Assignment, Cluster, Enrollment, Exam, ExamTask
 from core.teaching.classroom import assignments, runs
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.verdict import Verdict
@@ -25,12 +25,12 @@ def test_a_second_exam_leaves_the_answers_of_the_first(monkeypatch, shares_home)
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
     work = Assigned("exam/cka")
     choose(work, TASK)
-    Classroom.objects.update(has_earlier_exam_rules=shares_home)
+    Assignment.objects.update(has_earlier_exam_rules=shares_home)
     work.open()
     write_answer("my answer")
     first = Exam.objects.get()
-    other = assignments.add(Classroom.objects.get().course, "exam", "ckad", assignments.Schedule())
-    Classroom.objects.update(exam_tasks=[TASK], has_earlier_exam_rules=shares_home)
+    other = assignments.add(Assignment.objects.get().course, "exam", "ckad", assignments.Schedule())
+    Assignment.objects.update(exam_tasks=[TASK], has_earlier_exam_rules=shares_home)
     other.refresh_from_db()
     page = runs.url_of(runs.open_run(other, Enrollment.objects.get()))
     assert learner_files(first.tasks.get().run)["/publish/address.txt"].data == "my answer"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.models import Classroom, Cluster, Exam, ExamTask
+from core.models import Assignment, Cluster, Exam, ExamTask
 from core.models.exam_pause import is_in_locked_exam
 from core.simulator.engine.creation import clusters
 from core.simulator.jobs.protocol import JobDied
@@ -80,9 +80,9 @@ def test_downtime_and_a_pause_cost_no_time_and_extra_minutes_add_up(wall_clock):
         return work.browser.get(f"{page}timer").json()["seconds"]
 
     assert [left_after(0), left_after(5), left_after(5000), left_after(8, downtime_min=0)] == [3000, 2995, 2995, 2995]
-    assignments.freeze(Classroom.objects.get(), frozen=True)
+    assignments.freeze(Assignment.objects.get(), frozen=True)
     assert left_after(5) == 2995
-    assignments.freeze(Classroom.objects.get(), frozen=False)
+    assignments.freeze(Assignment.objects.get(), frozen=False)
     for _ in range(2):
         work.configure("time", minutes=1)
     assert left_after(5) == 3050
@@ -119,7 +119,7 @@ def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
     work = Assigned("exam/cka", debriefs_open=in_hours(1), closes=in_hours(0.2), attempts=2)
     page = work.open()
     exam = Exam.objects.get()
-    assert exam.deadline - exam.stopped_seconds == pytest.approx(Classroom.objects.get().closes + 60, abs=0.001)
+    assert exam.deadline - exam.stopped_seconds == pytest.approx(Assignment.objects.get().closes + 60, abs=0.001)
     assert "your current attempt, and wait" in work.open(after=1)
     work.browser.post(f"{page}end")
     outcomes()

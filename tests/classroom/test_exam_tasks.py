@@ -8,7 +8,7 @@ from math import inf
 import pytest
 
 from core.linux.kernel.inodes import FILE, Inode
-from core.models import Classroom, Enrollment, Exam, ExamTask
+from core.models import Assignment, Enrollment, Exam, ExamTask
 from core.simulator.engine.clock import ManualClock
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.classroom import assignments
@@ -95,7 +95,7 @@ def test_a_task_that_needs_a_button_or_a_missing_program_cannot_be_chosen(settin
         ("install-a-helm-chart", "this exercise requires Helm"),
     ):
         assert f"{name}: {why}".lower() in choose(work, TASK, name).lower()
-        assert not Classroom.objects.get().exam_tasks
+        assert not Assignment.objects.get().exam_tasks
         assert name not in {each.name for each in plans.candidates()}
 
 
@@ -112,7 +112,7 @@ def test_uploads_and_homework_join_no_draw():
     assert "from the list" in choose(work, "unseen")
     owner.post("/own-labs/mine/staff/", {"role-owner": "owner"})
     assert "unseen" not in {each.name for each in plans.candidates()}
-    exam = Classroom.objects.get()
+    exam = Assignment.objects.get()
 
     def drawn():
         return {task.drill for seed in range(3) for task in plans.plan_of(FORMATS["cka-short"], seed, exam).tasks}

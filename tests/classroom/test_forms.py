@@ -3,7 +3,7 @@
 import pytest
 from django.test import Client
 
-from core.models import Course, Student
+from core.models import AssignmentWork, Course
 from core.teaching.classroom import roster
 from core.teaching.labs.loading.registry import lab_named
 
@@ -36,19 +36,19 @@ def test_invalid_join_is_reported(client, classroom):
         response = client.post("/join/", {"code": classroom.code, "name": "Ada", field: "a\0b"})
         assert response.status_code == 400
         assert "cannot contain a null character" in response.text
-    assert not Student.objects.exists()
+    assert not AssignmentWork.objects.exists()
 
 
 def test_join_takes_the_code_from_the_address_and_ignores_unknown_buttons(client, classroom):
     ada = Client()
     assert ada.post(f"/join/{classroom.code}", {"name": "Ada"}).status_code == 302
-    before = Student.objects.values("enrollment", "enrollment__word", "shown").get()
+    before = AssignmentWork.objects.values("enrollment", "enrollment__word", "shown").get()
     assert ada.post("/me/word", {"answer": "loudly"}).status_code == 200
     assert ada.post("/me/", {"deed": "vanish"}).status_code == 200
     response = client.post(f"/class/{classroom.code}/students/{before['enrollment']}/", {"action": "guess"})
     assert response.status_code == 200
     assert before["enrollment__word"] not in response.text
-    assert Student.objects.values("enrollment", "enrollment__word", "shown").get() == before
+    assert AssignmentWork.objects.values("enrollment", "enrollment__word", "shown").get() == before
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from django.db import connection
 
 from core.journal.actors import author
 from core.linux.kernel.inodes import FILE, Inode
-from core.models import Cluster, Course, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun, Student
+from core.models import AssignmentWork, Cluster, Course, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun
 from core.models.refusals import FULL, NotWritable
 from core.simulator.engine.clock import ManualClock, wall_time
 from core.simulator.engine.creation import clusters
@@ -68,7 +68,7 @@ def write(path, text, age=0):
 
 def work_on(word):
     """Leave the word in an answer, a script, a command and the name of a ConfigMap."""
-    cluster, world = Student.objects.get().cluster, World.__new__(World)
+    cluster, world = AssignmentWork.objects.get().cluster, World.__new__(World)
     world._live_in(cluster, ManualClock(cluster.clock_base))
     world.create("configmaps", {"metadata": {"name": f"map-{word}", "namespace": "default"}})
     write(ANSWER, f"<i>answer-{word}")
@@ -80,7 +80,7 @@ def work_on(word):
 
 
 def review(work, **options):
-    return work.teacher.get(f"{work.base}runs/{Student.objects.get().pk}/review/", **options)
+    return work.teacher.get(f"{work.base}runs/{AssignmentWork.objects.get().pk}/review/", **options)
 
 
 def assert_shows(work, word, other):
@@ -185,7 +185,7 @@ def test_work_that_closed_before_the_upgrade_is_not_frozen(extension, count, wal
     work = Assigned("cluster/managed")
     work.open()
     work.configure(closes=in_hours(-1))
-    Student.objects.update(extension=extension and time.time() + extension)
+    AssignmentWork.objects.update(extension=extension and time.time() + extension)
     migration = import_module("core.migrations.0049_frozen_submissions")
     migration.skip_closed_work(apps, connection.schema_editor())
     wall_clock.advance(900)
@@ -214,7 +214,7 @@ def test_points_for_a_written_answer_reach_its_submission(home):
         work.do("answer", text)
         run = LabRun.objects.get()
         (answer,) = written_answers(run, lab_of(run))
-        award = partial(grade_changes.grade_answer, Student.objects.get(), run, answer)
+        award = partial(grade_changes.grade_answer, AssignmentWork.objects.get(), run, answer)
         award(4, answer.digest, grade_changes.Reason("grace"))
         page = review(work).text
         assert ("4 of 5" in page, text in page, "no frozen" in page) == (True, True, False)
@@ -228,7 +228,7 @@ def test_an_extension_freezes_the_work_again(wall_clock):
     work_on("alpha")
     work.configure(closes=in_hours(-1))
     closing.freeze_due()
-    Student.objects.update(extension=time.time() + 600)
+    AssignmentWork.objects.update(extension=time.time() + 600)
     closing.freeze_due()
     work_on("omega")
     wall_clock.advance(900)
@@ -243,7 +243,7 @@ def test_a_lab_keeps_its_best_attempt_through_a_regrade_and_the_loss_of_its_file
     work.do("answer", "etcd")
     work.do("answer", "changed my mind")
     work.do("on")
-    runs.end_attempt(Student.objects.get(), 1)
+    runs.end_attempt(AssignmentWork.objects.get(), 1)
     work.open()
     work.do("answer", "omega")
     hand_in(work)
@@ -262,7 +262,7 @@ def test_points_that_outlive_their_cluster_keep_their_verdicts():
     work.do("answer", "etcd")
     clusters.delete(Cluster.objects.get())
     work.configure("collect")
-    assert "5 of 5" in work.teacher.get(f"{work.base}runs/{Student.objects.get().pk}/", follow=True).text
+    assert "5 of 5" in work.teacher.get(f"{work.base}runs/{AssignmentWork.objects.get().pk}/", follow=True).text
     url = f"{work.base}submissions/{FrozenSubmission.objects.get().pk}/"
     assert [work.teacher.get(url + rest).status_code for rest in ("", "cluster.cvz")] == [200, 404]
 
@@ -305,7 +305,7 @@ def test_the_job_finishes_an_interrupted_freeze(statement, error, is_collected):
     work_on("alpha")
     with failing(statement, error), suppress(type(error)):
         if is_collected:
-            scores.collect(Student.objects.get().classroom)
+            scores.collect(AssignmentWork.objects.get().classroom)
         else:
             work.configure(closes=in_hours(-1))
             closing.freeze_due()
@@ -319,8 +319,8 @@ def test_a_new_attempt_waits_for_the_copy_of_the_last_one():
     work = Assigned("cluster/managed", attempts=2)
     work.open()
     with failing("UPDATE", NotWritable(FULL)), pytest.raises(NotWritable):
-        runs.end_attempt(Student.objects.get(), 1)
-    assert (Cluster.objects.count(), Student.objects.get().attempt) == (1, 1)
+        runs.end_attempt(AssignmentWork.objects.get(), 1)
+    assert (Cluster.objects.count(), AssignmentWork.objects.get().attempt) == (1, 1)
 
 
 def test_only_the_staff_of_the_class_get_the_cluster():
@@ -386,7 +386,7 @@ def test_the_review_warns_about_work_that_was_frozen_late(end, wall_clock):
     work.open()
     if end == "collection":
         with failing("INSERT", Killed), pytest.raises(Killed):
-            scores.collect(Student.objects.get().classroom)
+            scores.collect(AssignmentWork.objects.get().classroom)
     else:
         ENDINGS[end](work)
     wall_clock.advance(30)
@@ -445,7 +445,7 @@ def test_a_crash_leaves_no_copy_outside_the_class(kind):
 def test_a_double_click_collects_with_one_entry(wall_clock):
     work = Assigned("cluster/managed")
     work.open()
-    entries = Student.objects.get().classroom.changes.filter(action=grade_changes.Action.COLLECT)
+    entries = AssignmentWork.objects.get().classroom.changes.filter(action=grade_changes.Action.COLLECT)
     for seconds, expected in ((0, 1), (1, 1), (600, 2)):
         wall_clock.advance(seconds)
         work.configure("collect")

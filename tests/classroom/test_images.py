@@ -6,7 +6,7 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.models import Classroom, Cluster, Course, Enrollment
+from core.models import Assignment, Cluster, Course, Enrollment
 from core.simulator.engine.lifecycle import checkpoint
 from core.teaching.classroom import assignments, runs
 from core.teaching.labs.authoring.unzipping import lab_files
@@ -55,7 +55,7 @@ def test_a_lab_overrides_its_class_and_the_class_the_server(client, tmp_path, se
     posted = {"name": ["a", "b", ""], "description": [saying("class")] * 2 + [""], "has_known_images_only": "on"}
     assert client.post(PAGE, posted).status_code == 302
     course.refresh_from_db()
-    assignment = Classroom.objects.create(course=course, lab="mine")
+    assignment = Assignment.objects.create(course=course, lab="mine")
     student = runs.open_run(assignment, Enrollment.objects.create(course=course, name="Kim"))
 
     world, found = run_images(student.cluster, "a", "b", "c", "d")

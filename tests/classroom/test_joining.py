@@ -11,7 +11,7 @@ from django.test import Client
 
 from core.hosting.bodies import limit_of
 from core.journal.events import Continued
-from core.models import Classroom, Cluster, Enrollment, LabRun, Student
+from core.models import Assignment, AssignmentWork, Cluster, Enrollment, LabRun
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle import checkpoint
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db]
 
 
 @pytest.fixture
-def room() -> Classroom:
+def room() -> Assignment:
     return roster.open_class(lab_named("why-three"))
 
 
@@ -66,7 +66,7 @@ def test_join_whose_response_was_lost_can_be_repeated(room):
     first, second = tabs(2)
     page = join(first, room, "Dora")
     assert join(second, room, "Dora") == page
-    assert second.get(page).content.decode().count(Student.objects.get().word) == 2  # the header and the welcome
+    assert second.get(page).content.decode().count(AssignmentWork.objects.get().word) == 2  # the header and the welcome
     assert "the name Dora is taken" in join(Client(), room, "Dora")
     second.post("/me/", {"deed": "leave"})
     assert "the name Dora is taken" in join(second, room, "Dora")  # the next user of a shared computer
@@ -82,7 +82,7 @@ def test_parallel_joins_make_one_student(room):
 
     with ThreadPoolExecutor(4) as threads:
         pages = set(threads.map(click, tabs(4)))
-    assert pages == {f"/clusters/{Student.objects.get().cluster.name}/lab/"}
+    assert pages == {f"/clusters/{AssignmentWork.objects.get().cluster.name}/lab/"}
     assert Cluster.objects.count() == 1
 
 
@@ -99,7 +99,7 @@ def test_crash_during_a_join_leaves_nothing_that_a_repeat_or_a_cleanup_misses(cl
     client.get("/class/")  # cleans up, as a start does
     assert not Cluster.objects.exists()
     assert second.get(join(second, room, "Dora")).status_code == 200
-    assert (Student.objects.count(), Cluster.objects.count()) == (1, 1)
+    assert (AssignmentWork.objects.count(), Cluster.objects.count()) == (1, 1)
 
 
 def test_half_made_students_and_orphans_of_an_older_version_are_repaired(client, room):
@@ -125,7 +125,7 @@ def test_half_made_students_and_orphans_of_an_older_version_are_repaired(client,
 
 
 def test_spellings_of_a_name_are_one_student(room):
-    page, word = join(Client(), room, "Zoë Müller"), Student.objects.get().word
+    page, word = join(Client(), room, "Zoë Müller"), AssignmentWork.objects.get().word
     decomposed = unicodedata.normalize("NFD", "Zoë Müller")
     for name in ("ZOË MÜLLER", decomposed, "Ｚoë\u00a0 Müller", "\ufeffZo\u200bë Müller\u3164"):
         assert "the name Zoë Müller is taken" in join(Client(), room, name)
@@ -135,7 +135,7 @@ def test_spellings_of_a_name_are_one_student(room):
     assert "no student in this class is called Zoe Muller" in join(Client(), room, "Zoe Muller", word)
     for name in ("a\0b", "\x1b[31mEve", "\u200b", "\u3164", "\u202e \u200d", "x" * 41):
         assert 'role="alert"' in join(Client(), room, name)
-    assert Student.objects.count() == 1
+    assert AssignmentWork.objects.count() == 1
 
 
 def test_stored_namesakes_and_odd_names_keep_their_own_words(client, room):
@@ -150,12 +150,12 @@ def test_stored_namesakes_and_odd_names_keep_their_own_words(client, room):
 def test_teacher_resets_a_word_and_sees_it_only_on_request(client, room):
     ada = Client()
     page = join(ada, room, "Ada")
-    student = Student.objects.get()
+    student = AssignmentWork.objects.get()
     manage, old = f"/class/{room.code}/students/{student.enrollment_id}/", student.word
     assert manage in client.get(f"/class/{room.code}/").content.decode()
     assert ada.post(manage, {"action": "reset"}).status_code == 403
     after_reset = client.post(manage, {"action": "reset"}, follow=True).content.decode()
-    new = Student.objects.get().word
+    new = AssignmentWork.objects.get().word
     projected = (page, manage, f"/class/{room.code}/", f"/class/{room.code}/results.json")
     assert not any(new in text for text in (after_reset, *(client.get(path).content.decode() for path in projected)))
     assert new in client.post(manage, {"action": "show"}).content.decode()

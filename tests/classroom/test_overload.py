@@ -5,7 +5,7 @@ import re
 import pytest
 from django.test import Client
 
-from core.models import Cluster, RoleState, ServerLoad, Student, WaitingStudent
+from core.models import AssignmentWork, Cluster, RoleState, ServerLoad, WaitingStudent
 from core.simulator.engine.roles import ROLES
 from core.simulator.processes import load_monitor
 from core.teaching.classroom import roster, student_views
@@ -113,7 +113,7 @@ def test_a_new_student_waits_and_keeps_name_and_place(lecture, monkeypatch):
         lecture.run(24)
     assert ada.post(f"/me/assignments/{lecture.room.pk}/open").status_code == 303
     lecture.join("Cy")  # polling has used up no attempt
-    assert not Student.objects.exclude(cluster=None).exists()
+    assert not AssignmentWork.objects.exclude(cluster=None).exists()
 
 
 def test_students_get_in_one_at_a_time_in_their_order_of_arrival(lecture):
@@ -144,7 +144,7 @@ def test_a_student_who_has_left_delays_the_others_by_one_turn_and_keeps_the_plac
 def test_a_student_with_a_cluster_never_waits(lecture):
     ada = lecture.join("Ada", status=302)
     lecture.run(56)
-    lecture.join("Ada", word=Student.objects.get().word, status=302)
+    lecture.join("Ada", word=AssignmentWork.objects.get().word, status=302)
     assert lecture.place(ada) == 0
     second = lecture.room.course.assignments.create(kind="exam", lab="cka")
     assert ada.get(f"/me/assignments/{second.pk}/wait")["Location"] == "/me/labs/"  # a link starts nothing
@@ -154,7 +154,7 @@ def test_a_student_with_a_cluster_never_waits(lecture):
 def test_the_waiting_page_of_a_removed_student_moves_on(lecture):
     lecture.run(56)
     ada, bob = lecture.join("Ada"), lecture.join("Bob")
-    roster.forget(Student.objects.get(enrollment__name="Ada").enrollment)
+    roster.forget(AssignmentWork.objects.get(enrollment__name="Ada").enrollment)
     assert ada.get(lecture.path, headers=HTMX)["HX-Redirect"] == "/me/labs/"
     assert lecture.place(bob) == 1
 

@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.journal.actors import STUDENT
-from core.models import ArchivedRun, Classroom, Cluster, GradeChange, LabRun, Student
+from core.models import ArchivedRun, Assignment, AssignmentWork, Cluster, GradeChange, LabRun
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
@@ -50,7 +50,7 @@ class Assigned:
         ada = roster.admit(course, "Ada")
         self.browser.post("/join/", {"code": course.code, "name": ada.name, "word": ada.word})
         assert self.teacher.post(f"{self.base}assignments/", {"activity": activity, "title": "A", **policy}).url
-        self.number = Classroom.objects.get().pk
+        self.number = Assignment.objects.get().pk
         self.page = f"{self.base}students/{ada.pk}/grades/{self.number}/"
 
     def open(self, **form):
@@ -58,7 +58,7 @@ class Assigned:
         return self.browser.get(response.url).text if response.url == "/me/labs/" else response.url
 
     def do(self, action, *answer):
-        url = reverse("do-lab", args=[Student.objects.get().cluster.name, action])
+        url = reverse("do-lab", args=[AssignmentWork.objects.get().cluster.name, action])
         return self.browser.post(url, {"answer": answer}, headers={"HX-Request": "true"}).text
 
     def configure(self, action="save", **form):
@@ -88,7 +88,7 @@ def test_trying_every_answer_earns_nothing_also_in_parallel():
     parallel.answer("etcd")
     work.do("over")
     assert "used all your attempts" in work.do("answer", "etcd")
-    assert Student.objects.get().points == 0
+    assert AssignmentWork.objects.get().points == 0
 
 
 def test_assignment_keeps_its_edition_until_a_regrade(home, folder):
@@ -107,7 +107,7 @@ def test_assignment_keeps_its_edition_until_a_regrade(home, folder):
     write_lab(home, QUESTION.replace("5", "1") + GOAL)
     work.configure("regrade")
     assert work.exported() == ("1", "3", "handed in")
-    used = [Classroom.objects.get().edition]
+    used = [Assignment.objects.get().edition]
     editions.delete_unused(used, time.time() + 2 * editions.GRACE)
     assert [path.name for path in editions_folder().iterdir()] == used
 
@@ -115,7 +115,7 @@ def test_assignment_keeps_its_edition_until_a_regrade(home, folder):
 def test_assignment_of_an_earlier_release_is_pinned(folder):
     work = Assigned()
     work.open()
-    for model in (Classroom, LabRun):
+    for model in (Assignment, LabRun):
         model.objects.update(edition="")
     pinning.pin_missing()
     shutil.rmtree(folder)
@@ -149,7 +149,7 @@ def test_closing_makes_the_grade_final_unless_there_is_an_extension():
 
 def test_ending_the_class_closes_only_work_with_a_deadline():
     work = Assigned(due=in_hours(-1))
-    courses.close(Classroom.objects.get().course)
+    courses.close(Assignment.objects.get().course)
     assert "assignment is closed" in work.open()
     work.configure()
     work.open()
@@ -172,7 +172,7 @@ def test_granted_attempt_starts_once_with_a_new_seed_and_keeps_the_best_result(s
     assert "no attempts left" in work.open(after=2)
     work.configure("regrade")
     assert work.exported()[0] == "5"
-    roster.forget(Student.objects.get().enrollment)
+    roster.forget(AssignmentWork.objects.get().enrollment)
     assert (ArchivedRun.objects.count(), GradeChange.objects.count()) == (0, 0)
 
 
@@ -188,7 +188,7 @@ def test_manual_grade_and_excuse_reach_the_export_and_the_history(settings):
     assert "Points: 3.5 of 7" in work.browser.get("/me/labs/").text
     work.open()
     work.do("answer", "etcd")
-    scores.collect(Classroom.objects.get())
+    scores.collect(Assignment.objects.get())
     assert work.exported() == ("3.5", "7", "graded manually")
     work.change("excuse")
     assert work.exported() == ("", "0", "excused")
@@ -228,7 +228,7 @@ def test_student_downloads_no_seed_while_it_is_worth_points(home, has_deadline):
     if has_deadline:
         assert urls[0] in work.do("answer", "etcd")
     else:
-        courses.close(Classroom.objects.get().course)
+        courses.close(Assignment.objects.get().course)
     assert [work.browser.get(url).status_code for url in urls] == [200] * 3
 
 
@@ -242,7 +242,7 @@ def test_only_the_students_own_visit_stores_a_pass():
         assert work.teacher.get(page + path).status_code == 200
     assert LabRun.objects.values().get() == before
     work.browser.get(f"{page}step")
-    assert Student.objects.get().points == 2
+    assert AssignmentWork.objects.get().points == 2
 
 
 def test_assigned_lab_does_not_show_the_expected_answer(home):

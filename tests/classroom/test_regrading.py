@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from core.models import FrozenSubmission, GradeChange, Student
+from core.models import AssignmentWork, FrozenSubmission, GradeChange
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.classroom import runs
 from core.teaching.classroom.submissions import closing
@@ -89,9 +89,9 @@ def test_an_assigned_task_is_checked_again_only_on_request(upgrade, first, is_ar
     hand_in(work)
     work_on("omega")
     if is_archived:
-        runs.end_attempt(Student.objects.get(), 1)
+        runs.end_attempt(AssignmentWork.objects.get(), 1)
         work.open()
-    before, handed_in = str(first.earned), Student.objects.get().submissions[0]["time"]
+    before, handed_in = str(first.earned), AssignmentWork.objects.get().submissions[0]["time"]
     for verdict, points in ((PASSED, "4"), (Verdict("now", (), (True, False, False), 1, 4), "1")):
         upgrade(verdict)
         assert points_after_jobs(work) == before
@@ -100,24 +100,24 @@ def test_an_assigned_task_is_checked_again_only_on_request(upgrade, first, is_ar
         assert GradeChange.objects.get(detail=f"{before}/4 → {points}/4").note == "Wrong goal"
         before = points
     work.configure("collect")
-    assert [(each["time"], each["points"]) for each in Student.objects.get().submissions] == [(handed_in, 1)]
+    assert [(each["time"], each["points"]) for each in AssignmentWork.objects.get().submissions] == [(handed_in, 1)]
 
 
 def test_a_regrade_survives_a_failed_check_and_a_crash(upgrade):
     work = checked_task()
     hand_in(work)
     upgrade(JobFailed("no memory"))
-    assert (regrade(work), Student.objects.get().needs_review) == ("3", True)
+    assert (regrade(work), AssignmentWork.objects.get().needs_review) == ("3", True)
     work.configure("collect")
-    assert Student.objects.get().needs_review
+    assert AssignmentWork.objects.get().needs_review
     upgrade(PASSED)
     work.configure("regrade")
     with failing("INSERT", Killed, "core_gradechange"), pytest.raises(Killed):
         closing.freeze_due()
     assert work.exported()[0] == "3"
-    assert (points_after_jobs(work), Student.objects.get().needs_review) == ("4", False)
+    assert (points_after_jobs(work), AssignmentWork.objects.get().needs_review) == ("4", False)
     work.configure("collect")
-    assert not Student.objects.get().needs_review
+    assert not AssignmentWork.objects.get().needs_review
 
 
 @pytest.mark.parametrize("after", ["debrief", "hand-in", "closing"])

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from core.journal.actors import author
-from core.models import Cluster, Component, Course, Exam, ExamTask, GradeChange, Student
+from core.models import AssignmentWork, Cluster, Component, Course, Exam, ExamTask, GradeChange
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import act
@@ -65,7 +65,7 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     write_answer("later")
     work.change("reopen", minutes=10)
     assert results(work)[0] == ("open", "", "")
-    student, code = Student.objects.get(), Course.objects.get().code
+    student, code = AssignmentWork.objects.get(), Course.objects.get().code
     review = text_of(work.teacher, reverse("review-run", args=[code, student.pk]))
     assert "The exam was reopened" in review
     assert "Frozen submission" in review
@@ -142,7 +142,7 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     assert "Goals: 0.5 of 2 points" in debrief
     assert "weight 1" in debrief
     work.configure("regrade")
-    assert list(Student.objects.get().frozen_submissions.values_list("reason", flat=True)) == [
+    assert list(AssignmentWork.objects.get().frozen_submissions.values_list("reason", flat=True)) == [
         "exam",
         "regrade",
         "regrade",

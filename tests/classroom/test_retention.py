@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from core.models import Cluster, Course, Enrollment, Student
+from core.models import AssignmentWork, Cluster, Course, Enrollment
 from core.teaching.classroom import retention, roster
 from core.teaching.labs.loading.registry import lab_named
 
@@ -26,18 +26,18 @@ def test_it_goes_with_all_clusters_half_a_year_after_the_last_who_came(client, c
     Enrollment.objects.update(seen=time.time() - 179 * DAY)
     assert classroom.code in client.get("/class/").content.decode()
     Enrollment.objects.update(seen=time.time() - 181 * DAY)
-    Student.objects.update(extension=time.time() - 179 * DAY)
+    AssignmentWork.objects.update(extension=time.time() - 179 * DAY)
     assert classroom.code in client.get("/class/").content.decode()
-    Student.objects.update(extension=None)
+    AssignmentWork.objects.update(extension=None)
     assert classroom.code not in client.get("/class/").content.decode()
-    assert (Enrollment.objects.count(), Student.objects.count(), Cluster.objects.count()) == (0, 0, 0)
+    assert (Enrollment.objects.count(), AssignmentWork.objects.count(), Cluster.objects.count()) == (0, 0, 0)
 
 
 def test_it_can_be_kept_for_ever(classroom, settings):
     settings.KEEP_CLASSES = float("inf")
     Enrollment.objects.update(seen=0)
     retention.forget_the_old()
-    assert Student.objects.count() == 1
+    assert AssignmentWork.objects.count() == 1
 
 
 @pytest.mark.parametrize(("code", "date"), [("en", "June 30, 2100"), ("de", "30. Juni 2100")])

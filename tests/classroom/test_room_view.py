@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 from django.utils.html import escape
 
-from core.models import Classroom, Enrollment, OwnPoll, Student, Vote
+from core.models import Assignment, AssignmentWork, Enrollment, OwnPoll, Vote
 from core.teaching.classroom import courses, roster
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.room import views
@@ -54,7 +54,7 @@ def test_a_lab_shows_no_name_answer_or_misconception_before_its_time(client):
     assert (step.question.ask in question, "1 response" in question, "<rect" in question) == (True, True, False)
     assert '<rect width="100%"' in act("do/tell", step=step.id, shown="guesses")
     assert "No cluster has shown the answer yet" in act("do/tell", step=step.id, shown="truth")
-    mirrored = act("do/mirror", student=Student.objects.get().pk)
+    mirrored = act("do/mirror", student=AssignmentWork.objects.get().pk)
     assert "A student’s cluster" in mirrored
     assert "lovelace" not in client.get(mirrored.partition("<iframe")[2].split('src="')[1].split('"')[0]).text.lower()
     student.post("/me/word", {"answer": "named"})
@@ -75,10 +75,10 @@ def test_a_drill_shows_only_how_many_students_work_on_it(client, kind):
     classroom = roster.open_class(lab_named("why-three"))
     joined(classroom.code, "Lovelace")
     drill = next(iter(drill_catalog().labs.values()))
-    Student.objects.update(shown=Student.Shown.NAMED)
-    client.post(f"/class/{classroom.code}/do/mirror", {"student": Student.objects.get().pk})
+    AssignmentWork.objects.update(shown=AssignmentWork.Shown.NAMED)
+    client.post(f"/class/{classroom.code}/do/mirror", {"student": AssignmentWork.objects.get().pk})
     for step in drill.steps:
-        Classroom.objects.update(kind=kind, lab=drill.name, projected_step=step.id, told={step.id: "truth"})
+        Assignment.objects.update(kind=kind, lab=drill.name, projected_step=step.id, told={step.id: "truth"})
         shown = projected(classroom.code)
         assert "Working" in shown
         assert [text for text in (drill.name, drill.title, "Lovelace", "<iframe", "room-poll") if text in shown] == []

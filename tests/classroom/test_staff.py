@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import resolve, reverse
 
-from core.models import Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun, Student
+from core.models import AssignmentWork, Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun
 from core.simulator.engine.history import forks
 from core.teaching.classroom import courses
 from core.teaching.labs.authoring import uploads
@@ -80,8 +80,8 @@ def test_every_class_route_checks_the_role():
     assert ("GET", "access-words") in owners - assistants
     assert [code in each.get("/class/").text for each in (assistant, outsider)] == [True, False]
     assistant.post(work.page, {"action": "override", "points": "1", "note": "Oral exam"})
-    assert Student.objects.get().override == 1
-    review = assistant.get(f"{work.base}runs/{Student.objects.get().pk}/", follow=True).text
+    assert AssignmentWork.objects.get().override == 1
+    review = assistant.get(f"{work.base}runs/{AssignmentWork.objects.get().pk}/", follow=True).text
     assert "Work of Ada" in review
     assert Enrollment.objects.get().word not in review
 
@@ -89,7 +89,7 @@ def test_every_class_route_checks_the_role():
 def test_clusters_sockets_and_admin_follow_the_class():
     work, colleague, assistant, outsider = staffed()
     for browser in (colleague, assistant, outsider):
-        browser.post(f"{work.base}runs/{Student.objects.get().pk}/changes", {"allow": ""})
+        browser.post(f"{work.base}runs/{AssignmentWork.objects.get().pk}/changes", {"allow": ""})
     name = Cluster.objects.get().name
     samples = SAMPLES | dict.fromkeys(("name", "one", "other"), name)
     assert open_routes(outsider, "<cluster:", samples, ["GET"]) == set()
@@ -123,7 +123,7 @@ def test_reading_the_solution_leaves_the_drill_running():
     before = list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()
     assert "Work of Ada" in work.teacher.get(page).text
     assert work.teacher.post(f"{page}do/debrief").status_code == 403
-    review = work.teacher.get(f"{work.base}runs/{Student.objects.get().pk}/review/")
+    review = work.teacher.get(f"{work.base}runs/{AssignmentWork.objects.get().pk}/review/")
     assert "kube-proxy rejected" in review.text
     assert "kubectl get typo" in review.text
     assert (list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()) == before
@@ -205,7 +205,7 @@ def test_an_instructor_chooses_to_change_a_students_cluster(settings, is_shared)
     settings.IS_SHARED = is_shared
     work = Assigned("lab/why-three")
     page, name = work.open(), Cluster.objects.get().name
-    teacher, run = work.teacher if is_shared else Client(), f"{work.base}runs/{Student.objects.get().pk}/"
+    teacher, run = work.teacher if is_shared else Client(), f"{work.base}runs/{AssignmentWork.objects.get().pk}/"
 
     def abilities(target):
         cookies = {key: each.value for key, each in teacher.cookies.items()}
@@ -233,7 +233,7 @@ def test_an_assistant_is_offered_nothing_that_is_refused():
     work.do("on")
     work.do("answer", "1")
     Course.objects.get().own_polls.create(question="Why?", choices=["a", "b"])
-    visitor, student = Visitor(User.objects.get(username="assistant")), Student.objects.get()
+    visitor, student = Visitor(User.objects.get(username="assistant")), AssignmentWork.objects.get()
     tabs = ("", "load", "assignments/", "students/", "gradebook/", "staff/", f"runs/{student.pk}/review/")
     refused = set()
     for page in ("/", work.page, f"/clusters/{student.cluster.name}/", *(work.base + tab for tab in tabs)):

@@ -5,7 +5,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from core.journal.actors import STUDENT
-from core.models import LabRun, Student
+from core.models import AssignmentWork, LabRun
 from core.simulator.engine.clock import WallClock
 from core.simulator.faults import act
 from core.teaching.classroom import assignments, courses, roster
@@ -34,7 +34,7 @@ def lab(home, settings, tmp_path_factory, wall_clock):
 
 
 def make_stuck(wall_clock):
-    Student.objects.update(joined=1, seen=wall_clock.time)
+    AssignmentWork.objects.update(joined=1, seen=wall_clock.time)
     LabRun.objects.update(moved=wall_clock.time - 600)
 
 
@@ -56,7 +56,7 @@ def test_students_are_grouped_by_their_first_unmet_goal_and_their_incident(lab, 
     act(ada.cluster, "kill", "controller-manager", by=STUDENT, now=WallClock().now)
     wall_clock.advance(50)
     assert groups(client, lab)[1][0] == ""
-    assert not Student.objects.filter(points__gt=0).exists()
+    assert not AssignmentWork.objects.filter(points__gt=0).exists()
 
 
 def test_a_request_examines_only_a_few_clusters_and_keeps_the_result(lab, client, wall_clock):

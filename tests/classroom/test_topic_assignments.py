@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from core.models import Classroom, Course, Exam, GradeChange, LabRun
+from core.models import Assignment, Course, Exam, GradeChange, LabRun
 from core.teaching.classroom import assignments, dates, waiting
 from core.teaching.labs.course.topics import topic_named, topics
 from core.teaching.labs.runs.progress import Progress
@@ -19,7 +19,7 @@ def assign(work, topic, start=None, **more):
 
 
 def dates_of(name):
-    assignment = Classroom.objects.get(lab=name)
+    assignment = Assignment.objects.get(lab=name)
     return [dates.as_field(each, assignment.course.time_zone) for each in (assignment.opens, assignment.due)]
 
 
@@ -30,7 +30,7 @@ def test_the_course_has_weekly_local_dates_and_a_repeat_adds_only_what_is_missin
     page = assign(work, "all", "2130-03-06").text
     assert "Already in the class: 1." in page
     assert "install_clients" in page
-    assert not Classroom.objects.filter(lab="install-a-helm-chart").exists()
+    assert not Assignment.objects.filter(lab="install-a-helm-chart").exists()
     assert dates_of("basics-pods") == ["", ""]
     assert dates_of("basics-deployments") == ["2130-03-06T00:00", "2130-03-12T23:59"]
     assert dates_of(topics()[-1].core[0]) == ["2130-05-22T00:00", "2130-05-28T23:59"]  # the clocks have gone forward
@@ -43,8 +43,8 @@ def test_the_course_has_weekly_local_dates_and_a_repeat_adds_only_what_is_missin
     assign(work, "all", "2130-03-06")
     assert "Assignments added: 0." in assign(work, "all", "2130-03-06").text
     expected = sorted(item.name for item in Progress().course.items if item.exercise)
-    assert sorted(Classroom.objects.values_list("lab", flat=True)) == expected
-    assert not Classroom.objects.filter(scale={}).exists()
+    assert sorted(Assignment.objects.values_list("lab", flat=True)) == expected
+    assert not Assignment.objects.filter(scale={}).exists()
 
 
 def test_existing_assignments_move_only_on_request_and_keep_their_policy():
@@ -53,7 +53,7 @@ def test_existing_assignments_move_only_on_request_and_keep_their_policy():
     assert {tuple(dates_of(name)) for name in topic_named("services").core} == {
         ("2130-01-02T00:00", "2130-01-08T23:59")
     }
-    assert Classroom.objects.get(lab="basics-services").attempts == 3
+    assert Assignment.objects.get(lab="basics-services").attempts == 3
     assert set(GradeChange.objects.values_list("action", "author")) == {("opens", "grace"), ("due", "grace")}
 
 
@@ -63,7 +63,7 @@ def test_a_refusal_adds_nothing(monkeypatch):
         assert assign(work, topic, start).status_code == 400
     monkeypatch.setattr(assignments, "ASSIGNMENTS_MAX", 3)
     assert "at most 3 assignments" in assign(work, "services").text
-    assert Classroom.objects.count() == 1
+    assert Assignment.objects.count() == 1
 
 
 def test_continue_starts_no_exam_and_nothing_closed_or_early(monkeypatch):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.models import Cluster, Course, Enrollment, Exam, Student
+from core.models import AssignmentWork, Cluster, Course, Enrollment, Exam
 from tests.classroom.test_policy import Assigned
 from tests.classroom.test_staff import login, shared, upload
 from tests.drills.test_runs import NAME
@@ -19,7 +19,7 @@ def test_student_on_the_roster_cannot_erase_a_grade():
     work.open()
     work.configure("collect")
     work.browser.post("/me/", {"deed": "forget"})
-    assert Student.objects.exclude(submissions=[]).count() == 1
+    assert AssignmentWork.objects.exclude(submissions=[]).count() == 1
 
 
 def test_control_api_gives_a_student_no_seed():
@@ -47,7 +47,7 @@ def test_another_instructor_cannot_delete_the_grades():
 def test_instructor_who_allows_changes_still_cannot_end_a_drill():
     work = Assigned(f"drill/{NAME}")
     page = work.open()
-    work.teacher.post(f"{work.base}runs/{Student.objects.get().pk}/changes", {"allow": ""})
+    work.teacher.post(f"{work.base}runs/{AssignmentWork.objects.get().pk}/changes", {"allow": ""})
     work.teacher.post(f"{page}do/debrief")
     assert work.exported()[2] == "in progress"
 

@@ -18,13 +18,16 @@ from core.apps import CoreConfig
 from core.models import (
     ApiToken,
     ArchivedRun,
+    Assignment,
+    AssignmentWork,
     AuditBatch,
-    Classroom,
+    ChaosExperiment,
     Cluster,
     ClusterObject,
     Component,
     Container,
     Course,
+    DemoRun,
     DrillEvent,
     Enrollment,
     EtcdMember,
@@ -45,10 +48,10 @@ from core.models import (
     KernelTable,
     LabRun,
     LogChunk,
+    OtherCluster,
     OutgoingScore,
     OwnPoll,
     Prediction,
-    Programme,
     ResilienceRun,
     ResourceLink,
     Revision,
@@ -56,9 +59,7 @@ from core.models import (
     Sandbox,
     SavedCheckpoint,
     ServerLoad,
-    Showing,
     StoredKit,
-    Student,
     StudentCommand,
     StudentHome,
     Upload,
@@ -109,16 +110,28 @@ ROWS: dict[type[Model], dict[str, Any]] = {
     LogChunk: {"node": "", "key": HTML, "container_id": "", "data": [HTML]},
     KernelTable: {"node": "", "name": HTML, "data": "text"},
     Prediction: {"verb": HTML, "target": "", "time": 1e300, "guess": [], "bill": {HTML: HTML}},
-    Programme: {"title": HTML, "text": HTML, "began": -1e18, "agenda": [[HTML]], "hides": HTML},
+    ChaosExperiment: {"title": HTML, "text": HTML, "began": -1e18, "agenda": [[HTML]], "hides": HTML},
     Revision: {"term": 0, "index": HUGE, "value": None, "key": "", "time": 1e18},
     SavedCheckpoint: {"time": 0.0, "revision": HUGE, "seq": 0, "why": "", "about": HTML, "size": 0, "packed": b"\0"},
-    Showing: {"script": HTML, "act": 9, "problem": HTML, "acts": {HTML: None}, "known": [HTML]},
+    DemoRun: {"script": HTML, "act": 9, "problem": HTML, "acts": {HTML: None}, "known": [HTML]},
     RoleState: {"role": HTML, "owner": "no:pid", "due_at": None, "driven_at": 0.0},
     AuditBatch: {"lines": "{", "from_client": True},
     WebhookCall: {"time": 1e18, "post": b"\0", "outcome": None},
     Sandbox: {"node": HTML, "sandbox_id": "", "pod_uid": "", "data": None or {}},
 }
-MODELS = [Cluster, Course, Classroom, Enrollment, OwnPoll, Student, DrillEvent, Exam, ExamTask, ExperimentRun, *ROWS]
+MODELS = [
+    Cluster,
+    Course,
+    Assignment,
+    Enrollment,
+    OwnPoll,
+    AssignmentWork,
+    DrillEvent,
+    Exam,
+    ExamTask,
+    ExperimentRun,
+    *ROWS,
+]
 MODELS += [ServerLoad, WaitingStudent]
 CAMPUS = {
     Identity,
@@ -148,13 +161,20 @@ def rows() -> dict[type[Model], Model]:
     made[ExamTask] = ExamTask.objects.create(exam=made[Exam], number=0, drill=HTML, seed=0, state=b"\0")
     made[ExperimentRun] = ExperimentRun.objects.create(run=made[LabRun], number=1, began=1e300, checkpoint=HUGE)
     course = Course.objects.create(code=HTML[:8], name=HTML, opened=1e300)
-    classroom = Classroom.objects.create(course=course, lab=HTML, template=cluster)
+    classroom = Assignment.objects.create(course=course, lab=HTML, template=cluster)
     enrollment = Enrollment.objects.create(course=course, name=HTML, word="PRIVATE KEY")
-    student = Student.objects.create(classroom=classroom, enrollment=enrollment, cluster=cluster, joined=-1e18)
+    student = AssignmentWork.objects.create(classroom=classroom, enrollment=enrollment, cluster=cluster, joined=-1e18)
     made[WaitingStudent] = WaitingStudent.objects.create(student=student, polled=1e300)
     made[ServerLoad] = ServerLoad.objects.create(strained_at=1e300, page_wait=-1e18)
     made[OwnPoll] = OwnPoll.objects.create(course=course, question=HTML, choices=[HTML])
-    return {Cluster: cluster, Course: course, Classroom: classroom, Enrollment: enrollment, Student: student, **made}
+    return {
+        Cluster: cluster,
+        Course: course,
+        Assignment: classroom,
+        Enrollment: enrollment,
+        AssignmentWork: student,
+        **made,
+    }
 
 
 def path(model: type[Model], rest: str = "") -> str:
@@ -168,6 +188,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(MODELS)
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
+        - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange}  # the pages of a class show them, and nobody may edit them
         - {Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
     )

@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from django.test import RequestFactory
 
 from core.kubernetes.apiserver.http.rates import Rates
-from core.models import Student, ViewLink
+from core.models import AssignmentWork, ViewLink
 from core.simulator.processes.cpu_shares import BURST, SHARE
 from core.web.common import read_shares
 from core.web.common.guards import rate_limits
@@ -61,7 +61,7 @@ def browsers(settings):
 def test_a_student_who_has_used_the_share_waits_alone(browsers, monkeypatch):
     monkeypatch.setattr(read_shares, "WAITING_MAX", 38)
     monkeypatch.setattr(rate_limits, "rates", Rates(lambda: 0.0))  # its burst allows each request only once
-    server, own = Server(), f"/clusters/{Student.objects.get().cluster.name}/"
+    server, own = Server(), f"/clusters/{AssignmentWork.objects.get().cluster.name}/"
 
     async def scenario():
         requests = [server.get(browsers["eve"], own + READS[0]) for _ in range(40)]

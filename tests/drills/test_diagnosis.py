@@ -6,7 +6,7 @@ import re
 import pytest
 
 from core.analysis.readmodel.secrecy import INTERNALS
-from core.models import Classroom, Course, Enrollment, Exam, LabRun, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, LabRun
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.session import DrillSession
@@ -67,8 +67,8 @@ def test_wrong_diagnosis_of_a_student_reveals_no_component(learner, app, case, i
         exam = Exam.objects.create(name="cka", seed=1, started=0, deadline=1e12, has_diagnosis=True)
         exam.tasks.create(number=1, drill=NAME, seed=SEED, run=run)
     course = Course.objects.create(opened=0)
-    Student.objects.create(
-        classroom=Classroom.objects.create(course=course, lab=NAME, kind="drill"),
+    AssignmentWork.objects.create(
+        classroom=Assignment.objects.create(course=course, lab=NAME, kind="drill"),
         enrollment=Enrollment.objects.create(course=course, name="student"),
         cluster=learner.run.cluster,
         joined=0,

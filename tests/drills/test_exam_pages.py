@@ -5,7 +5,7 @@ import re
 import pytest
 from django.urls import reverse
 
-from core.models import Classroom, Exam, ExamTask, Student
+from core.models import Assignment, AssignmentWork, Exam, ExamTask
 from core.teaching.classroom import assignments, exam_results
 from core.teaching.labs.course.topics import topic_of
 from core.teaching.labs.drills.drill_lab import DrillLab
@@ -99,10 +99,10 @@ def test_a_class_gets_weighted_points_and_no_study_plan_before_the_debrief(setti
     settings.IS_SHARED = True
     monkeypatch.setattr("core.teaching.labs.exams.activity.open_task", lambda task: None)
     work = Assigned("exam/cka")
-    page, assignment = work.open(), Classroom.objects.get()
+    page, assignment = work.open(), Assignment.objects.get()
     finish("passed")
     ExamTask.objects.filter(domain="troubleshooting").update(outcome="failed")
-    score = activities()["exam"].score(Student.objects.get())
+    score = activities()["exam"].score(AssignmentWork.objects.get())
     assert (score.points, score.maximum, assignments.choice_of(assignment).maximum) == (70, 100, 100)
     assert sum(row["maximum"] for row in exam_results.table(assignment)) == 100
     assert sum(review_choices(task)[-1] for task in ExamTask.objects.all()) == 100
@@ -110,5 +110,5 @@ def test_a_class_gets_weighted_points_and_no_study_plan_before_the_debrief(setti
     results = work.browser.get(page).text
     assert "Study plan" in results
     assert {work.browser.get(url).status_code for url in re.findall('href="(/(?:learn|drills)/.*?)"', results)} == {200}
-    Classroom.objects.update(debriefs_open=4e9)
+    Assignment.objects.update(debriefs_open=4e9)
     assert "Study plan" not in work.browser.get(page).text

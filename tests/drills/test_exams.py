@@ -9,7 +9,7 @@ from django.contrib.auth.models import User
 from django.db.models import F
 from django.test import Client
 
-from core.models import Cluster, Exam, ExamTask, LabRun, Student
+from core.models import AssignmentWork, Cluster, Exam, ExamTask, LabRun
 from core.teaching.classroom import assignments, courses, roster, runs
 from core.teaching.classroom.assignments import Schedule
 from core.teaching.classroom.grades import Submission
@@ -180,7 +180,7 @@ def test_student_takes_an_exam_that_nobody_else_can_open(four_tasks, client, set
     assert other.post(f"{page}tasks/1/flag", {"flagged": "true"}).status_code == 404
     for number in (2, 1):
         assert f"Task {number} of 4" in client.post(f"{page}tasks/{number}", follow=True).text
-    assert Student.objects.get(pk=ada.pk).points == 0
+    assert AssignmentWork.objects.get(pk=ada.pk).points == 0
     client.post(f"{page}end")
     outcomes()
     ada.refresh_from_db()

@@ -4,7 +4,7 @@ import pytest
 
 from core.journal.events import ExperimentChanged, Intervened
 from core.journal.reading import newest
-from core.models import Cluster, Component, EtcdMember, Programme, State
+from core.models import ChaosExperiment, Cluster, Component, EtcdMember, State
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.loop.drive import Driver
@@ -35,7 +35,7 @@ def start(world, text):
 def faults(world):
     """Seconds since the programme began, verb and target of each."""
     entries = reversed(newest(world.cluster.pk, [Intervened], 100))
-    began = Programme.objects.get().began
+    began = ChaosExperiment.objects.get().began
     return [(round(entry.time - began, 1), entry.event.verb, entry.event.target) for entry in entries]
 
 
@@ -50,7 +50,7 @@ def test_a_programme_breaks_and_heals_by_itself_round_by_round(world):
     world.run(200)
     assert faults(world) == ALL
     assert [entry.event.runs for entry in reversed(newest(world.cluster.pk, [ExperimentChanged], 9))] == [True, False]
-    assert Programme.running(world.cluster.pk) is None
+    assert ChaosExperiment.running(world.cluster.pk) is None
 
 
 def test_another_driver_goes_on_with_it(world):
@@ -85,27 +85,27 @@ def test_what_ships_breaks_something_and_ends_with_all_running(world, slug):
     world.run(1000)
     found = faults(world)
     assert found
-    assert Programme.running(world.cluster.pk) is None
+    assert ChaosExperiment.running(world.cluster.pk) is None
     assert set(Component.objects.values_list("state", flat=True)) == {State.RUNNING}
 
 
 def test_who_gives_up_is_told_what_was_hidden(world):
     start(world, text_of("blind-drill"))
     world.run(30)
-    (hidden,) = Programme.objects.get().hides
+    (hidden,) = ChaosExperiment.objects.get().hides
     assert chaos.stop(world.cluster) == f"“Blind drill” was stopped; the hidden fault was in {hidden}"
 
 
 def test_a_blind_drill_hides_what_it_broke_until_it_is_found(world):
     start(world, text_of("blind-drill"))
     world.run(30)
-    (hidden,) = Programme.objects.get().hides
+    (hidden,) = ChaosExperiment.objects.get().hides
     assert Component.objects.get(target=hidden).state == State.STOPPED
     other = "kube-proxy/worker-1" if hidden != "kube-proxy/worker-1" else "scheduler"
     with pytest.raises(NothingToDo, match="try again"):
         chaos.guess(world.cluster, other)
     assert chaos.guess(world.cluster, hidden).endswith("Wrong answers before that: 1")
-    assert Programme.running(world.cluster.pk) is None
+    assert ChaosExperiment.running(world.cluster.pk) is None
 
 
 def test_only_one_of_two_simultaneous_starts_succeeds(db, monkeypatch):

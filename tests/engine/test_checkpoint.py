@@ -7,17 +7,18 @@ from django.apps import apps
 
 from core.models import (
     ApiToken,
+    AssignmentWork,
     AuditBatch,
     Cluster,
     ClusterObject,
+    DemoRun,
     Failure,
     FrozenSubmission,
     LabRun,
+    OtherCluster,
     ResilienceRun,
     RoleState,
     SavedCheckpoint,
-    Showing,
-    Student,
     StudentCommand,
     ViewLink,
     WebhookCall,
@@ -32,14 +33,15 @@ from tests.world import World
 pytestmark = pytest.mark.django_db(transaction=True)
 
 COPIES_GET_THEIR_OWN = (
+    OtherCluster,
     ApiToken,
     RoleState,
     Failure,
     FrozenSubmission,
     SavedCheckpoint,
     LabRun,
-    Showing,
-    Student,
+    DemoRun,
+    AssignmentWork,
     StudentCommand,
     ViewLink,
     AuditBatch,

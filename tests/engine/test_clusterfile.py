@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from core.lib.kube.errors import ApiError
-from core.models import ApiToken, Cluster, Prediction, Programme, Revision
+from core.models import ApiToken, ChaosExperiment, Cluster, Prediction, Revision
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
 from core.simulator.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
 from core.simulator.engine.history.forks import pack, unpack
@@ -77,13 +77,13 @@ def test_header_alone_agrees_with_the_whole_file(lines):
 
 
 def test_every_part_of_a_cluster_is_in_the_file():
-    assert set(PARTS.values()) == set(checkpoint.PARTS) - {Programme, Prediction}
+    assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction}
     kept_by_reset = {"revision", "compacted", "journal_seq", "leniencies"}
     assert set(OF_THE_CLUSTER) - kept_by_reset == set(checkpoint.OF_A_MOMENT) - {"signing_key"}
 
 
 def test_what_was_written_is_read_again(world):
-    found = checkpoint.take(world.cluster, without=frozenset({Programme, Prediction}))
+    found = checkpoint.take(world.cluster, without=frozenset({ChaosExperiment, Prediction}))
     header, again = read(io.BytesIO(write(found, Header("test", "because"))))
     assert header == Header("test", "because")
     assert again.time == found.time

@@ -15,7 +15,7 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 
 from core.management.commands import _command
-from core.models import Programme
+from core.models import ChaosExperiment
 from core.simulator.engine.files import BadText, read_text, write_file
 from core.simulator.engine.history.clusterfile import BadFile, container, read
 from core.simulator.engine.lifecycle import kubeconfigs
@@ -64,8 +64,8 @@ def test_a_chaos_file_is_read_however_it_was_saved(tmp_path):
     for save in SAVED.values():
         (tmp_path / "chaos.txt").write_bytes(save("\ntitle Grüße\nat\u00a010s kill etcd-0 for 20s\n"))
         call_command("chaos", "test", "start", str(tmp_path / "chaos.txt"))
-        assert Programme.objects.get().title == "Grüße"
-        Programme.objects.all().delete()
+        assert ChaosExperiment.objects.get().title == "Grüße"
+        ChaosExperiment.objects.all().delete()
     (tmp_path / "chaos.txt").write_text("title One\nat 10s kill\u200b etcd-0\n", encoding="utf-8")
     with pytest.raises(CommandError, match=r"line 2: remove the invisible character U\+200B"):
         call_command("chaos", "test", "start", str(tmp_path / "chaos.txt"))

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from core.journal.events import ClockSet
 from core.journal.reading import newest
 from core.lib.instance.environment import seconds_of
-from core.models import Cluster, Programme, RoleState
+from core.models import ChaosExperiment, Cluster, RoleState
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.injection import chaos
@@ -103,10 +103,10 @@ def test_paused_cluster_is_still_paused_when_it_wakes(cluster):
 
 def test_chaos_programme_waits_with_its_cluster(cluster):
     chaos.start(cluster, text_of("rolling-members"))
-    due = Programme.objects.get().agenda
+    due = ChaosExperiment.objects.get().agenda
     suspension.suspend(cluster)
     suspension.touch(cluster)
-    assert Programme.objects.get().agenda == due
+    assert ChaosExperiment.objects.get().agenda == due
 
 
 def test_copy_of_a_sleeping_cluster_is_awake(cluster):

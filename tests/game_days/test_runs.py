@@ -8,7 +8,7 @@ from math import ceil
 import pytest
 
 from core.lib.kube.requests import PatchType
-from core.models import Cluster, Component, ExperimentRun, LabRun, Programme
+from core.models import ChaosExperiment, Cluster, Component, ExperimentRun, LabRun
 from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.injection.dispatch import do
@@ -117,7 +117,7 @@ def test_learner_misses_rewinds_meets_and_compares(client, monkeypatch):
     assert LabRun.objects.get().steps["experiment"]["passed"] is None
 
     assert "Start the experiment" in learner.do("rewind")
-    assert not Programme.objects.exists()
+    assert not ChaosExperiment.objects.exists()
     learner.harden()
     learner.do("start-experiment")
     learner.column()

@@ -7,7 +7,7 @@ import pytest
 from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group
-from core.models import Programme
+from core.models import ChaosExperiment
 from core.web.dashboard.outlook import report_of
 from tests.incidents.generator import running
 from tests.incidents.readers import agreed_incidents, causes, why
@@ -50,7 +50,7 @@ def test_a_viewer_gets_no_command_line_and_no_test():
 def test_an_exercise_that_hides_anything_hides_every_cause(client, hidden):
     world = crashing()
     cause = agreed_incidents(world)[0]["cause"]
-    Programme.objects.create(cluster=world.cluster, began=world.now, hides=[hidden])
+    ChaosExperiment.objects.create(cluster=world.cluster, began=world.now, hides=[hidden])
     assert get(world).json().keys() == {"incidents", "problems", "progressing", "tones"}
     assert "hunter2" not in why(world) + why(world, "--json") + get(world, "text/").text
     assert 'class="reasons"' not in get(world, "text/").text

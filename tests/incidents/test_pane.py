@@ -14,7 +14,7 @@ from core.analysis.incidents.active_faults import active_faults
 from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group
-from core.models import Cluster, Programme
+from core.models import ChaosExperiment, Cluster
 from core.web.dashboard.history.document import history_of
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording.page import content_of
@@ -103,7 +103,7 @@ def test_an_exercise_hides_the_cause_of_an_ended_incident():
     with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
         transaction.record(Continued("setup", world.cluster.name))
     assert "hides the cause" in get(world, SEEN).json()["pane"]
-    Programme.objects.create(cluster=world.cluster, began=world.now, hides=[CAUSES])
+    ChaosExperiment.objects.create(cluster=world.cluster, began=world.now, hides=[CAUSES])
     assert get(world, SEEN).json() == {}
     assert "Resolved" not in get(world, "text/").text
 

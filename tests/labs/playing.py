@@ -1,7 +1,7 @@
 """Plays a demo script in virtual time."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.models import Showing
+from core.models import DemoRun
 from core.simulator.faults import act
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import Script
@@ -47,7 +47,7 @@ class VirtualHand(ClusterDriver):
 
 def shown(script: Script) -> tuple[Playback, VirtualHand]:
     hand = VirtualHand(world_of(script.beginning))
-    row = Showing.objects.create(cluster=hand.cluster, script=script.name)
+    row = DemoRun.objects.create(cluster=hand.cluster, script=script.name)
     return Playback(row, script, hand), hand
 
 

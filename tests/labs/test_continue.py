@@ -8,7 +8,7 @@ from django.contrib.auth.models import User
 from django.db import connection
 from django.test import Client
 
-from core.models import ArchivedRun, Cluster, LabRun, Showing
+from core.models import ArchivedRun, Cluster, DemoRun, LabRun
 from core.simulator.engine.creation import clusters
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script_registry import script_named
@@ -112,9 +112,9 @@ def test_a_demo_leads_to_its_lab_and_counts_after_its_cluster_is_deleted(client)
     url = client.post(CONTINUE, {"item": "demo/rollout"}).url
     assert progress_of(Visitor()).item("demo", "rollout").status == "started"
     assert "course-next" not in client.get(url).text
-    Showing.objects.update(act=len(script_named("rollout").acts) - 1, known={})
+    DemoRun.objects.update(act=len(script_named("rollout").acts) - 1, known={})
     assert run_at(press_continue(client, url)).lab == "basics-deployments"
-    clusters.delete(Showing.objects.get().cluster)
+    clusters.delete(DemoRun.objects.get().cluster)
     assert progress_of(Visitor()).item("demo", "rollout").is_passed
 
 

@@ -3,7 +3,7 @@
 import pytest
 from django.core.management import call_command
 
-from core.models import Classroom, Cluster, Student
+from core.models import Assignment, AssignmentWork, Cluster
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.loading.registry import CATALOGUE
 from core.teaching.labs.runs.activities import LabActivity
@@ -30,7 +30,7 @@ def test_a_class_gets_the_lab_only_if_the_server_has_helm(settings):
     settings.HELM = ""
     assert "admin-helm" not in [choice.name for choice in LabActivity().choices()]
     with pytest.raises(BadCluster, match="install_clients"):
-        LabActivity().start("admin-helm", Student(classroom=Classroom()), 1, "student")
+        LabActivity().start("admin-helm", AssignmentWork(classroom=Assignment()), 1, "student")
 
 
 @pytest.mark.django_db(transaction=True)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from core.lib.kube.pods import is_ready
-from core.models import Showing
+from core.models import DemoRun
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import PAUSE, read_script
 from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
@@ -229,7 +229,7 @@ def test_shipped_demos_state_that_their_scenes_pause() -> None:
 @pytest.mark.django_db(transaction=True)
 def test_two_pages_do_a_deed_once(short: Path) -> None:
     play, hand = shown(read_script(short))
-    other = Playback(Showing.objects.get(), play.script, hand)
+    other = Playback(DemoRun.objects.get(), play.script, hand)
     play.go_on(0)
     other.go_on(0)  # it had not seen the first one's key
     assert play.row.act == other.row.act == 1

@@ -8,7 +8,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.models import Classroom, Cluster
+from core.models import Assignment, Cluster
 from core.teaching.labs.authoring.uploads import install, remove
 from core.teaching.labs.loading.registry import lab_named, uploads_folder
 from core.teaching.labs.parsing.pictures import BadPicture, Picture
@@ -35,7 +35,7 @@ def test_only_an_instructor_gets_the_solution(client, folder):
 
     client.post("/class/", {"lab": lab_named("mine").name})
     student, account = Client(), Client()
-    student.post("/join/", {"code": Classroom.objects.get().code, "name": "Student"})
+    student.post("/join/", {"code": Assignment.objects.get().code, "name": "Student"})
     account.force_login(User.objects.create_user("learner"))
     assert [each.get(ZIP).status_code for each in (student, account, Client())] == [403, 403, 302]
 

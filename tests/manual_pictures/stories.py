@@ -8,7 +8,7 @@ from typing import Any
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_ready, node_of
-from core.models import Cluster, Showing
+from core.models import Cluster, DemoRun
 from core.simulator.engine.creation import demo
 from core.teaching.labs.demos.script_registry import script_named
 from core.web.dashboard.outlook import report_of
@@ -99,7 +99,7 @@ def node_failure() -> Recording:
     client.spec["containers"] = [{"name": "client", "image": "busybox:1.37", "command": ["sh", "-c", REQUEST_LOOP]}]
     world.create("pods", client.obj())
     world.run(10)
-    Showing.objects.create(cluster=world.cluster, script="node", line=len(script_named("node").acts[0].actions))
+    DemoRun.objects.create(cluster=world.cluster, script="node", line=len(script_named("node").acts[0].actions))
     take = Take(world, "showing/?big=yes")  # a demo's page, for its caption bar
     responses = take.recording.responses
     for path, body in responses.items():  # the demo's first scene opens a node, but the recording shows all of them

@@ -15,7 +15,7 @@ from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.lib.instance.environment import DATABASE
 from core.lib.instance.paths import ROOT
 from core.lib.kube.leniencies import GUARD_RAILS
-from core.models import Classroom, Course, Enrollment, HomeFile, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment, HomeFile
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.teaching.classroom import roster, runs
 from core.teaching.labs.game_days.session import GameDaySession
@@ -57,7 +57,7 @@ def test_clusters_keep_running():
     run(world, 60)
     assert containers(world) == before
     assert containers(reimport(world, "copy")) == before
-    cluster = Student.objects.get().cluster
+    cluster = AssignmentWork.objects.get().cluster
     run(resume(cluster.name), 10)
     assert cluster.members.filter(state="stopped").count() == 1
 
@@ -83,15 +83,15 @@ def test_a_student_signs_in_and_has_the_home_directory():
 
 def test_the_kubeconfig_in_the_data_folder_still_earns_points():
     select_missing_leniencies()
-    assert f"token: {INSTRUCTOR_PREFIX}" not in kubeconfigs.keep(Student.objects.get().cluster).read_text()
+    assert f"token: {INSTRUCTOR_PREFIX}" not in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
     later = roster.open_class(lab_named("basics-pods"), Course.objects.get())
     student = runs.open_run(later, Enrollment.objects.get(name="Student 2"))
     assert f"token: {INSTRUCTOR_PREFIX}" in kubeconfigs.keep(student.cluster).read_text()
 
 
 def test_an_assignment_keeps_the_grading_rules_of_a_built_in_exercise():
-    Classroom.objects.update(kind="game-day", lab="losing-a-node")
-    cluster = runs.open_run(Classroom.objects.get(), Enrollment.objects.get(name="Student 2")).cluster
+    Assignment.objects.update(kind="game-day", lab="losing-a-node")
+    cluster = runs.open_run(Assignment.objects.get(), Enrollment.objects.get(name="Student 2")).cluster
     assert cluster.allows(GUARD_RAILS["nodes"])
     session = LabSession(cluster.run, lab_named("losing-a-node"))
     session.go_on()

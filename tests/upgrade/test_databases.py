@@ -12,7 +12,16 @@ from django.test import Client
 
 from core.journal import reading
 from core.journal.events import Decided, Reconciled, RequestAnswered
-from core.models import Classroom, Cluster, ClusterObject, JournalEntry, LabRun, Revision, SavedCheckpoint, Student
+from core.models import (
+    Assignment,
+    AssignmentWork,
+    Cluster,
+    ClusterObject,
+    JournalEntry,
+    LabRun,
+    Revision,
+    SavedCheckpoint,
+)
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, write
 from core.simulator.engine.lifecycle.checkpoint import Table, take
@@ -120,8 +129,8 @@ def test_checkpoints_can_be_restored():
 
 @pytest.mark.parametrize("release", ["6d0b96d3"])
 def test_a_student_returns_to_the_same_step():
-    student = Student.objects.get()
-    assert roster.join(Classroom.objects.get(), "Student 1", student.word) == student
+    student = AssignmentWork.objects.get()
+    assert roster.join(Assignment.objects.get(), "Student 1", student.word) == student
     lab = lab_named("why-three")
     sitting = LabSession(LabRun.objects.get(cluster=student.cluster), lab)
     assert sitting.run.step == 2
@@ -136,7 +145,7 @@ def test_an_old_class_is_a_class_with_one_assignment():
         original.executescript(lzma.decompress((FIXTURES / "6d0b96d3.sql.xz").read_bytes()).decode())
         query = "SELECT s.id, s.word, c.code FROM core_student s JOIN core_classroom c ON c.id = s.classroom_id"
         number, word, code = original.execute(query).fetchone()
-    page, teacher, returning = f"/clusters/{Student.objects.get().cluster.name}/lab/", Client(), Client()
+    page, teacher, returning = f"/clusters/{AssignmentWork.objects.get().cluster.name}/lab/", Client(), Client()
     session = returning.session
     session["student"] = number
     session.save()
@@ -145,10 +154,10 @@ def test_an_old_class_is_a_class_with_one_assignment():
     assert word in teacher.post(f"/class/{code}/students/{number}/", {"action": "show"}).text
     assert "Student 1" in teacher.get(f"/class/{code}/").text
     assert "\r\nStudent 1," in teacher.get(f"/class/{code}/results.csv").text
-    teacher.post(f"/class/{code}/assignments/{Classroom.objects.get().pk}/", {"action": "collect"})
+    teacher.post(f"/class/{code}/assignments/{Assignment.objects.get().pk}/", {"action": "collect"})
     (row,) = csv.DictReader(io.StringIO(teacher.get(f"/class/{code}/gradebook.csv?format=plain").text))
     assert (row["Name"], float(row["Total points"]) > 0) == ("Student 1", True)
-    assert roster.join(Classroom.objects.get(), "Student 2").enrollment_id > number
+    assert roster.join(Assignment.objects.get(), "Student 2").enrollment_id > number
 
 
 @pytest.mark.parametrize("release", ["c56fe23"])

@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 from django.core.management import call_command
 
-from core.models import Classroom, Student
+from core.models import Assignment, AssignmentWork
 from core.teaching.classroom import assignments
 from core.teaching.labs.exams import plans
 from core.teaching.labs.exams.formats import FORMATS
@@ -33,7 +33,7 @@ def test_an_assignment_keeps_its_points_for_diagnoses(tmp_path, django_db_blocke
         database.executescript(lzma.decompress((FIXTURES / "aea12f78.sql.xz").read_bytes()).decode() + EXAM)
     with django_db_blocker.unblock(), default_database(path):
         call_command("migrate", verbosity=0)
-        student = Student.objects.get()
+        student = AssignmentWork.objects.get()
         score = activities()["exam"].score(student)
         assert (score.points, score.maximum, assignments.choice_of(student.classroom).maximum) == (7, 12, 12)
         later = plans.plan_of(FORMATS["cka-short"], 2, student.classroom)
@@ -50,7 +50,7 @@ def test_an_exam_that_began_before_the_previous_upgrade_is_of_the_first_release(
         database.executescript(lzma.decompress((FIXTURES / "a43662dc.sql.xz").read_bytes()).decode() + earlier)
     with django_db_blocker.unblock(), default_database(path):
         call_command("migrate", verbosity=0)
-        assert list(Classroom.objects.filter(release="0.1.0").values_list("kind", flat=True)) == ["exam"]
+        assert list(Assignment.objects.filter(release="0.1.0").values_list("kind", flat=True)) == ["exam"]
 
 
 @pytest.mark.long
@@ -61,7 +61,7 @@ def test_an_assignment_that_nobody_has_started_keeps_its_draws_and_points(tmp_pa
         database.executescript(lzma.decompress((FIXTURES / "aea12f78.sql.xz").read_bytes()).decode() + assigned)
     with django_db_blocker.unblock(), default_database(path):
         call_command("migrate", verbosity=0)
-        assignment = Classroom.objects.get()
+        assignment = Assignment.objects.get()
         assert assignments.choice_of(assignment).maximum == 24
         for recorded in json.loads((FIXTURES / "exam-draws.json").read_text()):
             settings.HELM = recorded["helm"]

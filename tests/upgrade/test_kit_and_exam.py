@@ -9,7 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.lib.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
-from core.models import Classroom, Course, Exam, ExamTask, FrozenSubmission, LabRun
+from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, LabRun
 from core.simulator.engine.history import forks
 from core.teaching.classroom import roster, runs
 from core.teaching.classroom.pinning import leniencies_of
@@ -59,13 +59,13 @@ def test_the_exam_and_the_gradebook_are_unchanged(commit):
 @pytest.mark.parametrize("release", RELEASE_0_2)
 def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_ports():
     later_rails = {"workarounds", "access-guard-rails"}
-    assert {each.name for each in leniencies_of(Classroom.objects.get(kind="exam"))} == later_rails
-    listed = leniencies_of(Classroom.objects.get(lab="own-webhook"))
+    assert {each.name for each in leniencies_of(Assignment.objects.get(kind="exam"))} == later_rails
+    listed = leniencies_of(Assignment.objects.get(lab="own-webhook"))
     running = leniencies_named(LabRun.objects.get(lab="own-webhook").cluster.leniency_names)
     assert {each.name for each in (*listed, *running) if each.is_grading} == later_rails
     assert {"gnu-options", "evicted-status", "unused-volumes", "hey-connections"} <= {each.name for each in running}
     assert set(running) - set(listed) == {CLOSED_PROBE_PORTS}
-    assert set(Classroom.objects.exclude(kind="cluster").values_list("release", flat=True)) == {"0.2.0"}
+    assert set(Assignment.objects.exclude(kind="cluster").values_list("release", flat=True)) == {"0.2.0"}
 
 
 @each_release
@@ -87,7 +87,7 @@ def test_the_cluster_of_the_task_keeps_running_with_the_kit():
 def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
     old = LabRun.objects.get(lab="own-webhook")
     forks.go_back(old.cluster)
-    assignment = Classroom.objects.get(lab="own-webhook")
+    assignment = Assignment.objects.get(lab="own-webhook")
     enrollment = assignment.course.enrollments.create(name="Student 2", word="amber oak", joined=0)
     for lab_run in (old, runs.open_run(assignment, enrollment).cluster.run):
         session = DrillSession(lab_run, lab_of(lab_run))
@@ -119,7 +119,7 @@ def test_a_frozen_exam_task_opens_and_gets_the_same_verdict_again():
 
 @pytest.mark.parametrize("release", RELEASE_0_3)
 def test_a_student_returns_to_an_open_assignment():
-    assignment = Classroom.objects.get(lab="own-webhook")
+    assignment = Assignment.objects.get(lab="own-webhook")
     student = roster.join(assignment, "Student 1", assignment.course.enrollments.get().word)
     assert student.cluster.run == LabRun.objects.get(lab="own-webhook")
     assert Client().get(f"/clusters/{student.cluster.name}/lab/").status_code == 200

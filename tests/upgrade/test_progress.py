@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.models import Classroom, Exam, LabRun
+from core.models import Assignment, Exam, LabRun
 from core.teaching.labs.runs.attempts import Attempt
 from core.teaching.labs.runs.progress import Progress, progress_of
 from core.teaching.labs.runs.submissions import read_submission
@@ -41,5 +41,5 @@ def test_the_exam_of_a_stored_class_counts(database):
 def test_a_stored_exam_with_a_held_debrief_counts_once_it_opens(database):
     visitor = Visitor(enrollment=Exam.objects.get().student.enrollment)
     assert progress_of(visitor).item("task", "publish-a-web-server").status == "new"
-    Classroom.objects.update(holds_debriefs=False)
+    Assignment.objects.update(holds_debriefs=False)
     assert progress_of(visitor).item("task", "publish-a-web-server").status == "failed"

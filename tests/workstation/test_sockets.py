@@ -10,7 +10,7 @@ from channels.testing import WebsocketCommunicator
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.models import Home, HomeFile, Student
+from core.models import AssignmentWork, Home, HomeFile
 from core.teaching.classroom import courses, roster
 from core.teaching.labs.loading.registry import lab_named
 from core.terminal.workstation.home import home_of_user
@@ -56,7 +56,9 @@ async def run_as(browser, cluster, line):
 @sync_to_async
 def join(browser, classroom, name, word=""):
     browser.post("/join/", {"code": classroom.code, "name": name, "word": word})
-    return Student.objects.select_related("cluster", "enrollment").get(classroom=classroom, enrollment__name=name)
+    return AssignmentWork.objects.select_related("cluster", "enrollment").get(
+        classroom=classroom, enrollment__name=name
+    )
 
 
 async def test_kubectl_edit_opens_a_panel_for_a_client_without_an_editor():
@@ -74,7 +76,7 @@ async def test_files_belong_to_one_learner_and_are_deleted_with_them(settings):
     settings.IS_SHARED = True
     people = await sync_to_async(gather)()
     ada, eve, grace = (people.browsers[name] for name in ("ada", "eve", "grace"))
-    first = await Student.objects.select_related("cluster", "enrollment").aget()
+    first = await AssignmentWork.objects.select_related("cluster", "enrollment").aget()
     await run_as(ada, "hers", "touch ada")
     await run_as(eve, first.cluster.name, "echo hello > eve")
     await sync_to_async(grace.post)(f"/class/{people.classroom.code}/runs/{first.pk}/changes", {"allow": ""})

@@ -8,7 +8,7 @@ from core.analysis.incidents.predictions import prediction_client, prediction_re
 from core.analysis.incidents.predictions.storage import expected
 from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import hidden_in
-from core.models import Cluster, Programme
+from core.models import ChaosExperiment, Cluster
 
 
 def read(cluster: Cluster, now: float) -> FaultRecords:
@@ -18,7 +18,7 @@ def read(cluster: Cluster, now: float) -> FaultRecords:
         partial(expected, cluster),
         prediction_client.start_server,
         prediction_requests.is_running,
-        Programme.running(cluster.pk),
+        ChaosExperiment.running(cluster.pk),
     )
 
 

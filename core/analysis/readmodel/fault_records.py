@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from core.models import Cluster, Prediction, Programme
+from core.models import ChaosExperiment, Cluster, Prediction
 from core.simulator.engine.hooks import hooks
 
 
@@ -27,7 +27,7 @@ class FaultRecords:
     expected: Callable[..., Prediction | None] = nothing
     prepare: Callable[[], None] = nothing
     is_looking: Callable[[int], bool] = bool
-    programme: Programme | None = None
+    programme: ChaosExperiment | None = None
 
     @classmethod
     def of(cls, cluster: Cluster, now: float) -> "FaultRecords":

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.crypto import constant_time_compare, salted_hmac
 
 from core.lib.language import tr
-from core.models import Classroom, IdentityProvider, ResourceLink
+from core.models import Assignment, IdentityProvider, ResourceLink
 from core.models.turns import turn
 from core.teaching.campus.grade_service import host_problem
 from core.teaching.campus.id_tokens import Claims, LoginRefused, expect, person_in, placeholder_name, text_at
@@ -26,7 +26,7 @@ class Launch:
 
     person: Claims
     is_student: bool
-    assignment: Classroom
+    assignment: Assignment
     context: str
     key: str
     line_item: str
@@ -54,7 +54,7 @@ def authorization_query(parameters: Mapping[str, str], callback: str) -> Claims:
     return fixed | hints | {"redirect_uri": callback}
 
 
-def assignment_key(assignment: Classroom) -> str:
+def assignment_key(assignment: Assignment) -> str:
     """Return the value that links an assignment. Other instructors on the platform cannot guess it."""
     digest = salted_hmac(SALT, f"{assignment.code}/{assignment.pk}", algorithm="sha256").hexdigest()
     return f"{assignment.pk}-{digest[:20]}"
@@ -124,11 +124,11 @@ def _is_student(roles: list[str]) -> bool:
     return any(role.rpartition("#")[2] in ("Learner", "Student") for role in in_course or roles)
 
 
-def _assignment(lti: Claims) -> Classroom:
+def _assignment(lti: Claims) -> Assignment:
     query = dict(parse_qsl(text_at(lti, "target_link_uri", most=URL_MAX).partition("?")[2]))
     key = _filled(lti, "custom", PARAMETER) or query.get(PARAMETER, "").strip()
     number = key.partition("-")[0]
-    assignment = Classroom.objects.filter(pk=int(number)).first() if number.isdecimal() else None
+    assignment = Assignment.objects.filter(pk=int(number)).first() if number.isdecimal() else None
     if assignment is None or not constant_time_compare(key, assignment_key(assignment)):
         raise LoginRefused(
             tr("this link names no assignment; your instructor finds its URL on the Campus page of the class")

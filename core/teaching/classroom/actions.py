@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from django.db.models import F
 
 from core.lib.language import marked, noted, retold, tr, trn
-from core.models import Classroom, Course, Student
+from core.models import Assignment, AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, roster, waiting
 from core.teaching.classroom.answers import Reveal
@@ -41,7 +41,7 @@ class Arguments:
     seen                the number of actions that the page displayed; None skips the check
     verb, target, peer  a fault
     step, shown         the id of a step, and how much of its poll to display (a value of `Reveal`)
-    student             the ID of a `Student` to project, or of an `Enrollment` to remove
+    student             the ID of an `AssignmentWork` to project, or of an `Enrollment` to remove
     assignment          the ID of an assignment
     """
 
@@ -60,7 +60,7 @@ class ClassAction:
     """`message` appears on every console. `run` can return a different message for the instructor who acted."""
 
     message: str
-    run: Callable[[Classroom, Arguments], str | None]
+    run: Callable[[Assignment, Arguments], str | None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +105,7 @@ def last_action(course: Course) -> str:
     return message
 
 
-def _inject_fault(classroom: Classroom, arguments: Arguments) -> str:
+def _inject_fault(classroom: Assignment, arguments: Arguments) -> str:
     """Apply the same fault to every cluster. In a suspended cluster, it takes effect when the cluster resumes."""
     fault = {"verb": arguments.verb, "target": arguments.target, "peer": arguments.peer}
     refused: Counter[str] = Counter()
@@ -121,7 +121,7 @@ def _inject_fault(classroom: Classroom, arguments: Arguments) -> str:
     return "; ".join([done, *others])
 
 
-def _reveal(classroom: Classroom, arguments: Arguments) -> None:
+def _reveal(classroom: Assignment, arguments: Arguments) -> None:
     """Set how much of a poll the class sees. A poll with visible responses moves into the room view."""
     step = arguments.step
     if arguments.shown == Reveal.TRUTH or classroom.has_revealed(step):  # hiding it again unlocks no prediction
@@ -132,7 +132,7 @@ def _reveal(classroom: Classroom, arguments: Arguments) -> None:
         project_step(classroom.course, step)
 
 
-def _project(classroom: Classroom, arguments: Arguments) -> None:
+def _project(classroom: Assignment, arguments: Arguments) -> None:
     """Show a student's cluster on the projector. Without a student, clear the projector."""
     classroom.mirrored = _student(classroom, arguments)
     classroom.save(update_fields=["mirrored"])
@@ -152,7 +152,7 @@ def _select(course: Course, arguments: Arguments) -> None:
         course.save(update_fields=["current"])
 
 
-def _student(classroom: Classroom, arguments: Arguments) -> Student | None:
+def _student(classroom: Assignment, arguments: Arguments) -> AssignmentWork | None:
     return None if arguments.student is None else classroom.students.filter(pk=arguments.student).first()
 
 

@@ -10,7 +10,7 @@ from enum import StrEnum
 from functools import partial
 from typing import Any
 
-from core.models import Classroom, Student
+from core.models import Assignment, AssignmentWork
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.progress import Seat
 from core.teaching.labs.answer_types import Choice, Say
@@ -73,7 +73,7 @@ class Believed:
     is_told: bool
 
 
-def polls(classroom: Classroom, lab: Lab | None, seats: list[Seat], say: Say = str) -> list[Poll]:
+def polls(classroom: Assignment, lab: Lab | None, seats: list[Seat], say: Say = str) -> list[Poll]:
     """Each question that somebody answered."""
     if lab is None:
         return []
@@ -101,7 +101,7 @@ def poll_of(step: Step, question: Question, records: list[dict[str, Any]], shown
     return Poll(step.id, step.title, say(question.ask), len(kept), bars, shown)
 
 
-def misconceptions(classroom: Classroom, lab: Lab | None, seats: list[Seat]) -> list[Believed]:
+def misconceptions(classroom: Assignment, lab: Lab | None, seats: list[Seat]) -> list[Believed]:
     """How many guessed otherwise than it was, at the step that a misconception names."""
     if lab is None:
         return []
@@ -116,7 +116,7 @@ def misconceptions(classroom: Classroom, lab: Lab | None, seats: list[Seat]) -> 
     return found
 
 
-def table(classroom: Classroom, say: Say = str, only: Student | None = None) -> Iterator[dict[str, Any]]:
+def table(classroom: Assignment, say: Say = str, only: AssignmentWork | None = None) -> Iterator[dict[str, Any]]:
     """A row a student and step that was begun: `FIELDS`. Unknown is None."""
     lab = lab_of(classroom)
     for student in [only] if only else classroom.seated:

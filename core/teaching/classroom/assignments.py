@@ -5,7 +5,7 @@ from dataclasses import asdict, dataclass, fields
 from django.db.models import F, QuerySet
 
 from core.lib.language import tr
-from core.models import Classroom, Course, Enrollment, Exam, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam
 from core.simulator.engine.loop.control import pause, resume
 from core.teaching.classroom import courses, pinning, runs
 from core.teaching.labs.exams import timing
@@ -39,18 +39,18 @@ class Schedule:
             raise BadRequest(tr("the number of attempts must be from 1 to {most}", most=ATTEMPTS_MAX))
 
 
-def in_order(course: Course) -> QuerySet[Classroom]:
+def in_order(course: Course) -> QuerySet[Assignment]:
     """Return the assignments by due date. Those without one come last."""
     return course.assignments.order_by(F("due").asc(nulls_last=True), "pk")
 
 
-def choice_of(assignment: Classroom) -> Choice:
+def choice_of(assignment: Assignment) -> Choice:
     """Return the title and the maximum points, also if the activity no longer exists."""
     choice = activities()[assignment.kind].assigned_choice(assignment) or Choice(assignment.lab, assignment.lab, 0)
     return Choice(choice.name, assignment.title or choice.title, assignment.pinned_maximum or choice.maximum)
 
 
-def lab_of(assignment: Classroom) -> Lab | None:
+def lab_of(assignment: Assignment) -> Lab | None:
     """Return the lab that all students of the assignment work through, or None if it has none or the lab is gone."""
     try:
         return activities()[assignment.kind].assigned_lab(assignment)
@@ -58,7 +58,7 @@ def lab_of(assignment: Classroom) -> Lab | None:
         return None
 
 
-def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
+def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
     """Add an assignment, unless the class has an identical one. The first becomes current. Raises BadRequest."""
     edition = pinning.current_edition(kind, name)
     scale = pinning.current_scale(kind, name)
@@ -75,25 +75,25 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
     return assignment
 
 
-def schedule_of(assignment: Classroom) -> Schedule:
+def schedule_of(assignment: Assignment) -> Schedule:
     """Return the stored title, dates and attempts."""
     return Schedule(**{each.name: getattr(assignment, each.name) for each in fields(Schedule)})
 
 
-def reschedule(assignment: Classroom, schedule: Schedule) -> None:
+def reschedule(assignment: Assignment, schedule: Schedule) -> None:
     """Change the title, the dates and the attempts. Lateness is computed on display, so it follows the new due date."""
-    Classroom.objects.filter(pk=assignment.pk).update(**asdict(schedule))
+    Assignment.objects.filter(pk=assignment.pk).update(**asdict(schedule))
 
 
-def extend(assignment: Classroom, enrollment: Enrollment, due: float | None) -> None:
+def extend(assignment: Assignment, enrollment: Enrollment, due: float | None) -> None:
     """Give one student a later due date, or with None take it back. Raises BadRequest."""
     regular = assignment.due or assignment.closes or assignment.closed
     if due is not None and (regular is None or due <= regular):
         raise BadRequest(tr("an extension must end after the assignment’s due date"))
-    Student.objects.filter(pk=runs.student_in(assignment, enrollment).pk).update(extension=due)
+    AssignmentWork.objects.filter(pk=runs.student_in(assignment, enrollment).pk).update(extension=due)
 
 
-def freeze(assignment: Classroom, *, frozen: bool) -> None:
+def freeze(assignment: Assignment, *, frozen: bool) -> None:
     """Pause or resume the clocks and exam timers of all students in the assignment."""
     assignment.frozen = frozen
     assignment.save(update_fields=["frozen"])
@@ -104,7 +104,7 @@ def freeze(assignment: Classroom, *, frozen: bool) -> None:
             (pause if frozen else resume)(cluster)
 
 
-def delete(assignment: Classroom) -> None:
+def delete(assignment: Assignment) -> None:
     """Delete an assignment with its runs and grades. If it is the current one, the first of the others takes its place."""
     runs.delete_all(assignment)
     with courses.locked(assignment.course) as row:

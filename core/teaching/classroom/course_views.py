@@ -10,7 +10,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods, require_POST
 
 from core.lib.language import marked, tr
-from core.models import Classroom, Course
+from core.models import Assignment, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import (
     assignments,
@@ -208,7 +208,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
     return render(request, "classroom/assignment.html", context, status=400 if problem else 200)
 
 
-def _change_rule(request: HtmxHttpRequest, assignment: Classroom, action: str) -> HttpResponse:
+def _change_rule(request: HtmxHttpRequest, assignment: Assignment, action: str) -> HttpResponse:
     try:
         reason = grade_views.reason_of(request)
         if action == "debriefs":
@@ -222,7 +222,7 @@ def _change_rule(request: HtmxHttpRequest, assignment: Classroom, action: str) -
     return redirect(request.path)
 
 
-def _values(assignment: Classroom) -> dict[str, str]:
+def _values(assignment: Assignment) -> dict[str, str]:
     zone = assignment.course.time_zone
     return {
         "title": assignment.title,

@@ -4,7 +4,7 @@ Each locks the assignment, then tasks, then students. Grading also locks a task 
 """
 
 from core.lib.language import marked, tr
-from core.models import Classroom, ExamTask, GradeChange, Student
+from core.models import Assignment, AssignmentWork, ExamTask, GradeChange
 from core.teaching.classroom import exam_scores
 from core.teaching.classroom.grade_changes import EXTRA_MINUTES_MAX, check_range
 from core.teaching.classroom.grade_history import Reason, format_change, locked, log_change
@@ -17,7 +17,7 @@ Action = GradeChange.Action
 UNKNOWN_TASK = marked("choose a task of this exam")
 
 
-def set_points(student: Student, task_id: int, points: float | None, reason: Reason) -> None:
+def set_points(student: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
     """Replace the points of one task, or with None return to those of its check."""
     with locked(student.classroom):
         task = ExamTask.objects.filter(pk=task_id, exam__student=student).first()
@@ -38,7 +38,7 @@ def set_points(student: Student, task_id: int, points: float | None, reason: Rea
             log_change(student, Action.TASK, reason, f"{task.number}: {format_change(before, points_of_task(task))}")
 
 
-def set_dropped(assignment: Classroom, name: str, reason: Reason, *, is_dropped: bool) -> None:
+def set_dropped(assignment: Assignment, name: str, reason: Reason, *, is_dropped: bool) -> None:
     """Give everyone who has this task its full points, or count it again.
 
     Removing its points from the maximum would give students with different draws different scales.
@@ -59,7 +59,7 @@ def set_dropped(assignment: Classroom, name: str, reason: Reason, *, is_dropped:
         log_change(assignment, Action.DROP if is_dropped else Action.RESTORE, reason, name)
 
 
-def reopen(student: Student, minutes: int, reason: Reason) -> None:
+def reopen(student: AssignmentWork, minutes: int, reason: Reason) -> None:
     """Let the student continue the current attempt for some minutes, from the work that was handed in."""
     if not 1 <= minutes <= EXTRA_MINUTES_MAX:
         raise BadRequest(tr("enter the minutes as a number from 1 to {most}", most=EXTRA_MINUTES_MAX))
@@ -79,7 +79,7 @@ def reopen(student: Student, minutes: int, reason: Reason) -> None:
     ending.wake()
 
 
-def _is_paused(assignment: Classroom) -> bool:
+def _is_paused(assignment: Assignment) -> bool:
     return assignment.frozen and assignment.closed is None
 
 

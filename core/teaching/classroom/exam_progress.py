@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import QuerySet
 
 from core.lib.language import marked
-from core.models import Classroom, Enrollment, Exam, ExamTask, Student
+from core.models import Assignment, AssignmentWork, Enrollment, Exam, ExamTask
 from core.models.prepared import prepared
 from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.grades import Work
@@ -68,7 +68,7 @@ class _Task(NamedTuple):
     is_current: bool
 
 
-def progress_of(assignment: Classroom, now: float) -> list[ExamProgress]:
+def progress_of(assignment: Assignment, now: float) -> list[ExamProgress]:
     """Return everyone in the class, by name. Those who have used several browsers come first."""
     works = {person: Work(*fields) for person, *fields in _works(assignment.pk)}
     exams, tasks = defaultdict(list), defaultdict(list)
@@ -87,7 +87,7 @@ def progress_of(assignment: Classroom, now: float) -> list[ExamProgress]:
     return sorted(found, key=lambda each: not each.row.browsers)
 
 
-def _row(assignment: Classroom, person: Enrollment, work: Work, now: float) -> ExamRow:
+def _row(assignment: Assignment, person: Enrollment, work: Work, now: float) -> ExamRow:
     grade = gradebook.grade_in(work, assignment, now)
     return ExamRow(
         code=assignment.code,
@@ -119,8 +119,8 @@ def _second_browsers(attempts: list[Exam], zone: str) -> tuple[str, ...]:
 
 
 @prepared
-def _works(assignment_id: int) -> QuerySet[Student, Any]:
-    return Student.objects.filter(classroom=assignment_id).values_list("enrollment_id", *Work._fields)
+def _works(assignment_id: int) -> QuerySet[AssignmentWork, Any]:
+    return AssignmentWork.objects.filter(classroom=assignment_id).values_list("enrollment_id", *Work._fields)
 
 
 @prepared

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from core.models import Classroom, Course, ExamTask
+from core.models import Assignment, Course, ExamTask
 from core.teaching.classroom import assignments
 from core.teaching.labs.exams.ending import UNDECIDED
 from core.teaching.labs.exams.results import points_of_task
@@ -22,7 +22,7 @@ class Progress(NamedTuple):
     total: int
 
 
-def table(assignment: Classroom) -> Iterator[dict[str, Any]]:
+def table(assignment: Assignment) -> Iterator[dict[str, Any]]:
     """Yield a row for each task of each attempt. A task without a result has no points."""
     tasks = ExamTask.objects.filter(exam__student__classroom=assignment).select_related("exam__student__enrollment")
     for task in tasks.defer("state").order_by("exam__student__enrollment__name", "exam", "number"):

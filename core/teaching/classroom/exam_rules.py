@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from core.lib.language import marked, tr
-from core.models import Classroom, GradeChange, IdentityProvider
+from core.models import Assignment, GradeChange, IdentityProvider
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, grade_changes, runs
 from core.teaching.classroom.grade_history import Reason, locked, log_change
@@ -15,7 +15,7 @@ SHARED_HOME = marked(
 )
 
 
-def open_debriefs(assignment: Classroom, reason: Reason) -> None:
+def open_debriefs(assignment: Assignment, reason: Reason) -> None:
     """Set the date of the debriefs to the current minute, unless they are open."""
     now = WallClock().wall()
     with locked(assignment):
@@ -24,7 +24,7 @@ def open_debriefs(assignment: Classroom, reason: Reason) -> None:
             grade_changes.reschedule(assignment, schedule, reason)
 
 
-def require_campus_login(assignment: Classroom, reason: Reason, *, is_required: bool) -> None:
+def require_campus_login(assignment: Assignment, reason: Reason, *, is_required: bool) -> None:
     """Set the requirement. Turning it on revokes the credentials, which any browser could get. Raises BadRequest."""
     with locked(assignment):
         if assignment.requires_campus_login == is_required:
@@ -37,7 +37,7 @@ def require_campus_login(assignment: Classroom, reason: Reason, *, is_required: 
         log_change(assignment, GradeChange.Action.CAMPUS if is_required else GradeChange.Action.ANY_LOGIN, reason)
 
 
-def _check_enforceable(assignment: Classroom) -> None:
+def _check_enforceable(assignment: Assignment) -> None:
     if assignment.kind != "exam":
         raise BadRequest(tr("only an exam can require the campus login"))
     if assignment.has_earlier_exam_rules:

@@ -2,14 +2,14 @@
 
 from dataclasses import asdict
 
-from core.models import FrozenSubmission, GradeChange, Student
+from core.models import AssignmentWork, FrozenSubmission, GradeChange
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.grade_history import Reason, logging_regrade
 from core.teaching.classroom.grades import Submission, improvements
 from core.teaching.labs.exams.results import result_of_exam, tasks_to_review
 
 
-def record_result(student: Student, exam_id: int | None) -> None:
+def record_result(student: AssignmentWork, exam_id: int | None) -> None:
     """Store the score after an exam's last check. If a regrade has changed it, add that to the history."""
     submissions = student.frozen_submissions.filter(task__exam=exam_id)
     is_regrade = submissions.values_list("reason", flat=True).last() == FrozenSubmission.Reason.REGRADE
@@ -27,7 +27,7 @@ def rebuild(student_id: int) -> None:
 
     Each attempt keeps its hand-in time. One that is reopened or being regraded keeps its points until it has new ones.
     """
-    student, now = Student.objects.select_for_update().get(pk=student_id), WallClock().wall()
+    student, now = AssignmentWork.objects.select_for_update().get(pk=student_id), WallClock().wall()
     stored = {each["time"]: Submission(**each) for each in student.submissions}
     attempts = []
     for exam in student.exams.order_by("attempt", "pk"):

@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping
 from django.db import transaction
 
 from core.lib.language import retold, tr
-from core.models import Classroom
+from core.models import Assignment
 from core.models.turns import turn
 from core.teaching.classroom import pinning
 from core.teaching.labs.exams import plans
@@ -18,20 +18,20 @@ TASKS_MAX = 25
 MINUTES_MAX = 600
 
 
-def is_fixed(assignment: Classroom) -> bool:
+def is_fixed(assignment: Assignment) -> bool:
     """Return whether a student has an exam or a manual grade, so that a change would mix two scales."""
     students = assignment.students
     return students.filter(exams__isnull=False).exists() or students.exclude(override=None).exists()
 
 
-def offered(assignment: Classroom, hidden: Collection[str]) -> dict[str, Lab]:
+def offered(assignment: Assignment, hidden: Collection[str]) -> dict[str, Lab]:
     """Return the drills that are not hidden, and those that are already chosen, in their pinned edition."""
     current = {name: lab for name, lab in drill_catalog().labs.items() if name not in hidden}
     pinned = drill_catalog(assignment.edition).labs
     return current | {name: pinned[name] for name in assignment.exam_tasks if name in pinned}
 
 
-def configure(assignment: Classroom, names: list[str], minutes: int | None, labs: Mapping[str, Lab]) -> None:
+def configure(assignment: Assignment, names: list[str], minutes: int | None, labs: Mapping[str, Lab]) -> None:
     """Store and pin a choice from `labs`. Without names, each student gets a draw. Raises BadRequest."""
     names = list(dict.fromkeys(names))
     _check_tasks(names, labs)
@@ -40,7 +40,7 @@ def configure(assignment: Classroom, names: list[str], minutes: int | None, labs
     if minutes is not None and not 1 <= minutes <= MINUTES_MAX:
         raise BadRequest(tr("the time limit must be from 1 to {most} minutes", most=MINUTES_MAX))
     with turn(), transaction.atomic():
-        row = Classroom.objects.select_for_update(no_key=True).get(pk=assignment.pk)
+        row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
         if is_fixed(row):
             raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
         row.exam_tasks, row.exam_minutes = names, minutes

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.db.models import Prefetch
 
 from core.lib.language import tr
-from core.models import Classroom, Exam, ExamTask
+from core.models import Assignment, Exam, ExamTask
 from core.teaching.labs.course.topics import topic_of
 from core.teaching.labs.drills.drill import DOMAINS
 from core.teaching.labs.drills.drill_lab import DrillLab
@@ -41,7 +41,7 @@ class TopicStatistics(NamedTuple):
     percent: int
 
 
-def counted_tasks(assignment: Classroom) -> list[ExamTask]:
+def counted_tasks(assignment: Assignment) -> list[ExamTask]:
     """Return the tasks of the best attempts. Excused students and tasks that wait for a review are left out."""
     exams = Exam.objects.filter(student__classroom=assignment, student__is_excused=False).order_by("-attempt")
     attempts = defaultdict(list)
@@ -73,7 +73,7 @@ def by_topic(tasks: Sequence[ExamTask]) -> list[TopicStatistics]:
     return sorted(rows, key=lambda row: (row.percent, row.title))
 
 
-def without_results(assignment: Classroom, tasks: Sequence[ExamTask]) -> dict[str, str]:
+def without_results(assignment: Assignment, tasks: Sequence[ExamTask]) -> dict[str, str]:
     """Return the title, by name, of each exercise that a student has and that is not among `tasks`."""
     used = ExamTask.objects.filter(exam__student__classroom=assignment).order_by().values_list("drill", flat=True)
     names = set(used.distinct()) - {task.drill for task in tasks}
@@ -81,7 +81,7 @@ def without_results(assignment: Classroom, tasks: Sequence[ExamTask]) -> dict[st
     return {name: _title(name, labs.get(name)) for name in names}
 
 
-def reopened_students(assignment: Classroom) -> list[str]:
+def reopened_students(assignment: Assignment) -> list[str]:
     """Return the names of those whose exam is running again, so that its tasks have no results."""
     exams = Exam.objects.filter(student__classroom=assignment, ended=None).exclude(first_ended=None)
     return sorted(exams.values_list("student__enrollment__name", flat=True))

@@ -9,7 +9,7 @@ from datetime import date
 from django import forms
 
 from core.lib.language import marked, tr
-from core.models import Student
+from core.models import AssignmentWork
 from core.teaching.classroom import dates, names
 from core.teaching.classroom.answers import Reveal
 from core.teaching.labs.course.topics import Topic, topic_named, topics
@@ -263,7 +263,7 @@ class StudentActionForm(CommandForm):
 class ProjectorConsentForm(CommandForm):
     """How a student's cluster may appear on the projector."""
 
-    answer = Button(*Student.Shown.values)
+    answer = Button(*AssignmentWork.Shown.values)
 
 
 class MyDataForm(CommandForm):

@@ -6,7 +6,7 @@ Each sets a value instead of adding to it, so a repeated request changes nothing
 from django.db.models import F
 
 from core.lib.language import marked, tr
-from core.models import ArchivedRun, Classroom, Exam, GradeChange, LabRun, Student
+from core.models import ArchivedRun, Assignment, AssignmentWork, Exam, GradeChange, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, dates, exam_scores, gradebook, pinning, scores
 from core.teaching.classroom.grade_history import Reason as Reason
@@ -31,7 +31,7 @@ COUNTS = {"attempts": Action.ATTEMPT, "answer_attempts": Action.ANSWERS}
 ABOVE_MAXIMUM = marked("the manual grade of {name} is above the new maximum of {most}; change that grade first")
 
 
-def override(student: Student, points: float | None, reason: Reason) -> None:
+def override(student: AssignmentWork, points: float | None, reason: Reason) -> None:
     """Set a manual grade, or with None return to the earned one."""
     if points is not None:
         maximum = student.maximum or assignments.choice_of(student.classroom).maximum
@@ -48,7 +48,7 @@ def override(student: Student, points: float | None, reason: Reason) -> None:
             log_change(student, Action.OVERRIDE, reason, format_change(before, points))
 
 
-def excuse(student: Student, reason: Reason, *, is_excused: bool) -> None:
+def excuse(student: AssignmentWork, reason: Reason, *, is_excused: bool) -> None:
     """Leave the assignment out of the student's totals, or count it again."""
     with locked(student):
         if student.is_excused != is_excused:
@@ -57,7 +57,7 @@ def excuse(student: Student, reason: Reason, *, is_excused: bool) -> None:
             log_change(student, Action.EXCUSE if is_excused else Action.INCLUDE, reason)
 
 
-def grant_attempt(student: Student, reason: Reason) -> None:
+def grant_attempt(student: AssignmentWork, reason: Reason) -> None:
     """Allow one attempt after the current one."""
     with locked(student):
         if (allowed := policy_of(student).attempts) <= student.attempt:
@@ -66,12 +66,12 @@ def grant_attempt(student: Student, reason: Reason) -> None:
             log_change(student, Action.ATTEMPT, reason, format_change(allowed, student.granted_attempts))
 
 
-def grant_time(target: Student | Classroom, minutes: int, reason: Reason) -> None:
+def grant_time(target: AssignmentWork | Assignment, minutes: int, reason: Reason) -> None:
     """Set the extra minutes of one student or of all, for running and later exams."""
     check_range(minutes, EXTRA_MINUTES_MAX)
     if assignment_of(target).kind != "exam":
         raise BadRequest(tr("only an exam has a time limit"))
-    exams = target.exams.all() if isinstance(target, Student) else Exam.objects.filter(student__classroom=target)
+    exams = target.exams.all() if isinstance(target, AssignmentWork) else Exam.objects.filter(student__classroom=target)
     with locked(target):
         if (before := target.extra_minutes) != minutes:
             target.extra_minutes = minutes
@@ -81,7 +81,7 @@ def grant_time(target: Student | Classroom, minutes: int, reason: Reason) -> Non
     ending.wake()
 
 
-def extend(student: Student, due: float | None, reason: Reason) -> None:
+def extend(student: AssignmentWork, due: float | None, reason: Reason) -> None:
     """Set or remove the student's own due date."""
     with locked(student):
         if student.extension != due:
@@ -90,7 +90,7 @@ def extend(student: Student, due: float | None, reason: Reason) -> None:
             log_change(student, Action.EXTEND, reason, _date_change(student.extension, due, zone))
 
 
-def reschedule(assignment: Classroom, schedule: assignments.Schedule, reason: Reason) -> None:
+def reschedule(assignment: Assignment, schedule: assignments.Schedule, reason: Reason) -> None:
     """Change the policy, with an entry for each field that differs."""
     zone = assignment.course.time_zone
     with locked(assignment):
@@ -103,7 +103,7 @@ def reschedule(assignment: Classroom, schedule: assignments.Schedule, reason: Re
     closing.wake()
 
 
-def collect(assignment: Classroom, reason: Reason) -> None:
+def collect(assignment: Assignment, reason: Reason) -> None:
     """Hand in everyone's work. The entry commits first, because ending the exams takes many transactions."""
     with locked(assignment):
         recent = assignment.changes.filter(time__gt=WallClock().wall() - REPEAT_SECONDS).order_by("pk")
@@ -112,7 +112,7 @@ def collect(assignment: Classroom, reason: Reason) -> None:
     scores.collect(assignment)
 
 
-def review(student: Student, task_id: int, points: float | None, reason: Reason) -> None:
+def review(student: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
     """Decide an exam task that could not be set up or checked. A correct diagnosis keeps its point."""
     with locked(student.classroom):
         for task in tasks_to_review(student.pk).filter(pk=task_id):
@@ -126,7 +126,7 @@ def review(student: Student, task_id: int, points: float | None, reason: Reason)
 
 
 def grade_answer(
-    student: Student,
+    student: AssignmentWork,
     run: LabRun | ArchivedRun,
     answer: WrittenAnswer,
     points: float | None,
@@ -145,7 +145,7 @@ def grade_answer(
             )
 
 
-def set_maximum(assignment: Classroom, maximum: float, reason: Reason, *, scales_manual_grades: bool = False) -> None:
+def set_maximum(assignment: Assignment, maximum: float, reason: Reason, *, scales_manual_grades: bool = False) -> None:
     """Set the maximum points of an empty cluster, for manual grades."""
     if assignment.kind != EmptyClusterActivity.kind:
         raise BadRequest(tr("only an empty cluster has a maximum that you can set"))
@@ -161,7 +161,7 @@ def set_maximum(assignment: Classroom, maximum: float, reason: Reason, *, scales
             log_change(assignment, Action.MAXIMUM, reason, format_change(before, maximum))
 
 
-def regrade(assignment: Classroom, reason: Reason, *, scales_manual_grades: bool = False) -> None:
+def regrade(assignment: Assignment, reason: Reason, *, scales_manual_grades: bool = False) -> None:
     """Move the assignment to the current edition, and compute every score again. Checks of clusters run afterward."""
     with locked(assignment):
         edition, scale, maximum = assignment.edition, assignment.scale, assignments.choice_of(assignment).maximum
@@ -185,13 +185,13 @@ def regrade(assignment: Classroom, reason: Reason, *, scales_manual_grades: bool
     closing.wake()
 
 
-def _recompute_scores(assignment: Classroom, maximum: float, reason: Reason) -> None:
+def _recompute_scores(assignment: Assignment, maximum: float, reason: Reason) -> None:
     for student in assignment.students.exclude(maximum=None).select_for_update():
         with logging_regrade(student, reason):
             scores.recompute(student, maximum)
 
 
-def _scale_manual_grades(assignment: Classroom, before: float, after: float, reason: Reason) -> None:
+def _scale_manual_grades(assignment: Assignment, before: float, after: float, reason: Reason) -> None:
     """Keep each manual grade's share of the maximum. A maximum of 0 has no shares."""
     if before == after or not (before and after):
         return
@@ -202,7 +202,7 @@ def _scale_manual_grades(assignment: Classroom, before: float, after: float, rea
             log_change(student, Action.OVERRIDE, reason, format_change(points, student.override))
 
 
-def _check_manual_grades(assignment: Classroom, maximum: float) -> None:
+def _check_manual_grades(assignment: Assignment, maximum: float) -> None:
     if student := assignment.students.filter(override__gt=maximum).first():
         raise BadRequest(tr(ABOVE_MAXIMUM, name=student.name, most=f"{maximum:g}"))
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from django.db import transaction
 
-from core.models import Classroom, GradeChange, Student
+from core.models import Assignment, AssignmentWork, GradeChange
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 
@@ -19,7 +19,7 @@ class Reason(NamedTuple):
 
 
 @contextmanager
-def locked(row: Student | Classroom) -> Iterator[None]:
+def locked(row: AssignmentWork | Assignment) -> Iterator[None]:
     """Start a transaction, lock the row, and read it again.
 
     The lock lets others insert rows that refer to this one. Otherwise, their history entries could cause a deadlock.
@@ -30,20 +30,20 @@ def locked(row: Student | Classroom) -> Iterator[None]:
         yield
 
 
-def assignment_of(target: Student | Classroom) -> Classroom:
+def assignment_of(target: AssignmentWork | Assignment) -> Assignment:
     """Return the assignment that a change belongs to."""
-    return target.classroom if isinstance(target, Student) else target
+    return target.classroom if isinstance(target, AssignmentWork) else target
 
 
-def log_change(target: Student | Classroom, action: str, reason: Reason, detail: str = "") -> GradeChange:
+def log_change(target: AssignmentWork | Assignment, action: str, reason: Reason, detail: str = "") -> GradeChange:
     """Add an entry for one student, or for the whole assignment."""
-    student = target if isinstance(target, Student) else None
+    student = target if isinstance(target, AssignmentWork) else None
     changes = assignment_of(target).changes
     return changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
 
 
 @contextmanager
-def logging_regrade(student: Student, reason: Reason) -> Iterator[None]:
+def logging_regrade(student: AssignmentWork, reason: Reason) -> Iterator[None]:
     """Add an entry if the block changes the student's points or maximum."""
     before = _fraction(student)
     yield
@@ -51,7 +51,7 @@ def logging_regrade(student: Student, reason: Reason) -> Iterator[None]:
         log_change(student, GradeChange.Action.REGRADE, reason, f"{before} → {_fraction(student)}")
 
 
-def _fraction(student: Student) -> str:
+def _fraction(student: AssignmentWork) -> str:
     return f"{student.points:g}/{student.maximum or 0:g}"
 
 

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from core.lib.language import marked, tr
 from core.lib.language.speech import decimal
-from core.models import Classroom, Exam, ExamTask, GradeChange, Student
+from core.models import Assignment, AssignmentWork, Exam, ExamTask, GradeChange
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, dates, exam_corrections, grade_changes, runs
 from core.teaching.classroom.forms import GradeChangeForm
@@ -65,12 +65,12 @@ def _task_row(task: ExamTask) -> tuple[ExamTask, str, float, float]:
     return task, title_of_task(task), points_of_task(task), checked_points(task)
 
 
-def change(request: HttpRequest, target: Student | Classroom) -> HttpResponse:
+def change(request: HttpRequest, target: AssignmentWork | Assignment) -> HttpResponse:
     """Make the posted change, and return to the page with its result."""
     try:
         fields = GradeChangeForm.read(request.POST)
         maximum = assignments.choice_of(assignment_of(target)).maximum
-        if isinstance(target, Classroom):
+        if isinstance(target, Assignment):
             _change_assignment(target, fields, reason_of(request))
         else:
             _change_grade(target, fields, reason_of(request))
@@ -79,7 +79,7 @@ def change(request: HttpRequest, target: Student | Classroom) -> HttpResponse:
             messages.warning(request, warning)
     except BadRequest as error:
         messages.error(request, str(error))
-    if isinstance(target, Classroom) and target.kind == "exam" and request.POST.get("action") in ("drop", "restore"):
+    if isinstance(target, Assignment) and target.kind == "exam" and request.POST.get("action") in ("drop", "restore"):
         return redirect("exam-results", target.course.code, target.pk)
     return redirect(request.path)
 
@@ -95,10 +95,12 @@ def history(changes: QuerySet[GradeChange], zone: str) -> list[tuple[str, GradeC
     return [(dates.as_text(each.time, zone), each) for each in newest]
 
 
-def _warnings(target: Student | Classroom, fields: dict[str, Any], earlier_maximum: float) -> Iterator[str]:
+def _warnings(target: AssignmentWork | Assignment, fields: dict[str, Any], earlier_maximum: float) -> Iterator[str]:
     """Yield what a change has left as it was, although the instructor may expect otherwise."""
     assignment = assignment_of(target)
-    students = assignment.students.filter(pk=target.pk) if isinstance(target, Student) else assignment.students.all()
+    students = (
+        assignment.students.filter(pk=target.pk) if isinstance(target, AssignmentWork) else assignment.students.all()
+    )
     if fields["action"] == "time" and students.filter(exams__attempt=F("attempt"), exams__ended__isnull=False).exists():
         yield tr(STAYS_ENDED)
     maximum = assignments.choice_of(assignment).maximum
@@ -108,7 +110,7 @@ def _warnings(target: Student | Classroom, fields: dict[str, Any], earlier_maxim
         yield tr(NEW_MAXIMUM, before=before, after=after, names=", ".join(sorted(names)))
 
 
-def _change_assignment(assignment: Classroom, fields: dict[str, Any], reason: Reason) -> None:
+def _change_assignment(assignment: Assignment, fields: dict[str, Any], reason: Reason) -> None:
     action, scales = fields["action"], fields["scales_manual_grades"]
     if action == "time":
         grade_changes.grant_time(assignment, fields["minutes"] or 0, reason)
@@ -120,7 +122,7 @@ def _change_assignment(assignment: Classroom, fields: dict[str, Any], reason: Re
         grade_changes.regrade(assignment, reason, scales_manual_grades=scales)
 
 
-def _change_grade(student: Student, fields: dict[str, Any], reason: Reason) -> None:
+def _change_grade(student: AssignmentWork, fields: dict[str, Any], reason: Reason) -> None:
     action = fields["action"]
     if action == "time":
         grade_changes.grant_time(student, fields["minutes"] or 0, reason)

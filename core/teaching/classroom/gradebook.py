@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from statistics import fmean
 
-from core.models import Classroom, Course, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.teaching.classroom import assignments, names
 from core.teaching.classroom.grades import Grade, Work, collected, grade_of
 from core.teaching.labs.runs.activities import activities
@@ -17,7 +17,7 @@ NO_WORK = Work()
 class Column:
     """An assignment. `maximum` is for students who have no score of their own."""
 
-    assignment: Classroom
+    assignment: Assignment
     title: str
     maximum: float
 
@@ -85,7 +85,7 @@ def enrollments_of(course: Course) -> list[Enrollment]:
 def read(course: Course, now: float, only: Enrollment | None = None) -> Gradebook:
     """Return the gradebook of the class, or one that has the row of `only` one person."""
     columns = columns_of(course)
-    students = only.students.all() if only else Student.objects.filter(classroom__course=course)
+    students = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
     works = {(row[0], row[1]): Work(*row[2:]) for row in students.values_list("enrollment", "classroom", *Work._fields)}
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
@@ -100,12 +100,12 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     return Gradebook(course, columns, rows)
 
 
-def grade_in(work: Work, assignment: Classroom, now: float) -> Grade:
+def grade_in(work: Work, assignment: Assignment, now: float) -> Grade:
     """Return the grade that counts. Every page and export reads it here."""
     return grade_of(counted(work, assignment, now), assignment.due, now)
 
 
-def counted(work: Work, assignment: Classroom, now: float) -> Work:
+def counted(work: Work, assignment: Assignment, now: float) -> Work:
     """Return the work with the submissions that count. Read them only through this function.
 
     Closing hands in unfinished work. An exam hands itself in, and its extra time can outlast the closing.
@@ -119,7 +119,7 @@ def counted(work: Work, assignment: Classroom, now: float) -> Work:
     return collected(work) if assignment.closed is not None and work.points else work
 
 
-def submissions_of(student: Student, now: float) -> list[dict[str, float]]:
+def submissions_of(student: AssignmentWork, now: float) -> list[dict[str, float]]:
     """Return the submissions that count for one student, oldest first."""
     work = Work._make(getattr(student, name) for name in Work._fields)
     return list(counted(work, student.classroom, now).submissions)

@@ -8,7 +8,7 @@ from django.views.decorators.http import require_GET
 
 from core.lib.language import ENGLISH, language, speaking, tr
 from core.lib.language.speech import decimal
-from core.models import Course, Student
+from core.models import AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores
 from core.teaching.classroom.grade_labels import Cells
@@ -63,7 +63,7 @@ def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
 def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     """Redirect to a student's run. The gradebook links here, so that it need not look up thousands of runs."""
     course = course_with(code)
-    student = get_object_or_404(Student, classroom__course=course, pk=number)
+    student = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
     request.session.pop(EDITING, None)  # each visit starts read-only
     if url := runs.url_of(student):
         is_assistant = staff.role_in(course, visitor_of(request).user) == staff.StaffRole.ASSISTANT

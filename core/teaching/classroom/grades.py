@@ -25,7 +25,7 @@ class Attempt(NamedTuple):
 
 
 class Work(NamedTuple):
-    """The columns of a `Student` row that a grade needs. The defaults describe a person who has no row."""
+    """The columns of an `AssignmentWork` row that a grade needs. The defaults describe a person who has no row."""
 
     pk: int = 0
     joined: float | None = None

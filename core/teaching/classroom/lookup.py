@@ -4,7 +4,7 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpRequest
 
 from core.lib.language import tr
-from core.models import Classroom, Course, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -31,12 +31,12 @@ def course_to_edit(request: HttpRequest, code: str) -> Course:
     return course
 
 
-def current_assignment(code: str) -> Classroom:
+def current_assignment(code: str) -> Assignment:
     """Return the assignment that the instructor has selected. Raises Http404."""
     return current_of(course_with(code))
 
 
-def current_of(course: Course) -> Classroom:
+def current_of(course: Course) -> Assignment:
     """Return the current assignment of a class. Raises Http404."""
     if course.current is None:
         raise Http404(tr("the class {code} has no assignment yet", code=course.code))
@@ -54,7 +54,7 @@ def enrollment_in(request: HttpRequest, code: str) -> Enrollment | None:
     return None
 
 
-def student_of(enrollment: Enrollment, assignment_id: str) -> Student | None:
+def student_of(enrollment: Enrollment, assignment_id: str) -> AssignmentWork | None:
     """Return the person's row in the assignment with this ID; without an ID, the one used last."""
     for student in _students(enrollment.pk):
         for assignment in _assignment(student.classroom_id) if assignment_id in ("", str(student.classroom_id)) else ():
@@ -69,10 +69,10 @@ def _course(pk: int) -> QuerySet[Course]:
 
 
 @prepared
-def _assignment(pk: int) -> QuerySet[Classroom]:
-    return Classroom.objects.filter(pk=pk)
+def _assignment(pk: int) -> QuerySet[Assignment]:
+    return Assignment.objects.filter(pk=pk)
 
 
 @prepared
-def _students(enrollment_id: int) -> QuerySet[Student]:
-    return Student.objects.filter(enrollment_id=enrollment_id).order_by("-seen")
+def _students(enrollment_id: int) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(enrollment_id=enrollment_id).order_by("-seen")

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from core.models import Classroom
+from core.models import Assignment
 from core.teaching.classroom.grade_labels import WorkLabels
 
 
-def next_assignment(works: Sequence[WorkLabels], after: int | None = None) -> Classroom | None:
+def next_assignment(works: Sequence[WorkLabels], after: int | None = None) -> Assignment | None:
     """Return the first assignment that the student can work on after the one with the ID `after`, wrapping around.
 
     It passes over exams, because opening one starts its timer.

@@ -7,7 +7,7 @@ import re
 
 from core.journal.events import Continued
 from core.journal.reading import newest
-from core.models import Cluster, JournalEntry, Student
+from core.models import AssignmentWork, Cluster, JournalEntry
 from core.simulator.engine.creation import clusters
 from core.teaching.classroom import runs
 from core.web.common.access.visitor import STUDENT
@@ -19,7 +19,7 @@ def delete_orphans() -> None:
     """Delete them all."""
     unowned = Cluster.objects.filter(student=None, other_students=None, name__regex=NAME)
     numbers = [match[1] for cluster in unowned.filter(guest=False) if (match := re.match(NAME, cluster.name))]
-    for student in Student.objects.filter(pk__in=numbers):
+    for student in AssignmentWork.objects.filter(pk__in=numbers):
         runs.delete_interrupted(student)
     for cluster in unowned.filter(guest=True, name__regex=f"{NAME}$"):  # copies that an earlier release made
         if _came_from_a_join(cluster):

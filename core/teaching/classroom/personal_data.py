@@ -8,7 +8,7 @@ from django.db.models import F
 
 from core.linux.kernel.encoding import to_bytes, to_text
 from core.linux.kernel.inodes import FILE
-from core.models import Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, Student, StudentCommand
+from core.models import AssignmentWork, Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, StudentCommand
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile
 from core.teaching.classroom import answers, assignments, gradebook
@@ -77,7 +77,7 @@ def _submission(submission: FrozenSubmission, *, is_held: bool) -> dict[str, Any
     return exported
 
 
-def _hides_cluster(student: Student) -> bool:
+def _hides_cluster(student: AssignmentWork) -> bool:
     runs = LabRun.objects.filter(cluster__in=student.clusters())
     return any(run.fog or holds_download(run.cluster) for run in runs)
 
@@ -87,7 +87,7 @@ def _verdict(verdict: dict[str, Any]) -> dict[str, Any]:
     return {"step": verdict["step"], "answer": verdict["answer"], "goals": goals}
 
 
-def _assignment(student: Student) -> dict[str, Any]:
+def _assignment(student: AssignmentWork) -> dict[str, Any]:
     """The points of unfinished work appear only for a lab, because an exam keeps them secret until it ends."""
     assignment, ended = student.classroom, ExamTask.objects.filter(exam__student=student, exam__ended__isnull=False)
     is_held = policy_of(student).holds_debrief(WallClock().wall())

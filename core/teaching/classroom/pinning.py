@@ -9,7 +9,7 @@ from django.db import transaction
 
 from core.lib.kube.leniencies import FIRST_RELEASE, Leniency, leniencies_named
 from core.lib.language import tr
-from core.models import Classroom, LabRun
+from core.models import Assignment, LabRun
 from core.models.turns import turn
 from core.teaching.labs.loading import editions
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
@@ -43,7 +43,7 @@ def current_scale(kind: str, name: str) -> dict[str, float]:
     return scale_of(lab) if lab and activity.sources(name) is None else {}
 
 
-def is_outdated(assignment: Classroom) -> bool:
+def is_outdated(assignment: Assignment) -> bool:
     """Return whether the catalog has other files or other points than the assignment."""
     if assignment.scale:
         return bool(assignment.scale != current_scale(assignment.kind, assignment.lab))
@@ -51,7 +51,7 @@ def is_outdated(assignment: Classroom) -> bool:
     return sources is not None and editions.name_of(sources) != assignment.edition
 
 
-def leniencies_of(assignment: Classroom) -> list[Leniency]:
+def leniencies_of(assignment: Assignment) -> list[Leniency]:
     """Return the behavior of earlier releases that the assignment and its pinned exercises keep."""
     names = grading_leniencies(FIRST_RELEASE) if assignment.release == FIRST_RELEASE else frozenset[str]()
     exercises = assignment.exam_tasks if assignment.kind == "exam" else [assignment.lab]
@@ -61,7 +61,7 @@ def leniencies_of(assignment: Classroom) -> list[Leniency]:
     return leniencies_named(names)
 
 
-def update(assignment: Classroom) -> None:
+def update(assignment: Assignment) -> None:
     """Move the assignment and its runs to the current edition. If the original is gone, they keep theirs."""
     if scale := current_scale(assignment.kind, assignment.lab):
         assignment.scale = scale
@@ -77,7 +77,7 @@ def update(assignment: Classroom) -> None:
 
 def pin_missing() -> None:
     """Pin the assignments from a release that had no editions."""
-    for assignment in Classroom.objects.filter(edition="", scale={}):
+    for assignment in Assignment.objects.filter(edition="", scale={}):
         try:
             update(assignment)
         except BadRequest as error:

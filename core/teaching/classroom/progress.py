@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Q, QuerySet, TextField
 from django.db.models.functions import Cast
 
-from core.models import Classroom, Component, EtcdMember, State, Student
+from core.models import Assignment, AssignmentWork, Component, EtcdMember, State
 from core.models.fields import load_json
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
@@ -78,13 +78,13 @@ class Progress(NamedTuple):
     need: float
 
 
-def seats_of(classroom: Classroom) -> list[Seat]:
+def seats_of(classroom: Assignment) -> list[Seat]:
     """Return the students who have a cluster, by name."""
     now = WallClock().wall()
     return [_seat(classroom, row, now) for row in _seats(classroom.pk)]
 
 
-def _seat(classroom: Classroom, row: tuple[Any, ...], now: float) -> Seat:
+def _seat(classroom: Assignment, row: tuple[Any, ...], now: float) -> Seat:
     enrollment, name, roster_id, seen, cluster, asleep, step, moved, records, *fields = row
     work = counted(Work._make(fields), classroom, now)
     person = work.pk, enrollment, name, roster_id, work.joined, seen
@@ -93,7 +93,7 @@ def _seat(classroom: Classroom, row: tuple[Any, ...], now: float) -> Seat:
     return Seat(*person, *score, cluster, asleep, step, moved, load_json(records or "{}"), grade.note)
 
 
-def progress_of(classroom: Classroom, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
+def progress_of(classroom: Assignment, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
     """Return the progress of these students. Those who most likely need help come first."""
     parts = defaultdict(list)
     components = sorted(_components(classroom.pk), key=lambda row: row[3] != "node")
@@ -103,7 +103,7 @@ def progress_of(classroom: Classroom, lab: Lab | None, seats: list[Seat], now: f
     return sorted(found, key=lambda each: (-each.need, each.row.name))
 
 
-def _progress(classroom: Classroom, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
+def _progress(classroom: Assignment, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
     place, records = seat.step or 0, seat.records
     step = lab.steps[min(place, len(lab.steps) - 1)] if lab else None
     record = records.get(step.id, {}) if step else {}
@@ -136,10 +136,10 @@ def _progress(classroom: Classroom, lab: Lab | None, seat: Seat, parts: Mapping[
 
 
 @prepared
-def _seats(classroom_id: int) -> QuerySet[Student, Any]:
+def _seats(classroom_id: int) -> QuerySet[AssignmentWork, Any]:
     person = "enrollment_id", "enrollment__name", "enrollment__student_id", "seen", "cluster_id", "cluster__asleep"
     run = "cluster__run__step", "cluster__run__moved", Cast("cluster__run__steps", TextField())  # for orjson
-    students = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False)
+    students = AssignmentWork.objects.filter(classroom_id=classroom_id, cluster__isnull=False)
     return students.order_by("enrollment__name", "pk").values_list(*person, *run, *Work._fields)
 
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from django.conf import settings
 from django.db.models import Max
 
-from core.models import Classroom, Course, Student
+from core.models import Assignment, AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses
 from core.teaching.classroom.orphans import delete_orphans
@@ -26,7 +26,7 @@ def kept_until(course: Course) -> datetime | None:
     times = (
         *course.enrollments.aggregate(Max("seen")).values(),
         *course.assignments.aggregate(Max("opens"), Max("due"), Max("closes"), Max("debriefs_open")).values(),
-        *Student.objects.filter(classroom__course=course).aggregate(Max("extension")).values(),
+        *AssignmentWork.objects.filter(classroom__course=course).aggregate(Max("extension")).values(),
     )
     last = max(course.opened, course.acted, course.edited, *(time or 0 for time in times))
     return datetime.fromtimestamp(last + settings.KEEP_CLASSES, UTC)
@@ -40,4 +40,4 @@ def forget_the_old() -> None:
             courses.delete(course)
     delete_unused_kits()
     resilience_runs.delete_expired()
-    editions.delete_unused(set(Classroom.objects.values_list("edition", flat=True)), WallClock().wall())
+    editions.delete_unused(set(Assignment.objects.values_list("edition", flat=True)), WallClock().wall())

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from core.models import Cluster, Exam, ExamTask, FrozenSubmission, Student, latest_submission
+from core.models import AssignmentWork, Cluster, Exam, ExamTask, FrozenSubmission, latest_submission
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.lookup import course_with
@@ -31,7 +31,7 @@ LISTED = ("student", "task", "attempt", "reason", "time", "points", "source_id")
 def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Show what earned the grade, and list all submissions. `?current` shows the student's clusters in its place."""
     course = course_with(code)
-    student = get_object_or_404(Student, classroom__course=course, pk=number)
+    student = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
     submissions = list(student.frozen_submissions.only(*LISTED).prefetch_related("task"))
     if "current" in request.GET:
         works = _current_works(student)
@@ -52,7 +52,7 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
 @require_POST
 def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Turn the terminal and the buttons in one student's clusters on or off, for this browser."""
-    student = get_object_or_404(Student, classroom__course=course_with(code), pk=number)
+    student = get_object_or_404(AssignmentWork, classroom__course=course_with(code), pk=number)
     request.session[EDITING] = student.pk if "allow" in request.POST else None
     for cluster in student.clusters():
         if cluster.name == request.POST.get("cluster"):
@@ -60,7 +60,7 @@ def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
     return redirect("review-run", code, number)
 
 
-def _graded_works(student: Student, submissions: list[FrozenSubmission]) -> list[Work]:
+def _graded_works(student: AssignmentWork, submissions: list[FrozenSubmission]) -> list[Work]:
     handed_in = gradebook.submissions_of(student, WallClock().wall())
     if not handed_in and student.cluster and student.classroom.closed is None:
         return _current_works(student)
@@ -69,19 +69,19 @@ def _graded_works(student: Student, submissions: list[FrozenSubmission]) -> list
     return [work | {"is_missing": bool(handed_in)} for work in _current_works(student)]
 
 
-def _exam_works(student: Student) -> list[Work]:
+def _exam_works(student: AssignmentWork) -> list[Work]:
     """Return the tasks of every attempt, the best attempt first."""
     exams = sorted(student.exams.order_by("attempt"), key=lambda exam: -_points_of(student, exam))
     return [_task_work(student, task) for exam in exams for task in exam.tasks.defer("state")]
 
 
-def _points_of(student: Student, exam: Exam) -> float:
+def _points_of(student: AssignmentWork, exam: Exam) -> float:
     """A reopened attempt keeps its stored points."""
     stored: dict[float | None, float] = {each["time"]: each["points"] for each in student.submissions}
     return stored.get(exam.handed_in, result_of_exam(exam).total.earned)
 
 
-def _task_work(student: Student, task: ExamTask) -> Work:
+def _task_work(student: AssignmentWork, task: ExamTask) -> Work:
     if submission := latest_submission(student, task):
         work = _frozen(submission)
         work["is_reopened"] = task.exam.ended is None
@@ -102,11 +102,11 @@ def _frozen(submission: FrozenSubmission) -> Work:
     return work_context(submission, contents.excerpt(submission)) | _links(submission, cluster)
 
 
-def _current_works(student: Student) -> list[Work]:
+def _current_works(student: AssignmentWork) -> list[Work]:
     return [_current(student, cluster) for cluster in sorted(student.clusters(), key=lambda cluster: cluster.pk)]
 
 
-def _current(student: Student, cluster: Cluster) -> Work:
+def _current(student: AssignmentWork, cluster: Cluster) -> Work:
     """Files stay private until the work is frozen."""
     task = ExamTask.objects.filter(run__cluster=cluster).defer("state").first()
     unsaved = capture(student, cluster, getattr(cluster, "run", None), task)

@@ -6,7 +6,7 @@ A person on the roster always needs the access word that the instructor handed o
 from collections.abc import Collection
 
 from core.lib.language import marked, tr
-from core.models import Classroom, Course, Enrollment, Identity, Student
+from core.models import Assignment, AssignmentWork, Course, Enrollment, Identity
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, names, recovery_words, runs
@@ -58,12 +58,12 @@ class _LockedOut(NotJoined):
         self.people = people
 
 
-def open_class(lab: Lab, course: Course | None = None) -> Classroom:
+def open_class(lab: Lab, course: Course | None = None) -> Assignment:
     """Assign a lab without dates, in a new class unless `course` is given."""
     return assignments.add(course or courses.create(), LabActivity.kind, lab.name, assignments.Schedule())
 
 
-def join(classroom: Classroom, name: str, word: str = "") -> Student:
+def join(classroom: Assignment, name: str, word: str = "") -> AssignmentWork:
     """Admit a person to the class and open this assignment. Raises NotJoined or runs.NotStarted."""
     return runs.open_run(classroom, admit(classroom.course, name, word))
 

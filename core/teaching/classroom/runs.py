@@ -11,7 +11,7 @@ from django.http import Http404
 from django.utils.crypto import salted_hmac
 
 from core.lib.language import retold, tr
-from core.models import ApiToken, Classroom, Cluster, Enrollment, Exam, Student
+from core.models import ApiToken, Assignment, AssignmentWork, Cluster, Enrollment, Exam
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
@@ -41,23 +41,23 @@ class MustWait(NotStarted):
         self.place = place
 
 
-def is_open(assignment: Classroom, now: float) -> bool:
+def is_open(assignment: Assignment, now: float) -> bool:
     """Whether students can start the assignment. They still can after its due date."""
     return assignment.opens is None or assignment.opens <= now
 
 
-def student_in(assignment: Classroom, enrollment: Enrollment) -> Student:
+def student_in(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     """Return the person's row in the assignment, and create it if necessary."""
     with turn():
-        return Student.objects.get_or_create(classroom=assignment, enrollment=enrollment)[0]
+        return AssignmentWork.objects.get_or_create(classroom=assignment, enrollment=enrollment)[0]
 
 
-def url_of(student: Student) -> str | None:
+def url_of(student: AssignmentWork) -> str | None:
     """Return the page of the student's run, or None if it has not started or its cluster was deleted."""
     return activities()[student.classroom.kind].url(student)
 
 
-def open_run(assignment: Classroom, enrollment: Enrollment) -> Student:
+def open_run(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     """Return the student with a run of the assignment, and start one if there is none. Raises NotStarted or MustWait."""
     student = student_in(assignment, enrollment)
     with _lock(student):
@@ -67,7 +67,7 @@ def open_run(assignment: Classroom, enrollment: Enrollment) -> Student:
     return student
 
 
-def end_attempt(student: Student, attempt: int) -> None:
+def end_attempt(student: AssignmentWork, attempt: int) -> None:
     """Hand in this attempt and delete its clusters, so that the next opening starts another. Raises NotStarted.
 
     It does nothing unless `attempt` is the current one, so a double click costs only one.
@@ -89,12 +89,12 @@ def end_attempt(student: Student, attempt: int) -> None:
         _delete_clusters(student)
 
 
-def _refuse_if_closed(student: Student) -> None:
+def _refuse_if_closed(student: AssignmentWork) -> None:
     if policy_of(student).is_closed(WallClock().wall()):
         raise NotStarted(tr("this assignment is closed"))
 
 
-def _start(student: Student) -> None:
+def _start(student: AssignmentWork) -> None:
     assignment, now = student.classroom, WallClock().wall()
     if not is_open(assignment, now):
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
@@ -117,14 +117,14 @@ def _start(student: Student) -> None:
     with turn():
         student.save(update_fields=["joined", "seen"])
         scores.record(student)
-    if Classroom.objects.filter(pk=assignment.pk, frozen=True).exists():
+    if Assignment.objects.filter(pk=assignment.pk, frozen=True).exists():
         timing.set_paused(Exam.objects.filter(student=student), is_paused=assignment.closed is None)
         for cluster in student.clusters():
             pause(cluster)
         student.refresh_from_db()
 
 
-def revoke_credentials(students: QuerySet[Student]) -> None:
+def revoke_credentials(students: QuerySet[AssignmentWork]) -> None:
     """End access to these students' clusters from outside. A student who is signed in can get new credentials."""
     owned = Cluster.objects.filter(Q(student__in=students) | Q(other_students__in=students))
     cluster_ids = set(owned.values_list("pk", flat=True))
@@ -133,7 +133,7 @@ def revoke_credentials(students: QuerySet[Student]) -> None:
         ApiToken.objects.filter(cluster__in=cluster_ids).delete()
 
 
-def delete(student: Student) -> None:
+def delete(student: AssignmentWork) -> None:
     """Delete a run and its grade. The clusters go first, so that a crash leaves no orphan."""
     with _lock(student):
         _delete_clusters(student)
@@ -142,7 +142,7 @@ def delete(student: Student) -> None:
         student.delete()
 
 
-def delete_all(assignment: Classroom) -> None:
+def delete_all(assignment: Assignment) -> None:
     """Delete every run of the assignment."""
     for student in assignment.students.all():
         delete(student)
@@ -150,33 +150,33 @@ def delete_all(assignment: Classroom) -> None:
         clusters.delete(assignment.template)
 
 
-def delete_interrupted(student: Student) -> None:
+def delete_interrupted(student: AssignmentWork) -> None:
     """Delete the clusters that an interrupted start created but did not assign. A start in progress finishes first."""
     with _lock(student):
         for cluster in _named_for(student).filter(student=None, other_students=None, guest=False):
             clusters.delete(cluster)
 
 
-def _delete_clusters(student: Student) -> None:
+def _delete_clusters(student: AssignmentWork) -> None:
     for cluster in {*student.clusters(), *_named_for(student).filter(guest=False)}:
         clusters.delete(cluster)
     student.cluster = None
 
 
-def _named_for(student: Student) -> QuerySet[Cluster]:
+def _named_for(student: AssignmentWork) -> QuerySet[Cluster]:
     name = _cluster_name(student)
     return Cluster.objects.filter(Q(name=name) | Q(name__startswith=f"{name}-"))
 
 
-def _cluster_name(student: Student) -> str:
+def _cluster_name(student: AssignmentWork) -> str:
     """The name omits the class code, because people who may not join can see it."""
     return f"class-{_digest(student)[:5]}-{student.pk}"
 
 
-def _digest(student: Student, attempt: int = 1) -> str:
+def _digest(student: AssignmentWork, attempt: int = 1) -> str:
     suffix = f"/{attempt}" if attempt > 1 else ""
     return salted_hmac(SALT, f"{student.classroom.code}/{student.pk}{suffix}", algorithm="sha256").hexdigest()
 
 
-def _lock(student: Student) -> AbstractContextManager[None]:
+def _lock(student: AssignmentWork) -> AbstractContextManager[None]:
     return start_lock("student", student.pk)

@@ -14,7 +14,7 @@ from django.db.models import Q
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
-from core.models import Classroom, Exam, LabRun, Student
+from core.models import Assignment, AssignmentWork, Exam, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import exam_scores
@@ -33,20 +33,20 @@ DOUBLE_CLICK = 10.0  # wall seconds
 UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
 
 
-def record(student: Student) -> None:
+def record(student: AssignmentWork) -> None:
     """Store the current score. A finished run is handed in, as of the student's last activity."""
     if score := _score_of(student):
         _store(student, score, is_handed_in=score.is_finished)
 
 
-def hand_in(student: Student, *, now: float, reason: str = Reason.HAND_IN) -> None:
+def hand_in(student: AssignmentWork, *, now: float, reason: str = Reason.HAND_IN) -> None:
     """End the run if its kind can end, and hand in its best score at the wall-clock time `now`."""
     activities()[student.classroom.kind].finish(student)
     stored = Score(student.points, student.maximum or 0, student.reported_seconds, needs_review=student.needs_review)
     _store(student, _score_of(student) or stored, is_handed_in=True, now=now, reason=reason)
 
 
-def collect(assignment: Classroom) -> None:
+def collect(assignment: Assignment) -> None:
     """Hand in the work of every student who has started, as of their last point, so that collecting makes nobody late."""
     ending.end_all(Exam.objects.filter(student__classroom=assignment))
     if assignment.kind != "exam":  # its timer resumes an interrupted ending
@@ -56,29 +56,29 @@ def collect(assignment: Classroom) -> None:
     resume_collection(assignment)
 
 
-def resume_collection(assignment: Classroom) -> None:
+def resume_collection(assignment: Assignment) -> None:
     """Hand in the work that a collection has not reached. The periodic job calls it after a crash or a full disk."""
     for student in assignment.students.exclude(joined=None).select_related("cluster"):
         hand_in(student, now=student.scored or student.joined or 0, reason=Reason.COLLECTION)
     with turn():
-        unfinished = Classroom.objects.filter(pk=assignment.pk, collecting_since=assignment.collecting_since)
+        unfinished = Assignment.objects.filter(pk=assignment.pk, collecting_since=assignment.collecting_since)
         unfinished.update(collecting_since=None)
 
 
-def is_finished_and_frozen(student: Student) -> bool:
+def is_finished_and_frozen(student: AssignmentWork) -> bool:
     """Return whether another submission would add nothing to the grade's record."""
     score = _score_of(student)
     return score is not None and score.is_finished and freezing.has_frozen_records(student)
 
 
 @contextmanager
-def regrading(student: Student, answered: float) -> Iterator[None]:
+def regrading(student: AssignmentWork, answered: float) -> Iterator[None]:
     """Wrap an instructor's change to the points of an answer, which the student gave at the wall-clock time `answered`.
 
     Unlike the student's own changes, it can lower the grade, and it applies to work that is already handed in.
     """
     with turn(), transaction.atomic():
-        row, before = Student.objects.select_for_update().get(pk=student.pk), _attempts(student)
+        row, before = AssignmentWork.objects.select_for_update().get(pk=student.pk), _attempts(student)
         frozen = list(student.frozen_submissions.values_list("pk", flat=True))
         yield
         after = _attempts(student)
@@ -91,7 +91,7 @@ def regrading(student: Student, answered: float) -> Iterator[None]:
         _rescore_frozen(row)
 
 
-def recompute(student: Student, maximum: float) -> None:
+def recompute(student: AssignmentWork, maximum: float) -> None:
     """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
     found = [attempt.points for attempt in _attempts(student) if attempt.ended < inf]
     if score := _score_of(student):
@@ -104,7 +104,7 @@ def recompute(student: Student, maximum: float) -> None:
     _rescore_frozen(student)
 
 
-def _rescore_frozen(student: Student) -> None:
+def _rescore_frozen(student: AssignmentWork) -> None:
     """If the grade now rests on an answer from after the last submission, freeze that answer too."""
     assignment, frozen = student.classroom, student.frozen_submissions
     if not frozen.exists() or (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
@@ -115,7 +115,7 @@ def _rescore_frozen(student: Student) -> None:
         freezing.freeze(student, Reason.REGRADE)
 
 
-def _attempts(student: Student) -> list[Attempt]:
+def _attempts(student: AssignmentWork) -> list[Attempt]:
     """Return the student's runs of a lab, oldest first."""
     assignment = student.classroom
     if (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
@@ -131,20 +131,22 @@ def _last_answered(run: LabRun) -> float:
 
 def record_missing() -> None:
     """Store the scores of runs from a release that stored none."""
-    for student in Student.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
+    for student in AssignmentWork.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
         record(student)
 
 
-def _score_of(student: Student) -> Score | None:
+def _score_of(student: AssignmentWork) -> Score | None:
     try:
         return activities()[student.classroom.kind].score(student)
     except UnknownLab:  # the stored score stands
         return None
 
 
-def _store(student: Student, score: Score, *, is_handed_in: bool, now: float | None = None, reason: str = "") -> None:
+def _store(
+    student: AssignmentWork, score: Score, *, is_handed_in: bool, now: float | None = None, reason: str = ""
+) -> None:
     with turn(), transaction.atomic():
-        row = Student.objects.select_for_update().filter(pk=student.pk).first()
+        row = AssignmentWork.objects.select_for_update().filter(pk=student.pk).first()
         if row is None:
             return
         before = [getattr(row, name) for name in FIELDS]
@@ -165,7 +167,7 @@ def _store(student: Student, score: Score, *, is_handed_in: bool, now: float | N
         setattr(student, name, getattr(row, name))
 
 
-def _freeze(student: Student, reason: str, *, has_risen: bool, is_new_hand_in: bool) -> None:
+def _freeze(student: AssignmentWork, reason: str, *, has_risen: bool, is_new_hand_in: bool) -> None:
     """Freeze the work in the transaction that makes its score count. `reason` is empty unless a person hands it in."""
     assignment = student.classroom
     if assignment.kind == "exam":
@@ -181,7 +183,7 @@ def _freeze(student: Student, reason: str, *, has_risen: bool, is_new_hand_in: b
         freezing.freeze(student, Reason.HAND_IN)
 
 
-def _is_repeated(student: Student, reason: str) -> bool:
+def _is_repeated(student: AssignmentWork, reason: str) -> bool:
     earlier = student.frozen_submissions.filter(reason=reason, attempt=student.attempt)
     if reason == Reason.COLLECTION:
         since = (student.classroom.collecting_since or 0) - DOUBLE_CLICK
@@ -194,12 +196,12 @@ def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: 
     """The score commits in the same transaction as the step that earned it. That of an exam does not depend on runs."""
     if update_fields is not None and UNSCORED_FIELDS.issuperset(update_fields):
         return
-    if (student := Student.owning(instance.cluster_id)) and student.classroom.kind != "exam":
+    if (student := AssignmentWork.owning(instance.cluster_id)) and student.classroom.kind != "exam":
         record(student)
 
 
 @receiver(score_changed)
-def _on_changed_score(sender: object, student: Student, exam_id: int | None = None, **_: Any) -> None:
+def _on_changed_score(sender: object, student: AssignmentWork, exam_id: int | None = None, **_: Any) -> None:
     if sender is Exam:
         exam_scores.record_result(student, exam_id)
     else:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import language
-from core.models import Classroom, Cluster, LabRun
+from core.models import Assignment, Cluster, LabRun
 from core.teaching.classroom import progress
 from core.teaching.classroom.progress import Row, Seat
 from core.teaching.labs.clauses import Must
@@ -46,7 +46,7 @@ class _Result:
     incident: str = ""
 
 
-def groups_of(assignment: Classroom, lab: Lab, now: float) -> list[tuple[Obstacle, list[Row]]]:
+def groups_of(assignment: Assignment, lab: Lab, now: float) -> list[tuple[Obstacle, list[Row]]]:
     """Return the groups, the largest first. It changes no run and resumes no cluster."""
     seats = {seat.student: seat for seat in progress.seats_of(assignment)}
     rows = [each.row for each in progress.progress_of(assignment, lab, list(seats.values()), now) if each.row.is_stuck]

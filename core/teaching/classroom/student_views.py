@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 from django_htmx.http import HttpResponseClientRedirect
 
 from core.lib.language import ENGLISH, marked, speaking, tr
-from core.models import Classroom, Cluster, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Cluster, Enrollment
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.teaching.classroom.grade_labels import work_of
@@ -130,7 +130,7 @@ def open_next_assignment(request: HtmxHttpRequest) -> HttpResponse:
     return redirect("my-labs")
 
 
-def open_or_wait(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
+def open_or_wait(request: HtmxHttpRequest, assignment: Assignment, enrollment: Enrollment) -> HttpResponse:
     """Redirect to the student's run, or to the line for a cluster."""
     try:
         return redirect(runs.url_of(runs.open_run(assignment, enrollment)) or "my-labs")
@@ -146,7 +146,7 @@ def open_or_wait(request: HtmxHttpRequest, assignment: Classroom, enrollment: En
 def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
     enrollments = student_sessions.enrollments_of(request.session)
-    student = Student.objects.filter(classroom=number, enrollment__in=enrollments).first()
+    student = AssignmentWork.objects.filter(classroom=number, enrollment__in=enrollments).first()
     if student is not None and waiting.is_waiting(student):
         response = open_or_wait(request, student.classroom, student.enrollment)
     else:
@@ -154,7 +154,7 @@ def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response
 
 
-def _in_line(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment, place: int) -> HttpResponse:
+def _in_line(request: HtmxHttpRequest, assignment: Assignment, enrollment: Enrollment, place: int) -> HttpResponse:
     """Redirect a form to the waiting page, or show that page. The status codes tell a script that it has no cluster yet."""
     if request.method == "POST":
         response: HttpResponse = redirect("wait-for-cluster", assignment.pk)
@@ -179,10 +179,10 @@ def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
     return redirect("my-labs")
 
 
-def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Classroom, Enrollment]:
+def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Assignment, Enrollment]:
     """Raises Http404 unless the browser has joined the assignment's class."""
     for enrollment in student_sessions.enrollments_of(request.session):
-        with suppress(Classroom.DoesNotExist):
+        with suppress(Assignment.DoesNotExist):
             return enrollment.course.assignments.get(pk=number), enrollment
     raise Http404
 
@@ -198,7 +198,7 @@ def word(request: HtmxHttpRequest) -> HttpResponse:
         student.shown = answer
         student.save(update_fields=["shown"])
     is_mirrored = student.classroom.mirrored_id == student.pk
-    context = {"student": student, "is_mirrored": is_mirrored, "choices": Student.Shown.choices}
+    context = {"student": student, "is_mirrored": is_mirrored, "choices": AssignmentWork.Shown.choices}
     return render(request, "classroom/word.html", context)
 
 

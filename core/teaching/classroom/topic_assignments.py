@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from core.models import Classroom, Course
+from core.models import Assignment, Course
 from core.teaching.classroom import assignments, courses, grade_changes
 from core.teaching.classroom.assignments import Schedule
 from core.teaching.labs.course.topics import DEMO, Topic
@@ -62,6 +62,6 @@ def _plan(topics: Sequence[Topic], start: date, zone: str) -> dict[Item, Schedul
     }
 
 
-def _moved(assignment: Classroom, week: Schedule) -> Schedule:
+def _moved(assignment: Assignment, week: Schedule) -> Schedule:
     """Keep the rest of the assignment's policy. Raises BadRequest if it would close before it is due."""
     return replace(assignments.schedule_of(assignment), opens=week.opens, due=week.due)

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_GET, require_POST
 from django_htmx.http import HttpResponseClientRefresh
 
 from core.lib.language import ENGLISH, speaking, tr
-from core.models import Classroom, Enrollment, Student
+from core.models import Assignment, AssignmentWork, Enrollment
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import (
@@ -72,7 +72,7 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     return render(request, "classroom/console.html", context)
 
 
-def _exam_console(request: HtmxHttpRequest, assignment: Classroom, shared: dict[str, Any], now: float) -> HttpResponse:
+def _exam_console(request: HtmxHttpRequest, assignment: Assignment, shared: dict[str, Any], now: float) -> HttpResponse:
     people = exam_progress.progress_of(assignment, now)
     phases = Counter(each.row.phase for each in people)
     context = shared | {
@@ -89,7 +89,7 @@ def _exam_console(request: HtmxHttpRequest, assignment: Classroom, shared: dict[
     return render(request, "classroom/exam-console.html", context)
 
 
-def _progress(classroom: Classroom, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
+def _progress(classroom: Assignment, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
     seats = progress.seats_of(classroom)
     return {
         "classroom": classroom,
@@ -105,7 +105,7 @@ def _progress(classroom: Classroom, lab: Lab | None, now: float, *, can_act: boo
 
 @prepared
 def _without_cluster(course_id: int, classroom_id: int) -> QuerySet[Enrollment]:
-    seated = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False).values("enrollment_id")
+    seated = AssignmentWork.objects.filter(classroom_id=classroom_id, cluster__isnull=False).values("enrollment_id")
     return Enrollment.objects.filter(course_id=course_id).exclude(pk__in=seated).order_by("name")
 
 
@@ -157,9 +157,13 @@ def do(request: HtmxHttpRequest, code: str, deed: str) -> HttpResponse:
 def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Show the chosen student's dashboard, with the student's name only if they agreed."""
     shown = current_assignment(code).mirrored
-    if shown is not None and (shown.cluster is None or shown.shown == Student.Shown.NOT):
+    if shown is not None and (shown.cluster is None or shown.shown == AssignmentWork.Shown.NOT):
         shown = None
-    context = {"code": code, "shown": shown, "is_named": shown is not None and shown.shown == Student.Shown.NAMED}
+    context = {
+        "code": code,
+        "shown": shown,
+        "is_named": shown is not None and shown.shown == AssignmentWork.Shown.NAMED,
+    }
     part = "classroom/mirror.html" if request.htmx else "classroom/projector.html"
     return framed(render(request, part, context), BOTH)
 
@@ -187,7 +191,7 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
     return HttpResponse(as_csv(source.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
 
 
-def _exported(request: HtmxHttpRequest, code: str) -> Classroom:
+def _exported(request: HtmxHttpRequest, code: str) -> Assignment:
     """Return the assignment that `?assignment=` names, or the current one. Raises Http404."""
     try:
         number = forms.ResultsForm.read(request.GET)["assignment"]

@@ -8,7 +8,7 @@ polls as often, so students get in in their order of arrival, and one who has le
 from django.db import transaction
 from django.db.models import QuerySet
 
-from core.models import Course, ServerLoad, Student, WaitingStudent
+from core.models import AssignmentWork, Course, ServerLoad, WaitingStudent
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.processes.load_monitor import episode_of
@@ -19,7 +19,7 @@ AWAY_AFTER = 30.0  # wall seconds without a poll, after which the line passes a 
 ADMIT_ALL_FOR = 600.0  # wall seconds for which an instructor lets a class skip the line
 
 
-def place_of(student: Student) -> int:
+def place_of(student: AssignmentWork) -> int:
     """Return the student's place in line, from 1, and add the student if necessary.
 
     Return 0 if the run may start now. That uses up the student's turn, so hold the student's lock until it has started.
@@ -43,7 +43,7 @@ def place_of(student: Student) -> int:
     return 0 if _turn_at(load, place) <= now and _admit(entry, now) else place
 
 
-def is_waiting(student: Student) -> bool:
+def is_waiting(student: AssignmentWork) -> bool:
     """Whether the student has a place in line, even if the line is passing it."""
     return WaitingStudent.objects.filter(student=student).exists()
 

@@ -10,7 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from core.lib.language import decimal, tr, trn
-from core.models import ArchivedRun, Classroom, Course, LabRun, Student
+from core.models import ArchivedRun, Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom import assignments, grade_changes
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.labs.model.lab import Lab
@@ -22,7 +22,7 @@ from core.teaching.labs.steps import Write
 class Row(NamedTuple):
     """One student's answer."""
 
-    student: Student
+    student: AssignmentWork
     run: LabRun | ArchivedRun
     answer: WrittenAnswer
 
@@ -75,7 +75,7 @@ def _sheets(course: Course) -> Iterator[Sheet]:
             yield Sheet(key, lab, step, [row for row in rows if row.answer.step is step])
 
 
-def _runs(assignment: Classroom) -> Iterator[tuple[Student, LabRun | ArchivedRun]]:
+def _runs(assignment: Assignment) -> Iterator[tuple[AssignmentWork, LabRun | ArchivedRun]]:
     students = assignment.students.select_related("cluster__run", "enrollment").prefetch_related("archived_runs")
     for student in students.order_by("enrollment__name", "pk"):
         yield from ((student, run) for run in student.archived_runs.all())

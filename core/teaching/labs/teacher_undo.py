@@ -12,7 +12,7 @@ from core.kubernetes.apiserver.admission.switching import switch
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.requests import APISERVER, PatchType, Request
-from core.models import Cluster, JournalEntry, LabRun, Programme
+from core.models import ChaosExperiment, Cluster, JournalEntry, LabRun
 from core.simulator.engine.history.past import Then
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -56,14 +56,14 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     later = JournalEntry.objects.filter(cluster=run.cluster_id, seq__gt=row["journal_seq"])
     if later.filter(kind=Continued.kind, data__how="reset").exists():
         raise JobFailed("a reset has removed the history of the instructor's actions")
-    has_experiment = any(each["ended"] is None for each in state.parts.get(Programme, ()))
+    has_experiment = any(each["ended"] is None for each in state.parts.get(ChaosExperiment, ()))
     return call(apply_undo, state, undo) if any(undo) or has_experiment else (state, [])
 
 
 def apply_undo(state: Checkpoint, undo: Undo) -> Undone:
     """Undo the actions in a copy, and let it recover. This runs in a child process."""
     with VirtualCluster.restore(state) as copy:
-        experiment = Programme.running(copy.cluster.pk)
+        experiment = ChaosExperiment.running(copy.cluster.pk)
         if experiment is not None and any(step.is_instructors for step in steps_of(experiment.agenda)):
             chaos.cancel(copy.cluster, experiment, copy.clock.now)
         for action in undo.actions:

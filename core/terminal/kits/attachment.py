@@ -16,7 +16,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import APISERVER, Request
 from core.lib.language import marked, tr
-from core.models import Cluster, ClusterObject, Course, HomeFile, StoredKit, Student
+from core.models import AssignmentWork, Cluster, ClusterObject, Course, HomeFile, StoredKit
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.terminal.kits.aliases import for_exercise
@@ -85,8 +85,8 @@ def delete_unused_kits() -> None:
             unused.exclude(pk__in=_digests(_configmaps())).delete()
 
 
-def _students_of(cluster: Cluster) -> QuerySet[Student]:
-    return Student.objects.filter(Q(cluster=cluster) | Q(other_clusters=cluster))
+def _students_of(cluster: Cluster) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(Q(cluster=cluster) | Q(other_clusters=cluster))
 
 
 def _configmaps() -> QuerySet[ClusterObject]:

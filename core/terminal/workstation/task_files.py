@@ -11,7 +11,7 @@ from django.db.models import Q
 
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
-from core.models import Cluster, Exam, ExamTask, Home, LabRun, Student, StudentHome
+from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome
 from core.models.turns import turn
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from core.terminal.workstation.image import UID
@@ -42,13 +42,13 @@ def learner_files(run: LabRun) -> Tree:
     return {} if home_id is None else _load(home_id).files()
 
 
-def student_files(student: Student) -> Tree:
+def student_files(student: AssignmentWork) -> Tree:
     """Return a student's own home directory as it is now."""
     home_id = existing_home(student)
     return {} if home_id is None else _load(home_id).files()
 
 
-def existing_home(student: Student) -> int | None:
+def existing_home(student: AssignmentWork) -> int | None:
     """Return the id of a student's home directory. Only a terminal creates one, because it can be shared."""
     return StudentHome.objects.filter(student=student.enrollment_id).values_list("home", flat=True).first()
 
@@ -113,7 +113,7 @@ def attach_home(cluster: Cluster, home_id: int) -> None:
     run = LabRun.objects.filter(cluster=cluster).first()
     if run is None or run.steps.get(TICKET, {}).get("home", home_id) == home_id:
         return
-    has_owner = cluster.owner_id is not None or Student.owning(cluster.pk) is not None
+    has_owner = cluster.owner_id is not None or AssignmentWork.owning(cluster.pk) is not None
     if not has_owner or _home_of(run) == home_id:
         provide_files(run, home_id)
 
@@ -121,7 +121,7 @@ def attach_home(cluster: Cluster, home_id: int) -> None:
 def _home_of(run: LabRun) -> int | None:
     if (exam_home := Home.objects.filter(exam__tasks__run=run).first()) is not None:
         return exam_home.pk
-    if (student := Student.owning(run.cluster_id)) is not None:
+    if (student := AssignmentWork.owning(run.cluster_id)) is not None:
         return existing_home(student)
     attached = Home.objects.filter(pk=run.steps[TICKET].get("home"), exam=None).first()
     return attached.pk if attached else home_of_user(run.cluster.owner)

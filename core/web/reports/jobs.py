@@ -14,7 +14,7 @@ from django.db import IntegrityError, connections, transaction
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.resilience.results import Assumption, Options, Progress, Report, Row
 from core.lib.language import noted
-from core.models import Cluster, ClusterObject, Prediction, Programme, ResilienceRun
+from core.models import ChaosExperiment, Cluster, ClusterObject, Prediction, ResilienceRun
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.client import JobClient, check_admission
@@ -94,7 +94,7 @@ def _copy_of(cluster: Cluster) -> Checkpoint:
         raise JobRefused(HIDDEN)
     if ClusterObject.objects.filter(cluster=cluster).count() > OBJECTS_MAX:
         raise JobRefused(TOO_LARGE.format(most=OBJECTS_MAX))
-    return checkpoint.take(cluster, without=frozenset({Programme, Prediction}), past=0)
+    return checkpoint.take(cluster, without=frozenset({ChaosExperiment, Prediction}), past=0)
 
 
 def _store_results(run: ResilienceRun, requester: Requester, files: dict[str, bytes]) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.models import Cluster, Programme
+from core.models import ChaosExperiment, Cluster
 from core.simulator.engine.injection import chaos as experiments
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.experiments import text_of
@@ -50,7 +50,7 @@ def test_it_rests_while_the_clock_is_paused() -> None:
 def test_a_blind_drill_counts_wrong_guesses_and_names_nothing() -> None:
     world = begun("blind-drill")
     world.run(30)
-    (hidden,) = Programme.objects.get().hides
+    (hidden,) = ChaosExperiment.objects.get().hides
     with pytest.raises(NothingToDo):
         experiments.guess(world.cluster, "apiserver")
     found = panel(world)

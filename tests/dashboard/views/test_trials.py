@@ -5,7 +5,7 @@ import json
 import pytest
 from django.test import Client
 
-from core.models import Cluster, Component, JournalEntry, Prediction, Programme
+from core.models import ChaosExperiment, Cluster, Component, JournalEntry, Prediction
 from core.simulator.faults.experiments import text_of
 from tests.dashboard.views.test_commands import said, send
 from tests.world import World
@@ -81,13 +81,13 @@ def test_a_text_that_is_no_programme_is_refused_line_by_line(client: Client, lab
     assert answer.status_code == 400
     assert [problem["line"] for problem in answer.json()["problems"]] == [2]
     assert said(send(client, "do/programme", verb="start", text="x"))[1] == "bad"
-    assert not Programme.objects.exists()
+    assert not ChaosExperiment.objects.exists()
 
 
 def test_a_blind_drill_gives_nothing_away(client: Client, lab: World) -> None:
     send(client, "do/programme", verb="start", text=text_of("blind-drill"))
     run(lab, 30)
-    (hidden,) = Programme.objects.get().hides
+    (hidden,) = ChaosExperiment.objects.get().hides
     assert Component.objects.get(target=hidden).state == "stopped"
     assert JournalEntry.objects.filter(kind="component", data__target=hidden).exists()
     picture = client.get("/clusters/lab/snapshot.json").json()

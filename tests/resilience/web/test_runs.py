@@ -8,7 +8,7 @@ from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from core.analysis.resilience.results import Assumption, Options, Progress
-from core.models import Programme, ResilienceRun, Student
+from core.models import AssignmentWork, ChaosExperiment, ResilienceRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import NO_RESULT, JobCanceled, JobDied, Request
 from core.simulator.jobs.queue import BURST, Job, JobQueue
@@ -183,7 +183,7 @@ def test_a_bad_form_starts_nothing(client, fields, message):
 
 
 def test_a_copy_reveals_nothing_that_an_exercise_hides(client, children):
-    experiment = Programme.objects.create(cluster=World("demo", workers=1).cluster, began=0, hides=["scheduler"])
+    experiment = ChaosExperiment.objects.create(cluster=World("demo", workers=1).cluster, began=0, hides=["scheduler"])
     client.post("/clusters/demo/resilience/start", {"source": "cluster"})
     wait_for_jobs()
     assert jobs.HIDDEN in client.get("/clusters/demo/resilience/").text
@@ -192,7 +192,7 @@ def test_a_copy_reveals_nothing_that_an_exercise_hides(client, children):
     client.post("/clusters/demo/resilience/start", {"source": "cluster"})
     children.send(ONE_REPLICA)
     ((state, _, _),) = children.requests
-    assert Programme not in state.parts
+    assert ChaosExperiment not in state.parts
 
 
 def test_runs_wait_in_a_queue_and_are_private(people, children, monkeypatch):
@@ -218,7 +218,7 @@ def test_runs_wait_in_a_queue_and_are_private(people, children, monkeypatch):
 
 
 def test_a_student_has_a_share_and_the_runs_go_with_the_class(people, children):
-    eve, page = people.browsers["eve"], f"/clusters/{Student.objects.get().cluster.name}/resilience/"
+    eve, page = people.browsers["eve"], f"/clusters/{AssignmentWork.objects.get().cluster.name}/resilience/"
     upload(eve, page)
     children.send(StoredBaseline(b"x", ""), ONE_REPLICA, cpu_seconds=BURST)
     wait_for_jobs()

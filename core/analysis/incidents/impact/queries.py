@@ -14,7 +14,7 @@ from core.lib.kube.controlplane import with_static_pods
 from core.lib.kube.objects import Key, Obj
 from core.lib.kube.wellknown import NODE_LEASES
 from core.lib.language import noted
-from core.models import Cluster, Fault, JournalEntry, Programme, Revision, State, cut_among
+from core.models import ChaosExperiment, Cluster, Fault, JournalEntry, Revision, State, cut_among
 from core.simulator.engine.history.past import Then, status_then, values_at
 from core.simulator.engine.lifecycle.status import Status, etcd_status, holds
 
@@ -41,7 +41,7 @@ def read_span(cluster: Cluster, seq: int, until: float, hidden: Collection[str] 
     if (
         fault is None
         or fault.revision < cluster.forgotten
-        or fault.data["target"] in (*hidden, *Programme.hidden(cluster.pk))
+        or fault.data["target"] in (*hidden, *ChaosExperiment.hidden(cluster.pk))
     ):
         raise NotKept(
             noted(

@@ -23,7 +23,7 @@ from core.lib.kube.pods import is_finished
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import CRDS
 from core.lib.language import noted
-from core.models import LOAD, Cluster, Programme
+from core.models import LOAD, ChaosExperiment, Cluster
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -88,7 +88,7 @@ def _list_untested(runner: Runner, plan: Plan) -> None:
 def _recover(runner: Runner, plan: Plan) -> None:
     """End all faults but load, so that each row shows the effect of its own fault."""
     cluster, now = runner.cluster, runner.clock.now
-    if experiment := Programme.running(cluster.pk):
+    if experiment := ChaosExperiment.running(cluster.pk):
         chaos.cancel(cluster, experiment, now)
         plan.assumptions.append(Assumption(STOPPED))
     faults = [effect for effect in faults_in(cluster, now) if effect.kind != LOAD]

@@ -14,7 +14,7 @@ from core.journal import announce
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.language import noted
-from core.models import Cluster, SavedCheckpoint, Student
+from core.models import AssignmentWork, Cluster, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine import pacing
 from core.simulator.engine.clock import WallClock
@@ -118,7 +118,7 @@ def restrict_older_forks() -> None:
 
 def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:
     """A fork stays within the staff of its class, even if the original is deleted."""
-    student = Student.owning(origin.pk)
+    student = AssignmentWork.owning(origin.pk)
     cluster.forked_in.add(*([student.classroom.course] if student else origin.forked_in.all()))
     cluster.instructors.add(*origin.instructors.all())
     Cluster.read(origin.pk)  # raises if it was deleted, because the lookups may then have found nothing

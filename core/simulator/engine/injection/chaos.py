@@ -21,7 +21,7 @@ from core.lib.kube.objects import labels_of
 from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.lib.kube.wellknown import ZONE
 from core.lib.language import noted, retold
-from core.models import Cluster, ClusterObject, Component, EtcdMember, Programme
+from core.models import ChaosExperiment, Cluster, ClusterObject, Component, EtcdMember
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.files import normalize_text
@@ -67,16 +67,16 @@ def start(cluster: Cluster, text: str, *, by: str = "", now: Now | None = None) 
     steps, warnings = files.first_steps(cluster, plan, at) if plan.documents else (steps_of_round(plan, 0, at), [])
     agenda = [step._replace(is_instructors=by == TEACHER) for step in steps]
     with Group(cluster.pk, now).transaction():
-        if running := Programme.running(cluster.pk):
+        if running := ChaosExperiment.running(cluster.pk):
             raise NothingToDo(ONE_AT_A_TIME.format(title=running.title))
-        Programme.objects.create(cluster=cluster, title=plan.title, text=text, began=at, agenda=agenda)
+        ChaosExperiment.objects.create(cluster=cluster, title=plan.title, text=text, began=at, agenda=agenda)
     _publish(cluster, ExperimentChanged(plan.title, runs=True, by=by), now)
     return "; ".join([noted("“{title}” was started", title=plan.title), *warnings])
 
 
 def stop(cluster: Cluster, *, by: str = "") -> str:
     """Stop the running experiment, and recover from the faults that it would have ended later. Raises NothingToDo."""
-    row = Programme.running(cluster.pk)
+    row = ChaosExperiment.running(cluster.pk)
     if row is None:
         raise NothingToDo(NONE_RUNS.format(cluster=cluster.name))
     cluster.refresh_from_db()
@@ -89,14 +89,14 @@ def stop(cluster: Cluster, *, by: str = "") -> str:
     return f"{message}; {HAD_BROKEN.format(targets=hidden)}" if hidden else message
 
 
-def cancel(cluster: Cluster, row: Programme, now: Now) -> None:
+def cancel(cluster: Cluster, row: ChaosExperiment, now: Now) -> None:
     """End an experiment without undoing its faults."""
     _finish(cluster, row, now)
 
 
 def guess(cluster: Cluster, target: str) -> str:
     """End a blind drill if its fault is in `target`, and return a message. Otherwise, raise NothingToDo."""
-    row = Programme.running(cluster.pk)
+    row = ChaosExperiment.running(cluster.pk)
     if row is None or not row.hides:
         raise NothingToDo(NOTHING_HIDDEN.format(cluster=cluster.name))
     if target not in row.hides:
@@ -111,7 +111,7 @@ def guess(cluster: Cluster, target: str) -> str:
 
 def experiment_status(cluster_id: int) -> Status | None:
     """Describe the running experiment for the dashboard. A blind drill does not reveal its next steps."""
-    row = Programme.running(cluster_id)
+    row = ChaosExperiment.running(cluster_id)
     if row is None:
         return None
     is_blind = parse(row.text).is_blind
@@ -131,7 +131,7 @@ class ExperimentRunner:
 
     def follow(self) -> None:
         """Set the timer for the next step of the running experiment, if there is one."""
-        row = Programme.running(self._cluster_id)
+        row = ChaosExperiment.running(self._cluster_id)
         due = steps_of(row.agenda)[0].at if row is not None and row.agenda else None
         if due is not None and (self._due is None or due < self._due):
             self._due = due
@@ -139,13 +139,13 @@ class ExperimentRunner:
 
     def _on_timer(self) -> None:
         self._due = None
-        row, cluster = Programme.running(self._cluster_id), Cluster.read(self._cluster_id)
+        row, cluster = ChaosExperiment.running(self._cluster_id), Cluster.read(self._cluster_id)
         if row is not None:
             run_due_steps(self._server, cluster, row, self._now)
         self._agenda.at(self._agenda.now, self.follow)  # after the driver has applied the faults
 
 
-def run_due_steps(server: ApiServer, cluster: Cluster, row: Programme, now: Now) -> None:
+def run_due_steps(server: ApiServer, cluster: Cluster, row: ChaosExperiment, now: Now) -> None:
     """Perform the steps that are due, and save the remaining ones after each."""
     plan = parse(row.text)
     agenda = steps_of(row.agenda)
@@ -162,7 +162,9 @@ def run_due_steps(server: ApiServer, cluster: Cluster, row: Programme, now: Now)
         _finish(cluster, row, now)
 
 
-def _run_step(server: ApiServer, cluster: Cluster, row: Programme, plan: Plan, step: Step, now: Now) -> list[Step]:
+def _run_step(
+    server: ApiServer, cluster: Cluster, row: ChaosExperiment, plan: Plan, step: Step, now: Now
+) -> list[Step]:
     """Apply a step to each of its targets. Return the steps that end the new faults."""
     selected = targets(plan, step, candidates_of(cluster))
     if plan.is_blind and not step.ends:
@@ -219,13 +221,13 @@ def _send_request(server: ApiServer, step: Step, target: str, by: str) -> None:
     sent_by(by, server.execute)([request])
 
 
-def _finish(cluster: Cluster, row: Programme, now: Now, *, by: str = "") -> None:
+def _finish(cluster: Cluster, row: ChaosExperiment, now: Now, *, by: str = "") -> None:
     row.ended, row.agenda, row.hides = now(cluster), [], []
     _save(row, "ended", "agenda", "hides")
     _publish(cluster, ExperimentChanged(row.title, runs=False, by=by), now)
 
 
-def _save(row: Programme, *fields: str) -> None:
+def _save(row: ChaosExperiment, *fields: str) -> None:
     with turn():
         row.save(update_fields=fields)
 

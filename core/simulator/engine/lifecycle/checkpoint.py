@@ -12,6 +12,7 @@ from django.db import connection, transaction
 from django.db.models import F, Model
 
 from core.models import (
+    ChaosExperiment,
     Cluster,
     ClusterObject,
     Component,
@@ -25,7 +26,6 @@ from core.models import (
     KernelTable,
     LogChunk,
     Prediction,
-    Programme,
     Revision,
     RoleState,
     Sandbox,
@@ -39,7 +39,7 @@ from core.simulator.engine.clock import wall_time
 
 PARTS: tuple[type[Model], ...] = (
     *(Revision, ClusterObject, JournalEntry, Container, Sandbox, Image, KernelTable, VolumeContent, LogChunk),
-    *(ImageRecord, EtcdMember, Component, Fault, Programme, Prediction),
+    *(ImageRecord, EtcdMember, Component, Fault, ChaosExperiment, Prediction),
 )
 """The models whose rows a cluster consists of, the big ones first. The others that belong to it say who may come in, and who
 of our own machine drives it: of these a copy gets its own."""

@@ -8,7 +8,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from core.lib.language import tr
-from core.models import Classroom, Course, LabRun, Student
+from core.models import Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom.answers import Reveal
 from core.teaching.classroom.assignments import lab_of
 from core.teaching.classroom.progress import seats_of
@@ -45,23 +45,23 @@ def content_of(course: Course) -> Content:
         if chart := _projected_chart(classroom, lab):
             return Content(title, chart=chart)
         mirrored = classroom.mirrored
-        if mirrored and mirrored.cluster and mirrored.shown != Student.Shown.NOT:
-            name = mirrored.name if mirrored.shown == Student.Shown.NAMED else ""
+        if mirrored and mirrored.cluster and mirrored.shown != AssignmentWork.Shown.NOT:
+            name = mirrored.name if mirrored.shown == AssignmentWork.Shown.NAMED else ""
             return Content(title, cluster=mirrored.cluster.name, student_name=name)
     progress = () if classroom is None else _step_bars(classroom, lab) if lab else _finished_bars(classroom)
     return Content(title, joined=course.enrollments.exclude(joined=None).count(), progress=progress)
 
 
-def public_lab(classroom: Classroom, lab: Lab | None) -> Lab | None:
+def public_lab(classroom: Assignment, lab: Lab | None) -> Lab | None:
     """Return the assignment's lab, or None if the assignment is of a kind that must stay secret."""
     return lab if lab and not lab.drill and classroom.kind == LabActivity.kind else None
 
 
-def _title(classroom: Classroom, lab: Lab | None) -> str:
+def _title(classroom: Assignment, lab: Lab | None) -> str:
     return classroom.title or (lab.translations.say(lab.title) if lab else tr(activities()[classroom.kind].label))
 
 
-def _projected_chart(classroom: Classroom, lab: Lab) -> Chart | None:
+def _projected_chart(classroom: Assignment, lab: Lab) -> Chart | None:
     step = next((step for step in lab.steps if step.id == classroom.projected_step), None)
     if step is None or not hasattr(step, "question"):
         return None
@@ -69,7 +69,7 @@ def _projected_chart(classroom: Classroom, lab: Lab) -> Chart | None:
     return lab_chart(lab, step, step.question, records, Reveal(classroom.told.get(step.id, "")))
 
 
-def _step_bars(classroom: Classroom, lab: Lab) -> tuple[Bar, ...]:
+def _step_bars(classroom: Assignment, lab: Lab) -> tuple[Bar, ...]:
     """Steps have numbers here, because the title of a later step can answer an earlier question."""
     runs = [LabRun(step=seat.step or 0, steps=seat.records) for seat in seats_of(classroom)]
     width = -(-len(lab.steps) // PROGRESS_BARS)
@@ -82,7 +82,7 @@ def _step_bars(classroom: Classroom, lab: Lab) -> tuple[Bar, ...]:
     return (*bars, counted_bar(tr("Finished"), len(runs) - counts.total(), len(runs)))
 
 
-def _finished_bars(classroom: Classroom) -> tuple[Bar, ...]:
+def _finished_bars(classroom: Assignment) -> tuple[Bar, ...]:
     seats = seats_of(classroom)
     total, finished = len(seats), sum(bool(seat.submissions) for seat in seats)
     return counted_bar(tr("Working"), total - finished, total), counted_bar(tr("Handed in"), finished, total)

@@ -7,14 +7,14 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from core.models import ArchivedRun, Classroom, FrozenSubmission, LabRun
+from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.records import has_passed
 from core.teaching.labs.steps.order import Arrange
 from core.teaching.labs.steps.write import Write
 
 
-def judge_again(assignment: Classroom, earlier: Lab, lab: Lab) -> None:
+def judge_again(assignment: Assignment, earlier: Lab, lab: Lab) -> None:
     """Update the passes of every run and submission. The caller computes the scores in the same transaction."""
     students = assignment.students.all()
     tables: list[QuerySet[Any]] = [

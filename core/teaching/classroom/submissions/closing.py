@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from django.db import transaction
 from django.db.models import F, Q
 
-from core.models import Classroom, FrozenSubmission, Student
+from core.models import Assignment, AssignmentWork, FrozenSubmission
 from core.models.refusals import refusal
 from core.models.turns import turn
 from core.simulator import periodic
@@ -29,10 +29,10 @@ def freeze_due() -> None:
     for submission_id in list(pending.values_list("pk", flat=True)):
         with _logging_errors(f"submission {submission_id}"):
             freezing.copy_cluster(submission_id)
-    for assignment in Classroom.objects.exclude(collecting_since=None):
+    for assignment in Assignment.objects.exclude(collecting_since=None):
         with _logging_errors(f"assignment {assignment.pk}"):
             scores.resume_collection(assignment)
-    ended = Classroom.objects.filter(Q(closes__lt=now) | Q(course__closed__isnull=False)).exclude(kind="exam")
+    ended = Assignment.objects.filter(Q(closes__lt=now) | Q(course__closed__isnull=False)).exclude(kind="exam")
     for assignment in ended.select_related("course").order_by("-pk"):
         _freeze_closed(assignment, now)
     drill_regrading.queue_checks()
@@ -43,9 +43,9 @@ def wake() -> None:
     periodic.wake(JOB)
 
 
-def _freeze_closed(assignment: Classroom, now: float) -> None:
+def _freeze_closed(assignment: Assignment, now: float) -> None:
     """The clusters that are in use go first."""
-    usual = _closing_time(assignment, Student())
+    usual = _closing_time(assignment, AssignmentWork())
     students = assignment.students.exclude(joined=None).exclude(extension=None, frozen_closing=usual)
     for student in students.order_by(F("cluster__asleep").desc(nulls_first=True)):
         closing = _closing_time(assignment, student)
@@ -54,14 +54,14 @@ def _freeze_closed(assignment: Classroom, now: float) -> None:
                 _freeze_once(student, closing)
 
 
-def _closing_time(assignment: Classroom, student: Student) -> float | None:
+def _closing_time(assignment: Assignment, student: AssignmentWork) -> float | None:
     """Work without a date stays open, but it counts from the end of the class."""
     return policy_in(assignment, student).closes or assignment.closed
 
 
-def _freeze_once(student: Student, closing: float) -> None:
+def _freeze_once(student: AssignmentWork, closing: float) -> None:
     with turn(), transaction.atomic():
-        unclaimed = Student.objects.filter(pk=student.pk).exclude(frozen_closing=closing)
+        unclaimed = AssignmentWork.objects.filter(pk=student.pk).exclude(frozen_closing=closing)
         if unclaimed.update(frozen_closing=closing) and not scores.is_finished_and_frozen(student):
             freezing.freeze(student, FrozenSubmission.Reason.CLOSING, closing)
 

@@ -9,7 +9,7 @@ import logging
 from functools import partial
 from typing import Any
 
-from core.models import Classroom, DrillEvent, FrozenSubmission, GradeChange, LabRun, Student
+from core.models import Assignment, AssignmentWork, DrillEvent, FrozenSubmission, GradeChange, LabRun
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import scores
@@ -33,7 +33,7 @@ RESULT_FIELDS = (*POINT_FIELDS, "verdict", "met", "failures", "reasons")
 LARGE_FIELDS = ("cluster", "packed_files", "timelines", "reports")
 
 
-def outdated(assignment: Classroom, lab: Lab) -> list[int]:
+def outdated(assignment: Assignment, lab: Lab) -> list[int]:
     """Return the IDs of the submissions of each attempt that another version of the drill has judged."""
 
     def is_outdated(submission: FrozenSubmission) -> bool:
@@ -78,7 +78,7 @@ def _regrade(student_id: int) -> None:
         verdicts = {attempt[0].source_id: _verdicts(attempt) for attempt in attempts}
     except JobStalled:  # the periodic job tries again
         return
-    student = Student.objects.get(pk=student_id)
+    student = AssignmentWork.objects.get(pk=student_id)
     with locked(student.classroom):
         if requests == list(waiting.values_list("pk", "regrade")):  # otherwise, a later regrade replaces this one
             _store(student, verdicts, attempts[-1][0].regrade)
@@ -115,7 +115,7 @@ def _can_earn_points(submission: FrozenSubmission, attempt: Attempt) -> bool:
 
 
 def _store(
-    student: Student, verdicts: dict[int | None, dict[int, Verdict] | None], request: GradeChange | None
+    student: AssignmentWork, verdicts: dict[int | None, dict[int, Verdict] | None], request: GradeChange | None
 ) -> None:
     run = LabRun.objects.select_for_update().filter(cluster=student.cluster_id or 0).first()
     reason = Reason(request.author, request.note) if request else Reason("")

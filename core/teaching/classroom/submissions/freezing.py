@@ -13,7 +13,7 @@ from django.db.models.signals import post_save
 from django.dispatch import receiver
 
 from core.linux.kernel.inodes import Tree
-from core.models import ArchivedRun, Cluster, FrozenSubmission, LabRun, SavedCheckpoint, Student
+from core.models import ArchivedRun, AssignmentWork, Cluster, FrozenSubmission, LabRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import Header, write
@@ -35,7 +35,7 @@ from core.terminal.workstation.task_files import encode_files, student_files
 Reason = FrozenSubmission.Reason
 
 
-def freeze(student: Student, reason: str, due: float | None = None) -> None:
+def freeze(student: AssignmentWork, reason: str, due: float | None = None) -> None:
     """Store the work as it is now, if the student has a cluster. Call it in a transaction that locks the student.
 
     `due` is the wall-clock time of the closing or collection, so that the review can tell that the copy is later.
@@ -47,14 +47,14 @@ def freeze(student: Student, reason: str, due: float | None = None) -> None:
         transaction.on_commit(lambda: copy_cluster(submission.pk), robust=True)
 
 
-def has_frozen_records(student: Student) -> bool:
+def has_frozen_records(student: AssignmentWork) -> bool:
     """Return whether the latest submission has the answers and verdicts that the student's run has now."""
     frozen = student.frozen_submissions.values_list("source_id", "steps").last()
     current = LabRun.objects.filter(cluster__student=student).values_list("cluster", "steps").first()
     return frozen is not None and frozen == current
 
 
-def freeze_passing_experiment(student: Student) -> None:
+def freeze_passing_experiment(student: AssignmentWork) -> None:
     """Store the cluster that a game day's first passing run has measured. A rewind or a later design cannot replace it."""
     run = LabRun.objects.filter(cluster__student=student).first()
     if run is None or student.frozen_submissions.filter(reason=Reason.CHECK, source_id=run.cluster_id).exists():
@@ -83,13 +83,13 @@ def copy_cluster(submission_id: int) -> None:
         row.update(is_pending=False, **fields)
 
 
-def copy_pending(student: Student) -> None:
+def copy_pending(student: AssignmentWork) -> None:
     """Complete the student's submissions, before their cluster is deleted."""
     for submission_id in list(student.frozen_submissions.filter(is_pending=True).values_list("pk", flat=True)):
         copy_cluster(submission_id)
 
 
-def _capture_current(student: Student, reason: str) -> FrozenSubmission | None:
+def _capture_current(student: AssignmentWork, reason: str) -> FrozenSubmission | None:
     if student.classroom.kind == "exam" or (cluster := Cluster.objects.filter(student=student).first()) is None:
         return None
     submission = capture(student, cluster, getattr(cluster, "run", None))
@@ -119,7 +119,7 @@ def _file_of(state: Checkpoint) -> bytes:
 @receiver(check_scored)
 def _on_scored_check(session: DrillSession, state: Checkpoint, home: Tree, **_: Any) -> None:
     """The best check counts, so its input is what earned the grade."""
-    if (student := Student.owning(session.run.cluster_id)) is None or student.classroom.kind == "exam":
+    if (student := AssignmentWork.owning(session.run.cluster_id)) is None or student.classroom.kind == "exam":
         return
     submission = capture(student, Cluster.read(session.run.cluster_id), session.run)
     add_home(submission, home)

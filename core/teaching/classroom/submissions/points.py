@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from core.models import FrozenSubmission, LabRun, Student
+from core.models import AssignmentWork, FrozenSubmission, LabRun
 from core.teaching.labs.frozen.reports import step_score
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.records import has_passed
@@ -26,7 +26,7 @@ def earning(submissions: Sequence[FrozenSubmission], points: float) -> list[Froz
     return [best] if best.reason == Reason.CHECK else [*checks[-1:], best]
 
 
-def rescore(student: Student, lab: Lab) -> None:
+def rescore(student: AssignmentWork, lab: Lab) -> None:
     """Apply the assignment's scale and the points for written answers. It judges nothing."""
     runs = [*student.archived_runs.values_list("steps", flat=True)]
     runs += LabRun.objects.filter(cluster__student=student).values_list("steps", flat=True)

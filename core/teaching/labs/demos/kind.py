@@ -7,7 +7,7 @@ from core.teaching.labs.runs.result import Result, Status
 
 
 class DemoRules(Result):
-    """The runs come from `Showing.as_run`."""
+    """The runs come from `DemoRun.as_run`."""
 
     def exercise_named(self, name: str) -> Script:
         """Return the script. Raises UnknownScript."""

@@ -11,7 +11,7 @@ from typing import Any
 
 from core.journal.events import UNTOLD
 from core.lib.language import noted
-from core.models import Cluster, JournalEntry, SavedCheckpoint, Showing
+from core.models import Cluster, DemoRun, JournalEntry, SavedCheckpoint
 from core.simulator.engine.history import checkpoints, forks
 from core.teaching.labs.cel_context import Mark, mark
 from core.teaching.labs.demos.script import DemoScene, Script
@@ -26,7 +26,7 @@ NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the clus
 class Playback:
     """One running demo. `driver` applies its actions to the cluster."""
 
-    def __init__(self, row: Showing, script: Script, driver: ClusterDriver) -> None:
+    def __init__(self, row: DemoRun, script: Script, driver: ClusterDriver) -> None:
         self.row = row
         self.script = script
         self.driver = driver
@@ -184,7 +184,7 @@ class Playback:
 
     def _move(self, **changes: Any) -> bool:
         """Update the row unless another page changed it first; in that case, reload it and return False."""
-        known = Showing.objects.filter(pk=self.row.pk, act=self.row.act, line=self.row.line, busy=self.row.busy)
+        known = DemoRun.objects.filter(pk=self.row.pk, act=self.row.act, line=self.row.line, busy=self.row.busy)
         is_ours = known.update(**changes) == 1
         if is_ours:
             for name, value in changes.items():

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
-from core.models import Cluster, Showing
+from core.models import Cluster, DemoRun
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import Script
@@ -46,7 +46,7 @@ def begin(request: HttpRequest, script: str) -> HttpResponse:
 def start_demo(script: Script) -> Cluster:
     """Create the cluster of a demo. Raises BadCluster."""
     cluster = gallery.begin(script.beginning, gallery.free_name(script.name))
-    Showing.objects.create(cluster=cluster, script=script.name)
+    DemoRun.objects.create(cluster=cluster, script=script.name)
     return cluster
 
 
@@ -75,7 +75,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
 
 def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
     """Raises Http404 where nothing is shown."""
-    row = get_object_or_404(Showing.objects.select_related("cluster"), cluster=cluster)
+    row = get_object_or_404(DemoRun.objects.select_related("cluster"), cluster=cluster)
     return Playback(row, script_named(row.script), ClusterDriver(row.cluster, person(request)))
 
 

@@ -3,7 +3,7 @@
 from typing import ClassVar
 
 from core.lib.language import marked, tr
-from core.models import LabRun, Student
+from core.models import AssignmentWork, LabRun
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.drills.jobs import JobFailed
 from core.teaching.labs.drills.results import result_of
@@ -27,7 +27,7 @@ class DrillActivity(LabActivity):
         labs = [lab for lab in drill_catalog().labs.values() if lab.drill.is_available]
         return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
 
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the broken cluster."""
         try:
             run = start_drill(name, seed, cluster_name, student)
@@ -35,7 +35,7 @@ class DrillActivity(LabActivity):
             raise BadCluster(tr(NOT_SET_UP, name=name)) from error
         assign_cluster(student, run.cluster)
 
-    def score(self, student: Student) -> Score | None:
+    def score(self, student: AssignmentWork) -> Score | None:
         """Return the points for the diagnosis and the repair. If the drill cannot be read any more, each is worth one."""
         run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
         if run is None:
@@ -51,6 +51,6 @@ class DrillActivity(LabActivity):
         points, maximum = assigned_points(run, lab, student.classroom)
         return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
 
-    def is_busy(self, student: Student) -> bool:
+    def is_busy(self, student: AssignmentWork) -> bool:
         """Return whether a check is queued or running."""
         return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=student))

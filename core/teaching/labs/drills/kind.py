@@ -7,7 +7,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 
 from core.analysis.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
-from core.models import ExamTask, LabRun, Student
+from core.models import AssignmentWork, ExamTask, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.authoring.check import Check
 from core.teaching.labs.drills import jobs, page, views
@@ -97,7 +97,7 @@ class DrillRules(Result):
 def _can_withhold_buttons(run: LabRun) -> bool:
     """The repair must be possible without them. In an exam, their absence would reveal that the diagnosis is wrong."""
     has_terminal_repair = run.steps[Cause.kind].get("follows_repair")
-    is_assigned = Student.owning(run.cluster_id) is not None
+    is_assigned = AssignmentWork.owning(run.cluster_id) is not None
     return bool(has_terminal_repair) and is_assigned and not ExamTask.objects.filter(run=run).exists()
 
 

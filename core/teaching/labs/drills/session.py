@@ -11,7 +11,7 @@ from django.dispatch import Signal
 
 from core.lib.language import noted, phrase, tr
 from core.linux.kernel.inodes import Tree
-from core.models import Cluster, DrillEvent, ExamTask, LabRun, Student
+from core.models import AssignmentWork, Cluster, DrillEvent, ExamTask, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import forks
@@ -104,7 +104,7 @@ class DrillSession:
     @cached_property
     def is_assigned(self) -> bool:
         """Whether the run is a student's work for a class."""
-        return Student.owning(self.run.cluster_id) is not None
+        return AssignmentWork.owning(self.run.cluster_id) is not None
 
     def store_files(self) -> None:
         """Keep the learner's files for a check that runs later, such as after an exam."""

@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 
 from core.journal.events import Continued
 from core.lib.language import marked, noted, tr
-from core.models import Exam, LabRun, Student, maker
+from core.models import AssignmentWork, Exam, LabRun, maker
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster, check_name
@@ -74,7 +74,7 @@ def start_drill(
     name: str,
     seed: int | None = None,
     cluster_name: str = "",
-    student: Student | None = None,
+    student: AssignmentWork | None = None,
     *,
     is_for_exam: bool = False,
     exam: Exam | None = None,
@@ -110,7 +110,7 @@ def start_drill(
     return run
 
 
-def _home_for(student: Student | None, exam: Exam | None) -> int | None:
+def _home_for(student: AssignmentWork | None, exam: Exam | None) -> int | None:
     if exam and (home_id := home_of_exam(exam)):
         return home_id
     return existing_home(student) if student else home_of_user(User.objects.filter(pk=maker.get() or 0).first())

@@ -8,7 +8,7 @@ from django.http import Http404
 from django.urls import reverse
 
 from core.lib.language import marked
-from core.models import Classroom, ExamTask, Student
+from core.models import Assignment, AssignmentWork, ExamTask
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.exams import plans
@@ -32,7 +32,7 @@ class ExamActivity(Activity):
         """Return the full and the short exam of each curriculum."""
         return [Choice(kind.name, kind.title, TOTAL_POINTS) for kind in FORMATS.values()]
 
-    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+    def assigned_choice(self, assignment: Assignment) -> Choice | None:
         """Return the maximum that every student of the assignment has."""
         if (kind := FORMATS.get(assignment.lab)) is None:
             return None
@@ -42,7 +42,7 @@ class ExamActivity(Activity):
         """A draw uses no added drill."""
         return []
 
-    def assigned_sources(self, assignment: Classroom) -> list[Path]:
+    def assigned_sources(self, assignment: Assignment) -> list[Path]:
         """Return the added drills that the assignment uses. One whose original is gone keeps its pinned copy."""
         started = ExamTask.objects.filter(exam__student__classroom=assignment).values_list("drill", flat=True)
         used = {*assignment.exam_tasks, *started}
@@ -51,7 +51,7 @@ class ExamActivity(Activity):
         folders |= {lab.name: folder for folder, lab in added_labs().items() if lab.drill}
         return [folder for name, folder in folders.items() if name in used]
 
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""
         if name not in FORMATS:
             raise Http404
@@ -62,12 +62,12 @@ class ExamActivity(Activity):
         with suppress(BadCluster):
             open_task(exam.tasks.get(number=1))
 
-    def url(self, student: Student) -> str | None:
+    def url(self, student: AssignmentWork) -> str | None:
         """Return the exam's page."""
         exam = student.exams.filter(attempt=student.attempt).first()
         return reverse("exam", args=[exam.pk]) if exam else None
 
-    def score(self, student: Student) -> Score | None:
+    def score(self, student: AssignmentWork) -> Score | None:
         """Return the points of the best attempt. Those of an attempt are 0 until it ends."""
         results = [(result_of_exam(exam), exam) for exam in student.exams.order_by("-attempt")]
         if not results:
@@ -77,17 +77,17 @@ class ExamActivity(Activity):
         needs_review = tasks_to_review(student.pk).exists()
         return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.handed_in, needs_review)
 
-    def is_busy(self, student: Student) -> bool:
+    def is_busy(self, student: AssignmentWork) -> bool:
         """Return whether an exam is running, or is waiting for its checks."""
         return student.exams.filter(tasks__outcome__in=UNDECIDED).exists()
 
-    def finish(self, student: Student) -> None:
+    def finish(self, student: AssignmentWork) -> None:
         """End the exam. The points follow when its tasks are checked."""
         for exam in student.exams.all():
             end(exam)
 
 
-def _seen_in_exams(student: Student) -> set[str]:
+def _seen_in_exams(student: AssignmentWork) -> set[str]:
     """Return the tasks that the student has opened in the earlier attempts and exams of the class."""
     tasks = ExamTask.objects.filter(exam__student__enrollment=student.enrollment_id).exclude(exam__ended=None)
     return set(tasks.exclude(outcome=ExamTask.Outcome.SKIPPED).values_list("drill", flat=True))

@@ -5,7 +5,7 @@ import logging
 
 from django.db import transaction
 
-from core.models import Exam, ExamTask, FrozenSubmission, Student
+from core.models import AssignmentWork, Exam, ExamTask, FrozenSubmission
 from core.models.turns import turn
 from core.simulator.engine.history.clusterfile import BadFile, read, read_header
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -48,7 +48,7 @@ def grade(task_id: int) -> None:
 
 def announce(exam_id: int) -> None:
     """Let the class store the exam's score, if it is final. Call it in the transaction that changes an outcome."""
-    for student in Student.objects.filter(exams=exam_id).select_for_update():
+    for student in AssignmentWork.objects.filter(exams=exam_id).select_for_update():
         if not ExamTask.objects.filter(exam=exam_id, outcome__in=UNDECIDED).exists():
             score_changed.send(Exam, student=student, exam_id=exam_id)
 

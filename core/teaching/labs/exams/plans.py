@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from core.lib.language import noted
-from core.models import Classroom, Exam
+from core.models import Assignment, Exam
 from core.models.drills import POINTS_PER_TASK
 from core.teaching.labs.course.topics import competencies_of
 from core.teaching.labs.drills.curricula import curricula_of
@@ -58,17 +58,17 @@ def unavailable(kind: Format) -> list[Lab]:
     return [lab for lab in labs if not lab.is_available and kind.curriculum in curricula_of(competencies_of(lab.name))]
 
 
-def is_weighted(assignment: Classroom | None) -> bool:
+def is_weighted(assignment: Assignment | None) -> bool:
     """Return whether tasks are drawn by competency and weighted. Otherwise, they have equal points."""
     return assignment is None or not (assignment.exam_tasks or assignment.has_earlier_exam_rules)
 
 
-def minutes_of(kind: Format, assignment: Classroom | None = None) -> int:
+def minutes_of(kind: Format, assignment: Assignment | None = None) -> int:
     """Return the time limit without extra time."""
     return (assignment.exam_minutes if assignment else None) or MINUTES_PER_TASK * kind.size
 
 
-def blueprint_of(kind: Format, assignment: Classroom | None = None) -> list[Candidate]:
+def blueprint_of(kind: Format, assignment: Assignment | None = None) -> list[Candidate]:
     """Return the exam that every draw resembles."""
     if is_weighted(assignment):
         available = candidates(_chosen_elsewhere(assignment))
@@ -77,19 +77,19 @@ def blueprint_of(kind: Format, assignment: Classroom | None = None) -> list[Cand
     return drawing.blueprint(kind, pool, minutes_of(kind, assignment))
 
 
-def size_of(kind: Format, assignment: Classroom) -> int:
+def size_of(kind: Format, assignment: Assignment) -> int:
     """Return the number of tasks that every student of the assignment gets."""
     if first := _first_exam(assignment):
         return first.tasks.count()
     return len(assignment.exam_tasks or blueprint_of(kind, assignment))
 
 
-def maximum_of(kind: Format, assignment: Classroom) -> int:
+def maximum_of(kind: Format, assignment: Assignment) -> int:
     """Return the points that every student of the assignment can earn."""
     return weighted.TOTAL_POINTS if is_weighted(assignment) else POINTS_PER_TASK * size_of(kind, assignment)
 
 
-def plan_of(kind: Format, seed: int, assignment: Classroom | None = None, seen: Collection[str] = ()) -> Plan:
+def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen: Collection[str] = ()) -> Plan:
     """Return the exam of a seed. A weighted one avoids what was `seen`. Raises UnknownLab if a chosen task is gone."""
     if is_weighted(assignment):
         return _weighted_plan(kind, seed, assignment, seen)
@@ -111,7 +111,7 @@ def plan_of(kind: Format, seed: int, assignment: Classroom | None = None, seen: 
     return Plan(tasks, minutes, first.has_diagnosis)
 
 
-def _weighted_plan(kind: Format, seed: int, assignment: Classroom | None, seen: Collection[str]) -> Plan:
+def _weighted_plan(kind: Format, seed: int, assignment: Assignment | None, seen: Collection[str]) -> Plan:
     """Homework only counts as seen, because a whole course would leave too few tasks."""
     minutes, available = minutes_of(kind, assignment), candidates(_chosen_elsewhere(assignment))
     drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment)})
@@ -130,20 +130,20 @@ def _variants(domains: dict[str, str], seed: int) -> list[DrawnTask]:
     return [DrawnTask(name, domain, chance.randint(1, TASK_SEED_MAX)) for name, domain in domains.items()]
 
 
-def _first_exam(assignment: Classroom) -> Exam | None:
+def _first_exam(assignment: Assignment) -> Exam | None:
     return Exam.objects.filter(student__classroom=assignment).order_by("pk").first()
 
 
-def _homework(assignment: Classroom | None) -> set[str]:
+def _homework(assignment: Assignment | None) -> set[str]:
     """Return the drills that the class has as assignments, or as the chosen tasks of its other exams."""
     return {name for other in _other_assignments(assignment) for name in (other.lab, *other.exam_tasks)}
 
 
-def _chosen_elsewhere(assignment: Classroom | None) -> set[str]:
+def _chosen_elsewhere(assignment: Assignment | None) -> set[str]:
     return {name for other in _other_assignments(assignment) for name in other.exam_tasks}
 
 
-def _other_assignments(assignment: Classroom | None) -> list[Classroom]:
+def _other_assignments(assignment: Assignment | None) -> list[Assignment]:
     if assignment is None:
         return []
-    return list(Classroom.objects.filter(course=assignment.course_id).exclude(pk=assignment.pk))
+    return list(Assignment.objects.filter(course=assignment.course_id).exclude(pk=assignment.pk))

@@ -3,7 +3,7 @@
 from django.db import transaction
 
 from core.lib.language import marked, tr
-from core.models import Classroom, ExamTask, FrozenSubmission
+from core.models import Assignment, ExamTask, FrozenSubmission
 from core.teaching.labs.drills.session import DrillSession, lab_of
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
@@ -12,7 +12,7 @@ from core.web.common.errors import BadRequest
 STILL_GRADING = marked("the exam is still being graded; try again when it has its result")
 
 
-def queue(assignment: Classroom) -> bool:
+def queue(assignment: Assignment) -> bool:
     """Queue the changed tasks in the caller's transaction, and return whether there are any. Raises BadRequest.
 
     A task without a frozen submission keeps its result.

@@ -10,7 +10,7 @@ from django.contrib.auth.models import User
 from django.db import transaction
 
 from core.lib.language import noted
-from core.models import Classroom, Cluster, Exam, ExamTask, Home, LabRun, Student
+from core.models import Assignment, AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun
 from core.models.exam_pause import TASK_INFIX
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -48,7 +48,7 @@ def start_exam(
     seed: int | None,
     *,
     owner: User | None = None,
-    student: Student | None = None,
+    student: AssignmentWork | None = None,
     prefix: str = "",
     seen: Collection[str] = (),
 ) -> Exam:
@@ -80,7 +80,7 @@ def start_exam(
             attempt=student.attempt if student else 1,
             has_diagnosis=plan.has_diagnosis,
         )
-        dropped = Classroom.objects.get(pk=student.classroom_id).dropped_tasks if student else ()
+        dropped = Assignment.objects.get(pk=student.classroom_id).dropped_tasks if student else ()
         ExamTask.objects.bulk_create(
             ExamTask(exam=exam, number=number, is_dropped=task.drill in dropped, **task._asdict())
             for number, task in enumerate(plan.tasks, 1)
@@ -95,9 +95,9 @@ def start_exam(
     return exam
 
 
-def _has_changed(assignment: Classroom) -> bool:
+def _has_changed(assignment: Assignment) -> bool:
     """Lock the assignment, and return whether its tasks or minutes have changed since it was read."""
-    row = Classroom.objects.select_for_update(no_key=True).get(pk=assignment.pk)
+    row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
     return (row.exam_tasks, row.exam_minutes) != (assignment.exam_tasks, assignment.exam_minutes)
 
 

@@ -3,7 +3,7 @@
 from dataclasses import asdict
 
 from core.linux.kernel.inodes import Tree
-from core.models import Cluster, ExamTask, FrozenSubmission, LabRun, Student, StudentCommand
+from core.models import AssignmentWork, Cluster, ExamTask, FrozenSubmission, LabRun, StudentCommand
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.drills.results import goal_fields, is_drill
 from core.teaching.labs.drills.session import PASSED
@@ -19,7 +19,9 @@ from core.terminal.workstation.home import home_of_exam
 from core.terminal.workstation.task_files import encode_files
 
 
-def capture(student: Student, cluster: Cluster, run: LabRun | None, task: ExamTask | None = None) -> FrozenSubmission:
+def capture(
+    student: AssignmentWork, cluster: Cluster, run: LabRun | None, task: ExamTask | None = None
+) -> FrozenSubmission:
     """Return the work as it is now, without anything from the home directory."""
     submission = FrozenSubmission(
         student=student,

@@ -3,7 +3,7 @@
 from typing import Any, ClassVar
 
 from core.lib.language import marked
-from core.models import Classroom, ExperimentRun, Student
+from core.models import Assignment, AssignmentWork, ExperimentRun
 from core.teaching.labs.game_days.session import best_of, outcome_of
 from core.teaching.labs.game_days.starting import start_game_day
 from core.teaching.labs.loading.registry import UnknownLab, game_day_catalog, lab_named
@@ -23,7 +23,7 @@ class GameDayActivity(LabActivity):
         labs = [lab for lab in game_day_catalog().values() if lab.is_available]
         return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
 
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start the game day with the seed of the assignment, in place of the student's."""
         edition = student.classroom.edition
         if (lab := lab_named(name, edition=edition)).experiment is None:
@@ -32,7 +32,7 @@ class GameDayActivity(LabActivity):
         assign_cluster(student, run.cluster)
 
 
-def ranking(classroom: Classroom) -> list[dict[str, Any]]:
+def ranking(classroom: Assignment) -> list[dict[str, Any]]:
     """Return the rows of `game_days/ranking.html`: each student's best run, best first. Equal results share a place."""
     runs: dict[int, list[ExperimentRun]] = {}
     of_class = ExperimentRun.objects.filter(run__cluster__student__classroom=classroom)

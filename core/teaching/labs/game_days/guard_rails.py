@@ -11,7 +11,7 @@ from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, labels_o
 from core.lib.kube.pods import requests_of
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import noted
-from core.models import LOAD, Component, EtcdMember, Fault, Programme, State
+from core.models import LOAD, ChaosExperiment, Component, EtcdMember, Fault, State
 from core.teaching.labs.cel_context import CelContext, Mark
 from core.teaching.labs.clauses import Must
 from core.teaching.labs.drills.guard_rails import sentence
@@ -101,7 +101,7 @@ def machine_problems(view: ClusterView, beginning: Beginning) -> Iterator[str]:
     if (
         has_stopped
         or faults.exists()
-        or Programme.running(view.cluster.pk)
+        or ChaosExperiment.running(view.cluster.pk)
         or has_chaos_objects(view.objects, view.now)
     ):
         yield HAS_FAULTS

@@ -14,7 +14,7 @@ from django.db import transaction
 
 from core.journal.traffic import counts_between
 from core.lib.language import noted, phrase
-from core.models import ExperimentRun, LabRun, Programme, SavedCheckpoint
+from core.models import ChaosExperiment, ExperimentRun, LabRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile
@@ -120,10 +120,10 @@ class GameDaySession:
         return list(self.session.run.experiments.all())
 
     @cached_property
-    def current(self) -> tuple[ExperimentRun, Programme] | None:
+    def current(self) -> tuple[ExperimentRun, ChaosExperiment] | None:
         """The run whose chaos experiment the cluster is in or has been through, unless it was rewound since."""
         runs = self.runs[::-1]  # read first, because a parallel start creates its chaos experiment before its run
-        started = {row.began: row for row in Programme.objects.filter(cluster=self.cluster)}
+        started = {row.began: row for row in ChaosExperiment.objects.filter(cluster=self.cluster)}
         return next(((run, started[run.began]) for run in runs if run.began in started), None)
 
     def obstacles(self) -> list[str]:
@@ -144,7 +144,7 @@ class GameDaySession:
             chaos.start(self.cluster, text)
         except NothingToDo:  # a parallel request was first
             raise BadAnswer(REWIND_FIRST) from None
-        began = Programme.objects.filter(cluster=self.cluster).latest("id").began
+        began = ChaosExperiment.objects.filter(cluster=self.cluster).latest("id").began
         self._queue(add_run(self.session.run, self.runs, began=began, checkpoint=saved.pk, design=design))
         control.set_speed(self.cluster, SPEED)
         if self.cluster.paused:

@@ -1,8 +1,8 @@
 """What a class can assign: a lab, a drill, an exam or a game day.
 
 Each kind is a subclass of `Activity` that `core.teaching.labs.kinds` registers.
-A `Student` row is one person in one assignment, so it
-identifies a run. The class asks for the score whenever one of the student's `LabRun` rows is saved, and keeps the best.
+An `AssignmentWork` row is one person in one assignment, so it identifies a run.
+The class asks for the score whenever one of the student's `LabRun` rows is saved, and keeps the best.
 """
 
 from abc import ABC, abstractmethod
@@ -18,7 +18,7 @@ from django.urls import reverse
 from django.utils.module_loading import import_string
 
 from core.lib.language import marked
-from core.models import Classroom, Cluster, LabRun, Student
+from core.models import Assignment, AssignmentWork, Cluster, LabRun, OtherCluster
 from core.models.turns import turn
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.loading.registry import UnknownLab, added_labs, lab_catalog, lab_named
@@ -78,7 +78,7 @@ class Activity(ABC):
         return next((choice for choice in self.choices() if choice.name == name), None)
 
     @abstractmethod
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start a run of the choice `name`, and call `assign_cluster` last. Raises BadCluster or Http404.
 
         The caller holds no transaction, and never starts two runs of one student at once. `cluster_name` is free. The name
@@ -86,21 +86,21 @@ class Activity(ABC):
         """
 
     @abstractmethod
-    def url(self, student: Student) -> str | None:
+    def url(self, student: AssignmentWork) -> str | None:
         """Return the page of the student's run, or None if there is no run. Instructors open it too."""
 
     @abstractmethod
-    def score(self, student: Student) -> Score | None:
+    def score(self, student: AssignmentWork) -> Score | None:
         """Return the score from stored records, without reading the cluster, or None if there is no run."""
 
-    def finish(self, student: Student) -> None:  # noqa: B027 (most kinds have nothing to end)
+    def finish(self, student: AssignmentWork) -> None:  # noqa: B027 (most kinds have nothing to end)
         """End the run, if this kind can be ended early. It is called when the student hands in, before `score`."""
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab that every student of the assignment works through, for the console's steps and polls."""
         return None
 
-    def is_busy(self, student: Student) -> bool:
+    def is_busy(self, student: AssignmentWork) -> bool:
         """Return whether a new attempt must wait, because the result of this one is still to come."""
         return False
 
@@ -108,15 +108,15 @@ class Activity(ABC):
         """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
         return None
 
-    def assigned_sources(self, assignment: Classroom) -> list[Path] | None:
+    def assigned_sources(self, assignment: Assignment) -> list[Path] | None:
         """Like `sources`, for an assignment that exists."""
         return self.sources(assignment.lab)
 
-    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+    def assigned_choice(self, assignment: Assignment) -> Choice | None:
         """Like `choice`, in the assignment's edition."""
         return self.choice(assignment.lab)
 
-    def assigned_lab(self, assignment: Classroom) -> Lab | None:
+    def assigned_lab(self, assignment: Assignment) -> Lab | None:
         """Like `lab`, in the assignment's edition."""
         return self.lab(assignment.lab)
 
@@ -140,7 +140,7 @@ class LabActivity(Activity):
             return None
         return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
 
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
         edition = student.classroom.edition
         lab = lab_named(name, edition=edition)
@@ -151,11 +151,11 @@ class LabActivity(Activity):
             LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
             assign_cluster(student, cluster)
 
-    def url(self, student: Student) -> str | None:
+    def url(self, student: AssignmentWork) -> str | None:
         """Return the lab page of the student's cluster."""
         return reverse("lab", args=[student.cluster.name]) if student.cluster else None
 
-    def score(self, student: Student) -> Score | None:
+    def score(self, student: AssignmentWork) -> Score | None:
         """Return the points of the steps."""
         run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
         if run is None:
@@ -171,7 +171,7 @@ class LabActivity(Activity):
         """Return the lab's folder, unless it is built in."""
         return [folder for folder, lab in added_labs(name).items() if lab.name == name][:1] or None
 
-    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+    def assigned_choice(self, assignment: Assignment) -> Choice | None:
         """Return None if the edition cannot be read."""
         if not assignment.edition:
             return self.choice(assignment.lab)
@@ -181,7 +181,7 @@ class LabActivity(Activity):
             return None
         return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
 
-    def assigned_lab(self, assignment: Classroom) -> Lab | None:
+    def assigned_lab(self, assignment: Assignment) -> Lab | None:
         """Raises UnknownLab."""
         return lab_named(assignment.lab, edition=assignment.edition) if assignment.edition else self.lab(assignment.lab)
 
@@ -192,7 +192,7 @@ def activities() -> dict[str, Activity]:
     return {activity.kind: activity for activity in (import_string(path)() for path in KINDS)}
 
 
-def assigned_points(run: LabRun, lab: Lab, assignment: Classroom) -> tuple[float, float]:
+def assigned_points(run: LabRun, lab: Lab, assignment: Assignment) -> tuple[float, float]:
     """Return the earned and the maximum points on the assignment's scale."""
     return points_on_scale(run, lab, assignment.scale), assignment.pinned_maximum or maximum_of(lab)
 
@@ -203,7 +203,7 @@ def starts_at_once(lab: Lab) -> bool:
     return lab.beginning.layout == Cluster.Layout.MANAGED and not lab.steps[0].setup and not has_webhooks
 
 
-def assign_cluster(student: Student, cluster: Cluster) -> None:
+def assign_cluster(student: AssignmentWork, cluster: Cluster) -> None:
     """Give the student a cluster, with a student's limits. It becomes `student.cluster`, which the console shows.
 
     A run can have several clusters. The student keeps access to the earlier ones, and they are deleted with the student.
@@ -212,7 +212,8 @@ def assign_cluster(student: Student, cluster: Cluster) -> None:
     with turn(), transaction.atomic():
         cluster.guest, cluster.owner = True, None
         cluster.save(update_fields=["guest", "owner"])
-        student.other_clusters.add(*Cluster.objects.filter(student=student))
+        previous = [OtherCluster(student=student, cluster=each) for each in Cluster.objects.filter(student=student)]
+        OtherCluster.objects.bulk_create(previous, ignore_conflicts=True)  # another request may add the same row
         student.other_clusters.remove(cluster)
         student.cluster = cluster
         student.save(update_fields=["cluster"])

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from django.db.models import Q
 
-from core.models import ArchivedRun, Exam, ExamTask, ExperimentRun, LabRun, Showing
+from core.models import ArchivedRun, DemoRun, Exam, ExamTask, ExperimentRun, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.runs.policy import policy_of
 from core.teaching.labs.runs.result import Status
@@ -47,7 +47,7 @@ def attempts_of(visitor: Visitor) -> Iterator[Attempt]:
     clusters = _in_own_cluster(visitor)
     for run in LabRun.objects.filter(clusters, exam_task=None).select_related("cluster").order_by("pk"):
         yield Attempt(run, run.cluster.name, run.moved or run.cluster.started)
-    for showing in Showing.objects.filter(clusters).select_related("cluster").order_by("pk"):
+    for showing in DemoRun.objects.filter(clusters).select_related("cluster").order_by("pk"):
         yield Attempt(showing.as_run(), showing.cluster.name)
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
 from core.lib.kube.objects import Obj
-from core.models import Course, Student
+from core.models import AssignmentWork, Course
 from core.teaching.labs.loading.releases import as_assigned
 from core.teaching.labs.model.lab import Lab
 from core.terminal.kits.attachment import kit_configmaps
@@ -16,7 +16,7 @@ def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
     return [*images, *kit_configmaps(course.kit_id, is_exercise=is_exercise)]
 
 
-def with_class_images(lab: Lab, student: Student | None) -> Lab:
+def with_class_images(lab: Lab, student: AssignmentWork | None) -> Lab:
     """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
     if student is None:
         return lab

@@ -1,6 +1,6 @@
 """When a student can download a cluster. The file has the seed and every hidden fault, and `lab grade` needs both."""
 
-from core.models import Cluster, LabRun, Student
+from core.models import AssignmentWork, Cluster, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.runs.policy import policy_of
@@ -10,7 +10,7 @@ from core.teaching.labs.steps import Diagnose
 
 def holds_download(cluster: Cluster) -> bool:
     """Return whether the file could still help the student to earn points. A drill closes its own routes."""
-    student, run = Student.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
+    student, run = AssignmentWork.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
     if student is None or run is None:
         return False
     try:

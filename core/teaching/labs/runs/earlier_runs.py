@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 from core.lib.kube.leniencies import CLOSED_PROBE_PORTS
-from core.models import Cluster, LabRun, Student
+from core.models import AssignmentWork, Cluster, LabRun
 from core.models.turns import turn
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
 from core.teaching.labs.loading.releases import (
@@ -17,7 +17,7 @@ from core.teaching.labs.loading.releases import (
 def select_missing_leniencies() -> None:
     """Call it before the workers start, because they read a cluster's leniencies only once."""
     for cluster_id in list(Cluster.objects.filter(leniencies=None).values_list("pk", flat=True)):
-        student = Student.owning(cluster_id)
+        student = AssignmentWork.owning(cluster_id)
         release = student.classroom.release if student else ""
         names = grading_leniencies(release)
         with suppress(UnknownLab, LabRun.DoesNotExist):

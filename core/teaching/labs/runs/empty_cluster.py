@@ -5,7 +5,7 @@ from typing import ClassVar
 from django.urls import reverse
 
 from core.lib.language import marked, tr
-from core.models import Classroom, Cluster, Student
+from core.models import Assignment, AssignmentWork, Cluster
 from core.simulator.engine.creation import clusters
 from core.teaching.labs.runs.activities import Activity, Choice, Score, assign_cluster
 from core.teaching.labs.runs.class_images import class_configmaps
@@ -27,11 +27,11 @@ class EmptyClusterActivity(Activity):
         """Return a choice for each layout."""
         return [Choice(layout, tr(title), 0) for layout, title in TITLES.items()]
 
-    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+    def assigned_choice(self, assignment: Assignment) -> Choice | None:
         """Return the choice with the maximum that an instructor has set."""
         return Choice(assignment.lab, tr(TITLES[assignment.lab]), assignment.manual_maximum)
 
-    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create a cluster with one etcd member and three workers."""
         configmaps = class_configmaps(student.classroom.course)
         cluster = clusters.create(
@@ -39,10 +39,10 @@ class EmptyClusterActivity(Activity):
         )
         assign_cluster(student, cluster)
 
-    def url(self, student: Student) -> str | None:
+    def url(self, student: AssignmentWork) -> str | None:
         """Return the dashboard of the student's cluster."""
         return reverse("stage", args=[student.cluster.name]) if student.cluster else None
 
-    def score(self, student: Student) -> Score | None:
+    def score(self, student: AssignmentWork) -> Score | None:
         """Only a manual grade gives points."""
         return Score(0, student.classroom.manual_maximum) if student.cluster else None

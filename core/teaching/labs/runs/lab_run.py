@@ -16,7 +16,7 @@ from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, phrase, tr
-from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
+from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -365,8 +365,8 @@ def is_revealed(cluster: Cluster, step: Step) -> bool:
 
 
 @prepared
-def _assignments(cluster_id: int) -> QuerySet[Classroom]:
-    return Classroom.objects.filter(students__cluster=cluster_id).only("told", "revealed")
+def _assignments(cluster_id: int) -> QuerySet[Assignment]:
+    return Assignment.objects.filter(students__cluster=cluster_id).only("told", "revealed")
 
 
 def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:

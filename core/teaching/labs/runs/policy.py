@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from core.lib.language import phrase
-from core.models import Classroom, Cluster, Student
+from core.models import Assignment, AssignmentWork, Cluster
 from core.teaching.labs.steps import Diagnose, Predict, Step, Write
 
 MINUTE = 60
@@ -18,7 +18,7 @@ DEBRIEF_HELD = phrase("Your instructor opens the debrief later.")
 
 
 class Grants(Protocol):
-    """What an instructor has granted one student. `Student` describes the fields."""
+    """What an instructor has granted one student. `AssignmentWork` describes the fields."""
 
     @property
     def extension(self) -> float | None:
@@ -77,7 +77,7 @@ class Policy:
         return NO_ANSWERS_LEFT if self.limits_answers(step) and tries >= (self.answer_attempts or 0) else ""
 
 
-def policy_in(assignment: Classroom, grants: Grants) -> Policy:
+def policy_in(assignment: Assignment, grants: Grants) -> Policy:
     """Return a student's policy. An extension outlasts the closing date and the end of the class.
 
     Ending the class closes exams and work with a deadline. Students can still finish the lab of a lecture.
@@ -98,16 +98,16 @@ def policy_in(assignment: Classroom, grants: Grants) -> Policy:
     )
 
 
-def holds_debriefs(assignment: Classroom, now: float) -> bool:
+def holds_debriefs(assignment: Assignment, now: float) -> bool:
     """Return whether the debriefs are closed. They open for all students together."""
-    return policy_in(assignment, Student()).holds_debrief(now)
+    return policy_in(assignment, AssignmentWork()).holds_debrief(now)
 
 
-def policy_of(student: Student | None) -> Policy:
+def policy_of(student: AssignmentWork | None) -> Policy:
     """Return the policy of a student's run, or that of private practice."""
     return policy_in(student.classroom, student) if student else Policy()
 
 
 def policy_of_cluster(cluster: Cluster) -> Policy:
     """Return the policy of the run in a cluster."""
-    return policy_of(Student.owning(cluster.pk) if cluster.guest else None)
+    return policy_of(AssignmentWork.owning(cluster.pk) if cluster.guest else None)

@@ -14,7 +14,7 @@ from typing import Any, BinaryIO
 import orjson
 from django.utils.crypto import constant_time_compare, salted_hmac
 
-from core.models import Student
+from core.models import AssignmentWork
 from core.simulator.engine.history.clusterfile import BadFile, Header, examine, opening, packed, parts, read, unpacked
 from core.simulator.engine.history.clusterfile.type_checks import fits
 from core.simulator.engine.history.credentials import redacted, without_credentials
@@ -58,7 +58,7 @@ def create_submission(session: LabSession) -> bytes:
     session.judge()
     session.lock_predictions()
     cluster, lab = session.run.cluster, session.lab
-    student = Student.owning(cluster.pk)
+    student = AssignmentWork.owning(cluster.pk)
     checkpoint = without_credentials(take(cluster))
     rest = b"".join(parts(checkpoint))
     run = {

@@ -9,7 +9,7 @@ from enum import IntEnum
 from django.contrib.auth.models import User
 from django.db.models import QuerySet
 
-from core.models import Cluster, Course, Student
+from core.models import AssignmentWork, Cluster, Course
 from core.models.class_clusters import clusters_in as clusters_in
 from core.models.prepared import prepared
 from core.models.staff import Staffed
@@ -53,7 +53,7 @@ def is_closed_fork(cluster: str, user: User) -> bool:
     return bool(instructors) and user not in instructors
 
 
-def student_with(cluster: str) -> Student | None:
+def student_with(cluster: str) -> AssignmentWork | None:
     """Return the student who works in the cluster with this name."""
     return next(iter(_with_current(cluster) or _with_earlier(cluster)), None)
 
@@ -75,10 +75,10 @@ def _with_fork(cluster: str) -> QuerySet[Course]:
 
 
 @prepared
-def _with_current(cluster: str) -> QuerySet[Student]:
-    return Student.objects.filter(cluster__name=cluster)
+def _with_current(cluster: str) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(cluster__name=cluster)
 
 
 @prepared
-def _with_earlier(cluster: str) -> QuerySet[Student]:
-    return Student.objects.filter(other_clusters__name=cluster)
+def _with_earlier(cluster: str) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(other_clusters__name=cluster)

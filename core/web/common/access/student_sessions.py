@@ -11,7 +11,7 @@ from django.http import HttpRequest
 from django.middleware.csrf import rotate_token
 from django.utils.crypto import salted_hmac
 
-from core.models import Cluster, Enrollment, Identity, Student
+from core.models import AssignmentWork, Cluster, Enrollment, Identity
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable
 from core.models.turns import turn
@@ -52,12 +52,12 @@ def is_unproven(session: SessionBase, enrollment: Enrollment) -> bool:
     return bool(session.get(UNPROVEN, {}).get(str(enrollment.pk)))
 
 
-def students_of(session: SessionBase) -> list[Student]:
+def students_of(session: SessionBase) -> list[AssignmentWork]:
     """Return the session's rows in all assignments: by class, newest first, and then the one used last first."""
     return [student for enrollment in enrollments_of(session) for student in enrollment.students.order_by("-seen")]
 
 
-def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, Student | None]:
+def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, AssignmentWork | None]:
     """Return the session's person and student who own `cluster`; otherwise, those who were active last."""
     enrollments = enrollments_of(session)
     for enrollment in enrollments if cluster else ():
@@ -68,7 +68,7 @@ def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None
     return None, None
 
 
-def _complete(student: Student, enrollment: Enrollment) -> Student:
+def _complete(student: AssignmentWork, enrollment: Enrollment) -> AssignmentWork:
     student.enrollment = enrollment
     if student.cluster_id is not None:
         try:
@@ -89,16 +89,16 @@ def _identity(number: int) -> QuerySet[Identity]:
 
 
 @prepared
-def _working_in(enrollment_id: int, cluster: str) -> QuerySet[Student]:
-    return Student.objects.filter(enrollment_id=enrollment_id, cluster__name=cluster)
+def _working_in(enrollment_id: int, cluster: str) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(enrollment_id=enrollment_id, cluster__name=cluster)
 
 
 @prepared
-def _used_last(enrollment_id: int) -> QuerySet[Student]:
-    return Student.objects.filter(enrollment_id=enrollment_id).order_by("-seen")[:1]
+def _used_last(enrollment_id: int) -> QuerySet[AssignmentWork]:
+    return AssignmentWork.objects.filter(enrollment_id=enrollment_id).order_by("-seen")[:1]
 
 
-def record_seen(enrollment: Enrollment, student: Student | None) -> None:
+def record_seen(enrollment: Enrollment, student: AssignmentWork | None) -> None:
     """Record a request, which is for the run of `student` if one is given.
 
     The time since the last request counts as time spent only while the cluster is in use, so a forgotten tab adds none.
@@ -111,7 +111,7 @@ def record_seen(enrollment: Enrollment, student: Student | None) -> None:
         if student is not None:
             is_active = student.cluster is not None and now - min(student.seen, student.cluster.touched) < PAUSE
             seconds = F("active_seconds") + (now - student.seen if is_active else 0)
-            Student.objects.filter(pk=student.pk, seen=student.seen).update(seen=now, active_seconds=seconds)
+            AssignmentWork.objects.filter(pk=student.pk, seen=student.seen).update(seen=now, active_seconds=seconds)
 
 
 def sign_in(

@@ -13,7 +13,7 @@ from django.http import HttpRequest
 
 from core.journal.actors import STUDENT, TEACHER
 from core.lib.language import trc
-from core.models import Cluster, Enrollment, Student, ViewLink
+from core.models import AssignmentWork, Cluster, Enrollment, ViewLink
 from core.web.common.access import staff
 from core.web.common.access.rights import MAY, Permission, Role
 
@@ -32,7 +32,7 @@ class Visitor:
     """
 
     user: User | None = None
-    student: Student | None = None
+    student: AssignmentWork | None = None
     link: ViewLink | None = None
     enrollment: Enrollment | None = None
     editing: int | None = field(default=None, compare=False)
@@ -83,7 +83,7 @@ class Visitor:
         """Return the permissions in the cluster `name`, or the site-wide ones if `name` is empty."""
         return MAY[self.role(name)]
 
-    def reviewed(self, name: str) -> Student | None:
+    def reviewed(self, name: str) -> AssignmentWork | None:
         """Return the student who works in the cluster `name`, unless that is the visitor."""
         return None if self.enrollment or self.student or self.link else staff.student_with(name)
 

@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 from django.urls import ResolverMatch
 
 from core.lib.language import marked, tr
-from core.models import Exam, Student
+from core.models import AssignmentWork, Exam
 from core.models.exam_pause import is_in_paused_exam
 from core.web.common.guards.permissions import moves_clock
 from core.web.common.guards.responses import conflict
@@ -19,7 +19,7 @@ from core.web.common.security import HtmxHttpRequest
 FROZEN = marked("your instructor has paused all clusters; wait until the class resumes")
 
 
-def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: Student) -> HttpResponse | None:
+def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: AssignmentWork) -> HttpResponse | None:
     """Return a 409 in the route's own format, or None if the request may go on. Ending the class ends the pause."""
     policy = route_policy(found)
     is_post = request.method == "POST"

@@ -4,7 +4,7 @@ from django.http import HttpResponse
 from django.urls import ResolverMatch
 
 from core.lib.language import marked, tr
-from core.models import Student
+from core.models import AssignmentWork
 from core.web.common import hooks
 from core.web.common.guards.responses import conflict
 from core.web.common.policies import route_policy
@@ -15,7 +15,7 @@ HELD = marked(
 )
 
 
-def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: Student) -> HttpResponse | None:
+def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: AssignmentWork) -> HttpResponse | None:
     """Return a 409, or None if the request may go on."""
     if route_policy(found).reveals_seed and student.cluster and hooks.holds_download(student.cluster):
         return conflict(request, tr(HELD))

@@ -11,7 +11,7 @@ from django.shortcuts import render
 from django.urls import ResolverMatch
 
 from core.lib.language import marked, tr
-from core.models import Classroom, Enrollment, Exam
+from core.models import Assignment, Enrollment, Exam
 from core.models.exam_pause import TASK_INFIX
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable
@@ -36,7 +36,7 @@ def admit(session: SessionBase, visitor: Visitor, found: ResolverMatch) -> bool:
     if visitor.enrollment is None:
         return True
     if route_policy(found).opens_assignment:
-        required = Classroom.objects.filter(pk=found.kwargs["number"], requires_campus_login=True)
+        required = Assignment.objects.filter(pk=found.kwargs["number"], requires_campus_login=True)
         classes = set(required.values_list("course", flat=True))
         return all(has_campus_login(session, each.pk) for each in enrollments_of(session) if each.course_id in classes)
     for exam_id, ended, browsers, person, requires_login in _exams_of(visitor, found):

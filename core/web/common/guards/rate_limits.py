@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from core.kubernetes.apiserver.http.rates import RETRY_AFTER, Rates
 from core.lib.kube.errors import TooManyRequests
 from core.lib.language import marked, tr
-from core.models import Student
+from core.models import AssignmentWork
 from core.web.common import read_shares
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.attempts import KEYS_MAX
@@ -47,7 +47,7 @@ class Allowances:
 rates, allowances = Rates(), Allowances()
 
 
-def refusal(student: Student) -> HttpResponse | None:
+def refusal(student: AssignmentWork) -> HttpResponse | None:
     """Return a 429 if the student has exceeded the cluster's request rate, or None."""
     if student.cluster is None or rates.allow(student.cluster):
         return None

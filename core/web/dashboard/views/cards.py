@@ -10,7 +10,7 @@ from core.analysis.readmodel.hidden_components import status_shown
 from core.analysis.readmodel.pod_states import tone_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.podsummary import summary
-from core.models import Cluster, ClusterObject, Programme
+from core.models import ChaosExperiment, Cluster, ClusterObject
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status
@@ -47,7 +47,7 @@ def card_of(cluster: Cluster) -> Card:
         pods_by_node={node: len(found) for node, found in tones.items()},
         running=sum(found.count("ok") for found in tones.values()),
         asleep=None if cluster.asleep is None else WallClock().wall() - cluster.asleep,
-        waits=str(Programme.running(cluster.pk) or "") if cluster.asleep else "",
+        waits=str(ChaosExperiment.running(cluster.pk) or "") if cluster.asleep else "",
     )
 
 

@@ -2,7 +2,7 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, retold, tr
-from core.models import Programme
+from core.models import ChaosExperiment
 from core.simulator.faults.experiments import parse, shipped, text_of
 from core.simulator.faults.experiments.steps import steps_of
 from core.web.dashboard.inspect.panel import Panel, Why, well, wrong
@@ -35,7 +35,7 @@ def chaos(moment: ClusterView, subject: str) -> Panel:
     )
 
 
-def why(programme: Programme | None) -> Why:
+def why(programme: ChaosExperiment | None) -> Why:
     """The sentence on top."""
     if programme is None:
         return well(
@@ -50,6 +50,6 @@ def why(programme: Programme | None) -> Why:
     return well(tr("What does this experiment do? {about}", about=retold(plan.about)))
 
 
-def steps(programme: Programme, now: float) -> list[tuple[str, str]]:
+def steps(programme: ChaosExperiment, now: float) -> list[tuple[str, str]]:
     """What it does next, and in how many seconds."""
     return [(retold(str(step)), span(step.at - now)) for step in steps_of(programme.agenda)]
