@@ -29,7 +29,7 @@ def limit_after(progress: float) -> float:
 
 
 class Cluster(models.Model):
-    """One simulated cluster. Its row lock is the critical section of every change to it.
+    """One simulated cluster. Its row lock serializes every change to it.
 
     Virtual time is `clock_base + (wall - clock_anchor) * speed`, in seconds since the Unix epoch; while `paused` it is
     `clock_base`, and so it is while the cluster sleeps because nobody is there

@@ -65,13 +65,11 @@ def conditions_of(members: Sequence[Member], faults: Iterable[Fault]) -> Conditi
         return Conditions()
     links, ids = Links(faults), {member.name: member.id for member in members}
     found = {(ids[one], ids[other]): links.between(one, other) for one in ids for other in ids if one != other}
-    cut = frozenset(direction for direction, link in found.items() if link.is_cut or link.loss >= 1)
+    cut = frozenset(pair for pair, link in found.items() if link.is_cut or link.loss >= 1)
     kinds = {fault.kind for fault in faults}
     return Conditions(
         cut=cut,
-        impaired={
-            direction: link for direction, link in found.items() if direction not in cut and link != HEALTHY_LINK
-        },
+        impaired={pair: link for pair, link in found.items() if pair not in cut and link != HEALTHY_LINK},
         fsync={ids[fault.target]: fault.amount for fault in faults if fault.kind == SLOW_DISK and fault.target in ids},
         is_held=HOLD in kinds,
         pre_vote=NO_PREVOTE not in kinds,

@@ -28,9 +28,7 @@ class Group:
         self.cluster_id = cluster_id
         self._now = now
         self._watched = watched
-        self._member_store: MemberStore | None = (
-            None  # None during a transaction, so that a rollback leaves nothing behind
-        )
+        self._member_store: MemberStore | None = None  # None during a transaction, so a rollback discards it
         self._index = KeyIndex()
 
     @contextmanager

@@ -73,9 +73,8 @@ class KeySpace:
         current = versions(cluster, list({entry.op.key: None for entry in entries}))
         applied: list[tuple[Entry, Change]] = []
         newest: dict[str, tuple[Op, Change]] = {}
-        for entry, outcome in zip(
-            entries, mvcc.apply_entries(entries, cluster.revision, current, self.now), strict=True
-        ):
+        outcomes = mvcc.apply_entries(entries, cluster.revision, current, self.now)
+        for entry, outcome in zip(entries, outcomes, strict=True):
             self._outcomes[entry.term, entry.index] = outcome
             if isinstance(outcome, Change):
                 self.changes.append(outcome)

@@ -30,10 +30,8 @@ def undo_record(before: Sequence[Row], after: Sequence[Row]) -> dict[str, dict[s
     Primary keys are left out, so that two runs with the same seed write the same journal.
     """
     name = NAMES.index("name")
-    previous: dict[str, dict[str, Any] | None] = {
-        row[name]: dict(zip(NAMES[1:], row[1:], strict=True)) for row in before
-    }
-    return previous | {row[name]: None for row in after if row[name] not in previous}
+    old: dict[str, dict[str, Any] | None] = {row[name]: dict(zip(NAMES[1:], row[1:], strict=True)) for row in before}
+    return old | {row[name]: None for row in after if row[name] not in old}
 
 
 def row_of(record: dict[str, Any]) -> Row:

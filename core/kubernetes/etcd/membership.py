@@ -64,9 +64,8 @@ def add_unstarted(transaction: Transaction, name: str, peer_url: str, *, learner
     Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
     transaction.add_member(name, id)
     transaction.members[-1].set_state(State.STOPPED)
-    _reconfigure(
-        transaction, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id)
-    )
+    configuration = raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id)
+    _reconfigure(transaction, raft, configuration)
     identity = metadata.members[str(id)] = Identity(member_id(peer_url, f"{id}"), peer_url)
     metadata.save(transaction)
     return identity
@@ -95,9 +94,8 @@ def remove(transaction: Transaction, member: Member) -> None:
 
 def heal_faults(transaction: Transaction, removed: Collection[str]) -> None:
     """End the faults of the members with these names, so that a later member of the same name does not inherit them."""
-    Fault.open(transaction.cluster.pk).filter(Q(target__in=removed) | Q(peer__in=removed)).update(
-        healed=transaction.now
-    )
+    faults = Fault.open(transaction.cluster.pk).filter(Q(target__in=removed) | Q(peer__in=removed))
+    faults.update(healed=transaction.now)
 
 
 def check_removal(id: int, voters: Collection[int], connected: Collection[int]) -> None:

@@ -28,6 +28,7 @@ def member_metrics(cluster: Cluster, name: str) -> str:
     identity, log = Metadata.parse(cluster.etcd).identity(member), member.log
     pending = log.last_index - log.commit if member.leads else 0  # clients send their writes to the leader
     revision = applied_revision(cluster, member, members)
+    is_learner = member.id in committed_configuration(members).learners
     families = [
         single("etcd_debugging_mvcc_current_revision", "The newest revision of the store.", revision),
         histogram(
@@ -41,11 +42,7 @@ def member_metrics(cluster: Cluster, name: str) -> str:
         single("etcd_server_has_leader", "Whether the member knows of a leader.", leader is not None),
         Family("etcd_server_id", "The member's ID, in hexadecimal.", [({"server_id": identity.id}, 1)]),
         single("etcd_server_is_leader", "Whether the member is a leader.", member.leads),
-        single(
-            "etcd_server_is_learner",
-            "Whether the member is a learner.",
-            member.id in committed_configuration(members).learners,
-        ),
+        single("etcd_server_is_learner", "Whether the member is a learner.", is_learner),
         single(
             "etcd_server_leader_changes_seen_total",
             "How often the member has seen a new leader since it started.",

@@ -52,9 +52,8 @@ def members_at(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fau
     """Return the members as they were at the journal's sequence number `seq`, and the effects of `faults` on them."""
     present = read_rows(cluster_id)  # read first, so that a concurrent change is in the undo records
     notes = rows_as_of(cluster_id, seq, member_history.MEMBERS, notes=1)
-    members = members_of(
-        [member_history.row_of(note) for note in notes.values() if note is not None] or present, seed=0
-    )
+    rows = [member_history.row_of(note) for note in notes.values() if note is not None]
+    members = members_of(rows or present, seed=0)
     conditions = conditions_of(members, faults)
     if last is not None:
         member_history.truncate_logs(members, last, conditions)

@@ -15,9 +15,7 @@ from core.kubernetes.etcd.transport import HEARTBEATS, Transport
 
 CATCH_UP_MAX = 100  # ticks in one transaction; an election needs about twenty
 FIRST_ELECTION_MAX = 200  # ticks
-IDLE_INTERVAL = (
-    1.0  # virtual seconds between two transactions of a group that only exchanges heartbeats or fails to elect
-)
+IDLE_INTERVAL = 1.0  # virtual seconds between transactions while members only send heartbeats or fail to elect
 MIN_INTERVAL = 0.001  # virtual seconds
 
 

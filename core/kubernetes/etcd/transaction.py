@@ -35,6 +35,7 @@ class Transaction:
     """One atomic unit of work on a cluster's etcd and journal, under the cluster's lock.
 
     cluster     its row, locked; `now` is its virtual time
+    cache       the members, kept from the previous transaction
     watched     whether a dashboard is open, so that the members' messages are journaled
     index       the keys' versions in memory; without it, they are read from the database
     endpoint    the member that the client is connected to; empty if it finds the leader itself
@@ -45,27 +46,21 @@ class Transaction:
     is_unreachable = False
 
     def __init__(
-        self,
-        cluster: Cluster,
-        now: float,
-        member_store: MemberStore,
-        *,
-        watched: bool = False,
-        index: KeyIndex | None = None,
+        self, cluster: Cluster, now: float, cache: MemberStore, *, watched: bool = False, index: KeyIndex | None = None
     ) -> None:
         self.cluster = cluster
         self.now = now
-        self.members = member_store.load(cluster)
+        self.members = cache.load(cluster)
         self.journal = JournalWriter(cluster, now)
-        self.transport = Transport(member_store, cluster, self.journal, watched=watched)
-        self._member_store = member_store
+        self.transport = Transport(cache, cluster, self.journal, watched=watched)
+        self._member_store = cache
         self._keyspace = KeySpace(cluster, now, max(map(attrgetter("log.commit"), self.members), default=0), index)
         # Not a method: `Ticker` would then keep the transaction alive until the next garbage collection.
         self._process_ready = partial(_process_ready, self.transport, self._keyspace)
         self._ticker = Ticker(self.transport, self.journal, now, self._process_ready)
         self._reads = 0
-        self._initial_rows = tuple(member_store.rows)
-        self._was_settled = is_settled = member_store.is_settled or self._ticker.is_settled
+        self._initial_rows = tuple(cache.rows)
+        self._was_settled = is_settled = cache.is_settled or self._ticker.is_settled
         self._had_quorum = is_settled or has_quorum(self.members, self.transport.conditions)
         if not is_settled:
             self._ticker.catch_up()

@@ -33,11 +33,9 @@ class Transport:
     by_id           the members; a message to any other ID, such as that of a removed member, is lost
     """
 
-    def __init__(
-        self, member_store: MemberStore, cluster: Cluster, journal: JournalWriter, *, watched: bool = False
-    ) -> None:
-        self.member_store = member_store
-        self.members = members = member_store.members
+    def __init__(self, cache: MemberStore, cluster: Cluster, journal: JournalWriter, *, watched: bool = False) -> None:
+        self.member_store = cache
+        self.members = members = cache.members
         self.by_id = {member.id: member for member in members}
         self.cluster = cluster
         self.journal = journal
@@ -49,7 +47,7 @@ class Transport:
         self._losses: set[Direction] = set()  # directions in which this transaction has journaled a lost heartbeat
         self._commits: dict[str, int] = {}
         self._timers: dict[int, ElectionTimer] = {}
-        if member_store.conditions_at != cluster.topology:
+        if cache.conditions_at != cluster.topology:
             self.load()
 
     def load(self) -> None:

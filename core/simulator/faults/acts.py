@@ -32,6 +32,11 @@ class Act:
         return self.transaction.cluster
 
     @property
+    def now(self) -> float:
+        """The cluster's virtual time."""
+        return self.transaction.now
+
+    @property
     def member(self) -> Member:
         """The etcd member that is meant, where the target is one."""
         member = self.transaction.member(self.target)

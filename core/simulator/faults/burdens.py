@@ -20,14 +20,14 @@ def load(act: Act) -> str:
     if not (stages := parse_rate(act.peer)):
         raise act.refuse(wordings.NO_NUMBER)
     requests = act.peer if stages[0][2] else str(stages[0][0])
-    _open(act, LOAD).update(healed=act.transaction.now)
+    _open(act, LOAD).update(healed=act.now)
     _begin(act, LOAD, requests)
     return wordings.LOADED.format(service=act.target.removeprefix("service/"), requests=requests)
 
 
 def unload(act: Act) -> str:
     """Nobody asks the Service for anything any more."""
-    if not _open(act, LOAD).update(healed=act.transaction.now):
+    if not _open(act, LOAD).update(healed=act.now):
         raise act.refuse(wordings.NOT_LOADED)
     return wordings.UNLOADED.format(service=act.target.removeprefix("service/"))
 
@@ -45,7 +45,7 @@ def exhaust(act: Act) -> str:
 def relieve(act: Act) -> str:
     """It gives back what it took: all of it, if no `peer` says what."""
     taken = _open(act, SHORTAGE)
-    if not (taken.filter(peer=act.peer) if act.peer else taken).update(healed=act.transaction.now):
+    if not (taken.filter(peer=act.peer) if act.peer else taken).update(healed=act.now):
         raise act.refuse(wordings.NOT_SHORT)
     return wordings.RELIEVED.format(node=act.target.removeprefix("node/"))
 
@@ -55,4 +55,4 @@ def _open(act: Act, kind: str) -> QuerySet[Fault]:
 
 
 def _begin(act: Act, kind: str, of: str) -> None:
-    Fault.objects.create(cluster=act.cluster, kind=kind, target=act.target, peer=of, since=act.transaction.now)
+    Fault.objects.create(cluster=act.cluster, kind=kind, target=act.target, peer=of, since=act.now)

@@ -19,14 +19,9 @@ def impair(act: Act) -> str:
     active = Fault.open(act.cluster.pk).filter(_placed(impairment, act.target, peer))
     if active.filter(amount=amount).exists():
         raise NothingToDo(noted("{place} already has {fault}", **said))
-    active.update(healed=act.transaction.now)
+    active.update(healed=act.now)
     Fault.objects.create(
-        cluster=act.cluster,
-        kind=impairment.kind,
-        target=act.target,
-        peer=peer,
-        amount=amount,
-        since=act.transaction.now,
+        cluster=act.cluster, kind=impairment.kind, target=act.target, peer=peer, amount=amount, since=act.now
     )
     act.transaction.transport.load()
     return impairment.injected.format(**said)
@@ -49,7 +44,7 @@ def clear(act: Act) -> str:
     found = list(active)
     if not found:
         raise act.refuse(noted("{target} has no such fault"))
-    active.update(healed=act.transaction.now)
+    active.update(healed=act.now)
     act.transaction.transport.load()
     return links.removed(act.target, found)
 

@@ -92,7 +92,7 @@ def add_control_plane_node(act: Act, name: str) -> str:
     if number_of(name) > MEMBERS_MAX:
         raise act.refuse(wordings.ENOUGH_MEMBERS.format(most=MEMBERS_MAX))
     _add_machine(act, name)
-    for row in Component.in_static_pods(act.cluster, name, act.transaction.now):
+    for row in Component.in_static_pods(act.cluster, name, act.now):
         if not act.cluster.components.filter(target=row.target).exists():
             row.state, row.starts = State.STOPPED, 0
             row.save()
@@ -105,4 +105,4 @@ def _add_machine(act: Act, name: str) -> None:
         model._default_manager.filter(cluster=act.cluster, node=name).delete()
     # Its processes are none that a machine of this name had before: no two changes have the same number.
     starts = act.cluster.topology + 2
-    Component.objects.bulk_create(Component.on_node(act.cluster, name, act.transaction.now, starts))
+    Component.objects.bulk_create(Component.on_node(act.cluster, name, act.now, starts))

@@ -20,9 +20,7 @@ def partition(act: Act) -> str:
     check_link(act, act.peer)
     if _active(act).filter(kind=PARTITION).exists():
         raise act.refuse(wordings.CUT_ALREADY)
-    Fault.objects.create(
-        cluster=act.cluster, kind=PARTITION, target=act.target, peer=act.peer, since=act.transaction.now
-    )
+    Fault.objects.create(cluster=act.cluster, kind=PARTITION, target=act.target, peer=act.peer, since=act.now)
     return _with_quorum(act, noted("{target} was partitioned from {peer}", target=act.target, peer=act.peer))
 
 
@@ -37,8 +35,7 @@ def split(act: Act) -> str:
     if not new:
         raise act.refuse(noted("these groups are already partitioned from each other"))
     Fault.objects.bulk_create(
-        Fault(cluster=act.cluster, kind=PARTITION, target=one, peer=other, since=act.transaction.now)
-        for one, other in new
+        Fault(cluster=act.cluster, kind=PARTITION, target=one, peer=other, since=act.now) for one, other in new
     )
     return _with_quorum(
         act, noted("the network was partitioned into the groups {groups}", groups=describe_groups(groups))
@@ -52,7 +49,7 @@ def heal(act: Act) -> str:
     found = list(_active(act))
     if not found:
         raise act.refuse(wordings.NOT_CUT if act.peer else wordings.NOTHING_CUT)
-    _active(act).update(healed=act.transaction.now)
+    _active(act).update(healed=act.now)
     if all(fault.kind != PARTITION for fault in found):
         return _with_quorum(act, removed(act.target, found))
     if act.peer:
@@ -62,7 +59,7 @@ def heal(act: Act) -> str:
 
 def forget(act: Act) -> None:
     """End the partitions and impairments of a target that no longer exists."""
-    _active(Act(act.transaction, act.verb, act.target, "")).update(healed=act.transaction.now)
+    _active(Act(act.transaction, act.verb, act.target, "")).update(healed=act.now)
 
 
 def removed(target: str, faults: Sequence[Fault]) -> str:

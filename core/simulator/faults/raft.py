@@ -73,8 +73,8 @@ def switch_pre_vote(act: Act) -> str:
         raise act.refuse(
             noted("PreVote is already enabled") if act.peer == "on" else noted("PreVote is already disabled")
         )
-    if not disabled.update(healed=act.transaction.now):
-        Fault.objects.create(cluster=act.cluster, kind=NO_PREVOTE, target=ETCD, since=act.transaction.now)
+    if not disabled.update(healed=act.now):
+        Fault.objects.create(cluster=act.cluster, kind=NO_PREVOTE, target=ETCD, since=act.now)
     act.transaction.transport.load()
     return noted("PreVote was enabled") if act.peer == "on" else noted("PreVote was disabled")
 

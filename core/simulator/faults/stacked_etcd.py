@@ -23,12 +23,10 @@ def following_nodes(act: Act) -> Iterator[None]:
     for key in before.keys() | after.keys():
         if before.get(key) != after.get(key):
             kind, target, peer = key
-            active.filter(kind=kind, target=target, peer=peer).update(healed=act.transaction.now)
+            active.filter(kind=kind, target=target, peer=peer).update(healed=act.now)
     for (kind, target, peer), amount in after.items():
         if before.get((kind, target, peer)) != amount:
-            Fault.objects.create(
-                cluster=act.cluster, kind=kind, target=target, peer=peer, amount=amount, since=act.transaction.now
-            )
+            Fault.objects.create(cluster=act.cluster, kind=kind, target=target, peer=peer, amount=amount, since=act.now)
 
 
 def implied(cluster_id: int) -> dict[Key, float]:

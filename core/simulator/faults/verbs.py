@@ -173,7 +173,7 @@ def turn_component(act: Act) -> str:
     is_in_daemon_set = act.cluster.is_kubeadm and row.kind == controlplane.KUBE_PROXY
     if is_in_daemon_set and row.state == State.STOPPED:
         raise NothingToDo(static_pods.NO_PROXY_POD.format(target=act.target, node=row.node))
-    row.state, row.since = turn.result, act.transaction.now
+    row.state, row.since = turn.result, act.now
     if act.verb == "restart":
         row.starts += 1
         if row.kind == "node":  # a kernel begins without rules, whether or not a kube-proxy comes to write them
@@ -198,7 +198,7 @@ def add_standby(act: Act) -> str:
     name = f"{first.kind}-2"
     if Component.objects.filter(cluster=act.cluster, target=name).exists():
         raise act.refuse(wordings.HAS_STANDBY.format(kind=first.kind, name=name))
-    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.transaction.now)
+    Component.objects.create(cluster=act.cluster, target=name, kind=first.kind, since=act.now)
     return wordings.STANDS_BY.format(name=name, kind=first.kind)
 
 
@@ -212,7 +212,7 @@ def terminate_machine(act: Act) -> str:
     for model in NODE_DISK:
         model._default_manager.filter(cluster=act.cluster, node=node).delete()
     components = Component.objects.filter(cluster=act.cluster, node=node)
-    Fault.open(act.cluster.pk).filter(target__in=components.values("target")).update(healed=act.transaction.now)
+    Fault.open(act.cluster.pk).filter(target__in=components.values("target")).update(healed=act.now)
     components.delete()
     return wordings.TERMINATED.format(target=act.target)
 
@@ -229,7 +229,7 @@ def kill_pod(act: Act) -> str:
     if Fault.objects.filter(cluster=act.cluster, kind=KILL_POD, target=act.target, healed=None).exists():
         raise act.refuse(wordings.ALREADY_KILLED)
     author = act.by[:ARGUMENT_MAX]
-    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, peer=author, since=act.transaction.now)
+    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, peer=author, since=act.now)
     return wordings.KILLS.format(pod=f"{namespace}/{name}")
 
 
@@ -242,7 +242,7 @@ def switch_mode(act: Act) -> str:
         raise act.refuse(wordings.MODE_ALREADY)
     row.mode = act.peer
     if row.state != State.STOPPED:
-        row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.transaction.now
+        row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.now
     row.save(update_fields=["mode", "starts", "state", "since"])
     act.transaction.record(ComponentChanged(act.target, row.state))
     return (wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES).format(

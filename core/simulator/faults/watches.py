@@ -21,7 +21,7 @@ def lose_event(act: Act) -> str:
         raise act.refuse(wordings.UNKNOWN_RESOURCE)
     if _lapses(act).exists():
         raise act.refuse(wordings.LOSES_ALREADY)
-    Fault.objects.create(cluster=act.cluster, kind=DROP, target=act.target, peer=act.peer, since=act.transaction.now)
+    Fault.objects.create(cluster=act.cluster, kind=DROP, target=act.target, peer=act.peer, since=act.now)
     return (wordings.LOSES_OF if act.peer else wordings.LOSES).format(target=act.target, peer=act.peer)
 
 
@@ -29,7 +29,7 @@ def list_anew(act: Act) -> str:
     """As if its watch had ended with *too old resource version*."""
     _check_watching(act)
     if not _lapses(act).update(kind=RELIST):
-        Fault.objects.create(cluster=act.cluster, kind=RELIST, target=act.target, since=act.transaction.now)
+        Fault.objects.create(cluster=act.cluster, kind=RELIST, target=act.target, since=act.now)
     return wordings.LISTS.format(target=act.target)
 
 
@@ -37,7 +37,7 @@ def forget(act: Act, row: Component) -> None:
     """The component ended, or its machine: what it had in memory is gone, and with it what that had missed."""
     ended = Q(target__endswith=f"/{row.node}") if row.kind == "node" else Q(target=row.target)
     found = Fault.objects.filter(ended, cluster=act.cluster, kind__in=LAPSES, healed=None)
-    found.update(healed=act.transaction.now)
+    found.update(healed=act.now)
 
 
 def _check_watching(act: Act) -> None:

@@ -270,11 +270,8 @@ class Batch:
 
     def _check_pod_limit(self, name: str) -> None:
         """Raise Forbidden if one more Pod would exceed the cluster's limit, counting this batch's staged writes."""
-        cluster, stored, staged = (
-            self.transaction.cluster,
-            self.cache.objects.get("pods", {}),
-            self.staged.get("pods", {}),
-        )
+        cluster = self.transaction.cluster
+        stored, staged = self.cache.objects.get("pods", {}), self.staged.get("pods", {})
         limit = cluster.limits.pods
         if len(stored) + len(staged) < limit:
             return

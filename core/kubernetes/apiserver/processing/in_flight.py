@@ -117,9 +117,8 @@ def track(decisions: Sequence[Decision], batch: Batch, outcomes: Sequence[Outcom
     start = 0
     for decision in decisions:
         if decision.writes:
-            InFlight(decision, proposals[start : start + decision.writes], batch.transaction.now).update(
-                batch.transaction
-            )
+            own = proposals[start : start + decision.writes]
+            InFlight(decision, own, batch.transaction.now).update(batch.transaction)
         start += decision.writes
 
 

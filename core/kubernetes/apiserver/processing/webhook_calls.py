@@ -70,12 +70,8 @@ class StoredDispatcher:
     def send(self, calls: Sequence[PendingCall]) -> None:
         """Store the calls, and wake the cluster's worker."""
         with self._group.transaction() as transaction:
-            rows = [
-                WebhookCall(
-                    cluster_id=transaction.cluster.pk, time=transaction.now, post=orjson.dumps(tuple(call.post))
-                )
-                for call in calls
-            ]
+            posts = (orjson.dumps(tuple(call.post)) for call in calls)
+            rows = [WebhookCall(cluster_id=transaction.cluster.pk, time=transaction.now, post=post) for post in posts]
             WebhookCall.objects.bulk_create(rows)
         for call, row in zip(calls, rows, strict=True):
             call.row = row.pk

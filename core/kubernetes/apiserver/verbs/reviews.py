@@ -85,9 +85,8 @@ def review_token(row: Resource, request: Request, batch: Batch) -> Obj:
     audiences = [str(audience) for audience in spec.get("audiences") or AUDIENCES]
     token = str(spec.get("token") or "")
     # A static token's expiry is in wall time, which nothing in here reads: only the HTTPS listener checks it.
-    result = authentication.review(
-        Credentials(batch.transaction.cluster, batch.cache, token, batch.now, 0.0, audiences)
-    )
+    credentials = Credentials(batch.transaction.cluster, batch.cache, token, batch.now, 0.0, audiences)
+    result = authentication.review(credentials)
     status: Obj = {"user": {}, "error": result.error}
     if result.user is not None:
         status = {"authenticated": True, "user": result.user.info, "audiences": list(result.audiences)}

@@ -180,9 +180,8 @@ def status(serving: Serving) -> Response:
 def list_alarms(serving: Serving) -> Response:
     """Return the IDs of the members that have raised the NOSPACE alarm, and the `seconds` that a commit takes."""
     serving.need_quorum()
-    seconds = health.commit_seconds(
-        serving.member, serving.transaction.members, serving.transaction.transport.conditions
-    )
+    transaction = serving.transaction
+    seconds = health.commit_seconds(serving.member, transaction.members, transaction.transport.conditions)
     return {"header": serving.header(), "alarms": _alarms(serving), "seconds": seconds}
 
 
