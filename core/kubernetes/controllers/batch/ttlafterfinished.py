@@ -10,7 +10,7 @@ before deleting it.
 from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.batch.job import finished_at, is_finished
-from core.lib.kube.errors import ApiError, NotFound
+from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.requests import service_account
 from core.lib.language import noted
@@ -39,9 +39,6 @@ class TTLAfterFinishedController(Reconciler):
             return again(left)
         meta = job["metadata"]
         options = {"propagationPolicy": "Foreground", "preconditions": {"uid": meta["uid"]}}
-        (response,) = await self.client.batch(
-            [delete_request("jobs.batch", meta["namespace"], meta["name"], **options)]
-        )
-        if isinstance(response, ApiError) and not isinstance(response, NotFound):
-            raise response
+        request = delete_request("jobs.batch", meta["namespace"], meta["name"], **options)
+        await send_ignoring_not_found(self.client, [request])
         return Result(note=noted("its TTL has expired"))

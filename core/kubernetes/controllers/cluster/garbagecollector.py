@@ -15,13 +15,15 @@ index by owner UID. The informers share one revision, except during a relist, so
 about a missing owner whose deletion it has not observed.
 """
 
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from core.kubernetes.client import Informer, Reconciler, Result
 from core.kubernetes.client.calls import delete_request
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.transport import WatchEvent
-from core.lib.kube.errors import ApiError, Conflict, NotFound
+from core.kubernetes.controllers.writes import send_ignoring_not_found
+from core.lib.kube.errors import Conflict, NotFound
 from core.lib.kube.objects import Key, Obj, is_deleting
 from core.lib.kube.requests import PatchType, Request, service_account
 from core.lib.kube.resources import CRDS, SERVED, Resource
@@ -244,9 +246,7 @@ class GarbageCollector(Reconciler):
         for name, dependent in self._dependents(uid):
             others = [entry for entry in dependent["metadata"]["ownerReferences"] if entry["uid"] != uid]
             requests.append(owners_patch(name, dependent, others))
-        for response in await self.client.batch(requests) if requests else ():
-            if isinstance(response, ApiError) and not isinstance(response, NotFound):
-                raise response
+        await send_ignoring_not_found(self.client, requests)
         await self._remove_finalizer(resource, owner, ORPHAN)
         return Result(note=noted("orphaned {count} dependents", count=len(requests)))
 
@@ -267,10 +267,8 @@ class GarbageCollector(Reconciler):
         meta = owner["metadata"]
         remaining = [entry for entry in meta.get("finalizers") or () if entry != finalizer]
         patch = {"metadata": {"resourceVersion": meta["resourceVersion"], "finalizers": remaining or None}}
-        try:
+        with suppress(NotFound):
             await self.client.patch(resource, meta.get("namespace", ""), meta["name"], patch)
-        except NotFound:
-            return
 
     async def _unblock_owner_references(self, resource: str, obj: Obj) -> None:
         owners = [entry | {"blockOwnerDeletion": False} for entry in obj["metadata"]["ownerReferences"]]
@@ -278,18 +276,13 @@ class GarbageCollector(Reconciler):
             await self._set_owners(resource, obj, owners)
 
     async def _set_owners(self, resource: str, obj: Obj, owners: list[Obj]) -> None:
-        (response,) = await self.client.batch([owners_patch(resource, obj, owners)])
-        if isinstance(response, ApiError) and not isinstance(response, NotFound):
-            raise response
+        await send_ignoring_not_found(self.client, [owners_patch(resource, obj, owners)])
 
     async def _delete(self, resource: str, obj: Obj, policy: str) -> None:
         meta = obj["metadata"]
         options: dict[str, Any] = {"propagationPolicy": policy, "preconditions": {"uid": meta["uid"]}}
-        (response,) = await self.client.batch(
-            [delete_request(resource, meta.get("namespace", ""), meta["name"], **options)]
-        )
-        if isinstance(response, ApiError) and not isinstance(response, NotFound | Conflict):
-            raise response  # a conflict means that a new object has taken the name
+        with suppress(NotFound, Conflict):  # a conflict means that a new object has taken the name
+            await self.client.request(delete_request(resource, meta.get("namespace", ""), meta["name"], **options))
 
 
 def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:

@@ -103,11 +103,8 @@ class EndpointSliceController(Reconciler):
                 text = FAILED.format(namespace=meta["namespace"], name=meta["name"], why=response.message)
                 self.events.warning(service, "FailedToUpdateEndpointSlices", text)
                 raise response
-        return (
-            Result(note=noted_n("wrote {count} EndpointSlice", "wrote {count} EndpointSlices", len(requests)))
-            if requests
-            else None
-        )
+        note = noted_n("wrote {count} EndpointSlice", "wrote {count} EndpointSlices", len(requests))
+        return Result(note=note) if requests else None
 
     def _requests(self, service: Obj, existing: list[Obj]) -> list[Request]:
         labels = slice_labels(service)

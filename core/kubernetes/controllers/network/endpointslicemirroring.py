@@ -12,7 +12,7 @@ from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.network.endpointutil import TRIGGER_TIME, selector_of
-from core.lib.kube.errors import ApiError, NotFound
+from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.lib.kube.requests import Request, service_account
 from core.lib.kube.wellknown import LAST_APPLIED, MANAGED_BY, SERVICE_NAME, SKIP_MIRROR
@@ -57,14 +57,9 @@ class EndpointSliceMirroringController(Reconciler):
             self._warn_of_skipped_addresses(endpoints)
         existing = [entry for entry in self.slices.by_index("mirrored", key) if not is_deleting(entry)]
         requests = list(changes(existing, desired))
-        for response in await self.client.batch(requests) if requests else ():
-            if isinstance(response, ApiError) and not isinstance(response, NotFound):
-                raise response
-        return (
-            Result(note=noted_n("mirrored {count} subset", "mirrored {count} subsets", len(desired)))
-            if requests
-            else None
-        )
+        await send_ignoring_not_found(self.client, requests)
+        note = noted_n("mirrored {count} subset", "mirrored {count} subsets", len(desired))
+        return Result(note=note) if requests else None
 
     def _warn_of_skipped_addresses(self, endpoints: Obj) -> None:
         sizes = [len(_addresses(subset)) for subset in endpoints.get("subsets") or ()]

@@ -14,8 +14,9 @@ from core.kubernetes.client import Reconciler, Result, again
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podstate import by_node
+from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.conditions import disruption, with_condition
-from core.lib.kube.errors import ApiError, NotFound
+from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, condition, is_deleting
 from core.lib.kube.pods import is_finished, node_of
 from core.lib.kube.requests import service_account
@@ -90,9 +91,7 @@ class TaintEvictionController(Reconciler):
                 await self.client.update_status("pods", {**pod, "status": pod["status"] | {"conditions": conditions}})
         except NotFound:
             return
-        (response,) = await self.client.batch([pod_deletion(pod)])
-        if isinstance(response, ApiError) and not isinstance(response, NotFound):
-            raise response
+        await send_ignoring_not_found(self.client, [pod_deletion(pod)])
 
 
 def no_execute(node: Obj) -> list[Obj]:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from core.kubernetes.client import Client
-from core.lib.kube.errors import ApiError, NotFound
+from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.objects import Obj, controller_of, finalizers_of, is_deleting, labels_of, owner_reference
 from core.lib.kube.requests import PatchType, Request
 
@@ -60,9 +60,7 @@ async def adopt_and_release(
             request.body["metadata"]["finalizers"] = [*finalizers_of(child), finalizer]
         requests.append(request)
     requests += [_set_owners(resource, child, _other_owners(child, owner)) for child in claimed.release]
-    for response in await client.batch(requests):
-        if isinstance(response, ApiError) and not isinstance(response, NotFound):
-            raise response
+    await send_ignoring_not_found(client, requests)
 
 
 def _other_owners(child: Obj, owner: Obj) -> list[Obj]:

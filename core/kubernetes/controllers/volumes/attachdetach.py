@@ -229,9 +229,8 @@ class AttachDetachController(Reconciler):
         if sorted(volumes) == known:
             return None
         entries = [{"name": each, "devicePath": ""} for each in sorted(volumes)]
-        await self.client.patch(
-            "nodes", "", name, {"status": {"volumesAttached": entries or None}}, subresource="status"
-        )
+        patch = {"status": {"volumesAttached": entries or None}}
+        await self.client.patch("nodes", "", name, patch, subresource="status")
         for added in sorted(volumes.keys() - set(known)):
             text = ATTACHED.format(volume=volumes[added]["metadata"]["name"])
             for pod in self._pods_by_node(volumes[added]).get(name, ()):

@@ -103,13 +103,8 @@ class Replication(PodOwner):
             elif wait is not None:
                 waits.append(wait)
         status: dict[str, Any] = {"replicas": len(active)}
-        for name, value in (
-            ("fullyLabeledReplicas", labeled),
-            ("readyReplicas", ready),
-            ("availableReplicas", available),
-        ):
-            if value:
-                status[name] = value
+        counts = {"fullyLabeledReplicas": labeled, "readyReplicas": ready, "availableReplicas": available}
+        status |= {name: count for name, count in counts.items() if count}
         if self.counts_terminating:
             status["terminatingReplicas"] = sum(map(is_deleting, kept))
         status["observedGeneration"] = owner["metadata"].get("generation", 0)
@@ -134,9 +129,7 @@ def pod_from_template(owner: Obj) -> Obj:
     """Build a Pod from the owner's template, with a controller reference and a `generateName`."""
     template, meta = owner["spec"]["template"], owner["metadata"]
     template_meta = template.get("metadata") or {}
-    metadata = {
-        name: template_meta[name] for name in ("labels", "annotations", "finalizers") if template_meta.get(name)
-    }
+    metadata = {key: template_meta[key] for key in ("labels", "annotations", "finalizers") if template_meta.get(key)}
     metadata |= {
         "generateName": f"{meta['name']}-",
         "namespace": meta["namespace"],

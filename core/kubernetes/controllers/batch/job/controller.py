@@ -18,6 +18,7 @@ from core.kubernetes.controllers.pods.ownership import adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.workloads.replication import pod_from_template
+from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.errors import ApiError, Conflict, NotFound
 from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of
@@ -175,9 +176,7 @@ class JobController(PodOwner):
     async def _remove_finalizers(self, pods: list[Obj]) -> None:
         """Remove the tracking finalizer from Pods. Raises the first API error other than NotFound."""
         requests = [remove_finalizer_patch(pod) for pod in pods if is_tracked(pod)]
-        for response in await self.client.batch(requests) if requests else ():
-            if isinstance(response, ApiError) and not isinstance(response, NotFound):
-                raise response
+        await send_ignoring_not_found(self.client, requests)
 
     async def _untrack_stale_pods(self, key: str, uid: str) -> None:
         """Remove the tracking finalizer from the Pods of a deleted Job.
@@ -189,11 +188,9 @@ class JobController(PodOwner):
         if not stale:
             return
         if not uid:
-            try:  # the informer may be in the middle of a relist
+            with suppress(NotFound):  # the informer may be in the middle of a relist
                 namespace, _, name = key.partition("/")
                 uid = (await self.client.get(JOBS, namespace, name))["metadata"]["uid"]
-            except NotFound:
-                pass
         await self._remove_finalizers([pod for pod in stale if (controller_of(pod) or {}).get("uid") != uid])
 
     # Status.

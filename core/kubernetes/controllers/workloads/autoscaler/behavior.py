@@ -13,7 +13,7 @@ from typing import NamedTuple
 from core.lib.kube.objects import Obj
 
 WINDOW_DOWN = 300.0  # seconds; --horizontal-pod-autoscaler-downscale-stabilization
-UP_FACTOR, UP_LEAST = 2, 4  # without a behaviour
+UP_FACTOR, UP_LEAST = 2, 4  # without a behavior
 
 READY = ("ReadyForNewScale", "recommended size matches current size")
 HELD_UP = (

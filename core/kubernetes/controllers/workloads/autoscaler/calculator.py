@@ -154,11 +154,9 @@ def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
     found, started = condition(pod, "Ready"), pod["status"].get("startTime")
     if found is None or not started:
         return True
-    is_unready, transitioned, began = (
-        found["status"] == "False",
-        parse_timestamp(found["lastTransitionTime"]),
-        parse_timestamp(started),
-    )
+    is_unready = found["status"] == "False"
+    transitioned = parse_timestamp(found["lastTransitionTime"])
+    began = parse_timestamp(started)
     if began + CPU_INITIALIZATION > now:
         return is_unready or metric.at < transitioned + metric.window
     return is_unready and began + INITIAL_READINESS > transitioned

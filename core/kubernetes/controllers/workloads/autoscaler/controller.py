@@ -29,7 +29,7 @@ from core.lib.language import noted
 
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 PERIOD = 15.0  # seconds; --horizontal-pod-autoscaler-sync-period
-HISTORY_SECONDS = 3600.0  # seconds; the longest window that a behaviour may have
+HISTORY_SECONDS = 3600.0  # seconds; the longest window that a behavior may have
 UPDATE_TRIES = 5
 
 GOT_SCALE = ("SucceededGetScale", "the HPA controller was able to get the target's current scale")
@@ -180,10 +180,8 @@ class AutoscalerController(Reconciler):
 
     async def _compute_replicas(self, sync: Sync, scale: Obj, current: int) -> tuple[Proposal, list[Obj]]:
         """Return the highest replica proposal among the HPA's metrics, and the status of each metric. Raises SyncError."""
-        response, specs = (
-            await self._get_metrics(sync, scale["status"].get("selector", "")),
-            sync.hpa["spec"]["metrics"],
-        )
+        response = await self._get_metrics(sync, scale["status"].get("selector", ""))
+        specs = sync.hpa["spec"]["metrics"]
         proposals: list[Proposal] = []
         failures: list[MetricError] = []
         statuses: list[Obj] = []

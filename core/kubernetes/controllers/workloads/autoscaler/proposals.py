@@ -100,10 +100,8 @@ def proposal_for(
 
 
 def _target(source: Obj, container: str, behavior: Obj) -> Target:
-    target, down, up = (
-        source["target"],
-        *(float(parse((behavior.get(way) or {}).get("tolerance", TOLERANCE))) for way in ("scaleDown", "scaleUp")),
-    )
+    target = source["target"]
+    down, up = (float(parse((behavior.get(way) or {}).get("tolerance", TOLERANCE))) for way in ("scaleDown", "scaleUp"))
     if "averageValue" in target:
         return Target(source["name"], container, None, milli(target["averageValue"]), down, up)
     return Target(source["name"], container, target["averageUtilization"], 0, down, up)

@@ -124,9 +124,8 @@ def is_complete(deployment: Obj, status: dict[str, Any]) -> bool:
     """Return whether the rollout is complete: all replicas are updated and available, and no old ones remain."""
     desired = replicas_of(deployment)
     numbers = [status.get(name, 0) for name in ("updatedReplicas", "replicas", "availableReplicas")]
-    return numbers == [desired] * 3 and status.get("observedGeneration", 0) >= deployment["metadata"].get(
-        "generation", 0
-    )
+    is_observed: bool = status.get("observedGeneration", 0) >= deployment["metadata"].get("generation", 0)
+    return numbers == [desired] * 3 and is_observed
 
 
 def has_progressed(before: dict[str, Any], after: dict[str, Any]) -> bool:
