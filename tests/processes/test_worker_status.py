@@ -93,7 +93,7 @@ def test_without_a_supervisor_there_is_no_crew(proc: Path) -> None:
 def test_the_supervisors_children_are_the_crew(proc: Path) -> None:
     parent = proc / str(os.getppid())
     (parent / "task" / parent.name).mkdir(parents=True)
-    (parent / "cmdline").write_bytes(b"python\0-m\0core.processes.supervisor\0")
+    (parent / "cmdline").write_bytes(b"python\0-m\0core.simulator.processes.supervisor\0")
     (parent / "task" / parent.name / "children").write_text("7 8 9 ")
     assert worker_status.supervised_processes() == {"worker": 7}
     (proc / "8" / "cmdline").write_bytes(b"/venv/valkey-server unixsocket:/data/redis.sock\0")
