@@ -1,6 +1,4 @@
-"""Classifies the actor of a change: a component or a person, and in a student's cluster, the student or an
-instructor.
-"""
+"""Classifies the actor of a change: a component or a person, and in a student's cluster, the student or an instructor."""
 
 from django.db.models import Q
 

@@ -83,9 +83,7 @@ def on_announcement(listener: Listener, cluster_id: int | None = None) -> Callab
 
 
 def on_commit(publisher: Listener) -> Callable[[], None]:
-    """Call `publisher` after each commit of this process, to notify the others. Return a function that unsubscribes
-    it.
-    """
+    """Call `publisher` after each commit of this process, to notify the others. Return a function that unsubscribes it."""
     _publishers.append(publisher)
     return lambda: _publishers.remove(publisher)
 

@@ -110,9 +110,7 @@ class Span:
 
 
 def consequences(root: int, changes: Iterable[Change]) -> list[Change]:
-    """Return the change at revision `root`, and all changes that it caused, also indirectly. `changes` are oldest
-    first.
-    """
+    """Return the change at revision `root`, and all changes that it caused, also indirectly. `changes` are oldest first."""
     found, known = [], {root}
     for change in changes:
         if change.revision == root or change.cause in known:

@@ -65,9 +65,7 @@ def action_of(effect: Effect) -> tuple[str, str, str] | None:
 
 
 def started_by(verb: str, target: str, argument: str) -> Effect | None:
-    """Return the fault that a verb such as `kill` starts, or None. For `split`, one effect stands for all the cut
-    links.
-    """
+    """Return the fault that a verb such as `kill` starts, or None. For `split`, one effect stands for all the cut links."""
     kind = FAULT_VERBS[verb].starts if verb in FAULT_VERBS else ""
     if not kind or (kind == NO_PREVOTE and argument != "off"):
         return None

@@ -158,9 +158,7 @@ def _read(query: QuerySet[JournalEntry]) -> list[Entry[Any]]:
 
 
 def _typed(rows: Iterable[Any], after: int = 0) -> list[Entry[Any]]:
-    """Convert database rows to journal entries. Skip those of another version, with an unknown kind or a missing
-    field.
-    """
+    """Convert database rows to journal entries. Skip those of another version, with an unknown kind or a missing field."""
     found = []
     for seq, time, kind, data in unpack(rows, after):
         with suppress(KeyError, TypeError):  # the kind is unknown, or a field is missing

@@ -52,9 +52,7 @@ def _with_actor(text: str, who: str) -> str:
 
 
 def actor_name(who: str) -> str:
-    """Return an actor's name for display. A user name is unchanged, and a longer text, such as a title, is
-    translated.
-    """
+    """Return an actor's name for display. A user name is unchanged, and a longer text, such as a title, is translated."""
     name = retold(who) if " " in who else who
     return "the instructor" if name == "the teacher" else name  # grading matches on the stored value
 
@@ -284,9 +282,7 @@ def continued(event: Continued) -> str:
 
 
 def dropped(event: Dropped) -> str:
-    """Describe how many Kubernetes Events the event log leaves out. Return an empty string for any other dropped
-    kind.
-    """
+    """Describe how many Kubernetes Events the event log leaves out. Return an empty string for any other dropped kind."""
     if event.of != Reported.kind:
         return ""
     return trn(

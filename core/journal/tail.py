@@ -33,9 +33,7 @@ class Source(Protocol):
 
 
 class Follower:
-    """A subscriber that waits in an asyncio loop for changes to one resource, or for any change if `resource` is
-    empty.
-    """
+    """A subscriber that waits in an asyncio loop for changes to one resource, or for any change if `resource` is empty."""
 
     def __init__(self, resource: str, changed: asyncio.Event | None = None) -> None:
         self.resource = resource
@@ -57,9 +55,7 @@ class Follower:
     tell = wake  # a released name
 
     def take(self) -> bool:
-        """Return whether the follower was woken since the last call. Followers that share `changed` use this, not
-        `wait`.
-        """
+        """Return whether the follower was woken since the last call. Followers that share `changed` use this, not `wait`."""
         if not self._is_woken:
             return False
         self._is_woken = False
@@ -94,9 +90,7 @@ class Tail:
         self._unsubscribe: Callable[[], None] | None = None
 
     def follow(self, resource: str = "", changed: asyncio.Event | None = None) -> Follower:
-        """Subscribe to changes of `resource`, or to all changes. Call `leave` afterward. Followers can share
-        `changed`.
-        """
+        """Subscribe to changes of `resource`, or to all changes. Call `leave` afterward. Followers can share `changed`."""
         follower = Follower(resource, changed)
         self.is_served = True  # the API server has just accepted this follower's request
         with self._lock:

@@ -26,9 +26,7 @@ ANY_SEQ = 2**62
 
 
 def newest_rows(cluster_id: int, last: int, size: int) -> Iterator[tuple[int, str]]:
-    """Yield the number and the JSON of the request count entries up to `last`, newest first, in queries of `size`
-    rows.
-    """
+    """Yield the number and the JSON of the request count entries up to `last`, newest first, in queries of `size` rows."""
     while True:
         with prepared_cursor() as cursor:
             cursor.execute(NEWEST, [cluster_id, RequestsCounted.kind, last, size])
@@ -104,9 +102,7 @@ def totals_of(counts: Iterable[RequestCount]) -> Totals:
 
 
 def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
-    """Return an entry's request counts by caller and target. If it was stored without them, derive them from its
-    paths.
-    """
+    """Return an entry's request counts by caller and target. If it was stored without them, derive them from its paths."""
     if entry.edges:
         return entry.edges
     latency = {service: totals_of(counts).millis for service, counts in by_service(entry.counts).items()}
@@ -120,9 +116,7 @@ def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
 
 
 def merged_edges(edges: Iterable[EdgeCount]) -> list[EdgeCount]:
-    """Add up the request counts with the same caller, proxy and target. Failing ones come first, and then the
-    busiest.
-    """
+    """Add up the request counts with the same caller, proxy and target. Failing ones come first, and then the busiest."""
     groups: dict[tuple[str, str, str], list[EdgeCount]] = {}
     for edge in edges:
         groups.setdefault(edge[:3], []).append(edge)

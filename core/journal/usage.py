@@ -11,9 +11,7 @@ from core.models import JournalEntry
 
 
 class Totals(NamedTuple):
-    """The combined CPU and memory of several Pods. `throttled` is the highest, and a limit is 0 unless every Pod has
-    one.
-    """
+    """The combined CPU and memory of several Pods. `throttled` is the highest, and a limit is 0 unless every Pod has one."""
 
     cpu: int = 0
     throttled: int = 0

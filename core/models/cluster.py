@@ -17,14 +17,14 @@ CLOCK_FIELDS = ("clock_base", "clock_anchor", "control_plane_until", "nodes_unti
 """The fields to save after `anchor` or `extend_clock`."""
 
 UNTIL_FIELDS = {"control-plane": "control_plane_until", "nodes": "nodes_until"}
-REPORT_EVERY = 10.0  # virtual seconds between two progress reports of a role; Leases are renewed at the same times
+REPORT_EVERY = 10.0  # virtual seconds between two progress reports of a worker; Leases are renewed at the same times
 REPORT_SLACK = 5.0  # virtual seconds that a report may be late before the clock stops
 LAG_WINDOW = 3.0  # wall seconds; the time constant of the average that `lag` is
 POLL_MAX = 1.0  # wall seconds between two checks whether a held clock runs again
 
 
 def limit_after(progress: float) -> float:
-    """How far the clock may run once a role has done all that was due before the virtual time `progress`."""
+    """How far the clock may run once the worker has done all that was due before the virtual time `progress`."""
     return (progress // REPORT_EVERY + 1) * REPORT_EVERY + REPORT_SLACK
 
 
@@ -35,7 +35,7 @@ class Cluster(models.Model):
     `clock_base`, and so it is while the cluster sleeps because nobody is there
     (`core.simulator.engine.lifecycle.suspension`). Changing speed or pausing re-anchors, so time never jumps.
 
-    The clock waits for the slowest role: it is held at `clock_limit` until the workers report progress
+    The clock waits for the cluster's worker: it is held at `clock_limit` until the worker reports progress
     (`core.simulator.engine.pacing`). The time that it spent there is dropped, not made up.
     """
 
@@ -219,7 +219,7 @@ class Cluster(models.Model):
 
     @property
     def clock_limit(self) -> float:
-        """The virtual time at which the clock waits for a role. It never decreases."""
+        """The virtual time at which the clock waits for the worker. It never decreases."""
         if self.control_plane_until is None or self.nodes_until is None:
             return inf
         return max(self.clock_base, min(self.control_plane_until, self.nodes_until))
@@ -298,7 +298,8 @@ def _named(name: str) -> QuerySet[Cluster]:
 
 
 class RoleState(models.Model):
-    """Who drives one role of one cluster, and when it is due next.
+    """The process that drives a cluster, and when the cluster is due next. It writes two equal rows, one for each
+    `role`.
 
     `epoch` fences: a driver that finds another owner's epoch drops its in-memory caches and starts from the database.
     """

@@ -6,12 +6,11 @@ from core.models.cluster import Cluster
 
 
 class Failure(models.Model):
-    """A control loop, or a whole role, that failed and has not run since. Gone when it runs again.
+    """A control loop or a whole cluster that fails because of an error in the simulator. Deleted when it recovers.
 
-    Nothing is decided by these rows: whoever drives the role tries again by its own memory, and a process that takes the
-    role over tries at once. They tell people, also while the process that wrote them is dead. `loop` is empty for a whole
-    role, which then stands in `component`; `key` is empty when the loop itself does not run, else the loop runs, and it is
-    an object that it fails on.
+    The rows are for display: a worker keeps its own backoff, and a new worker retries at once. If the whole cluster
+    fails, there are two rows without a `loop`, whose `component` is `control-plane` and `nodes`. `key` is the object
+    that a running loop fails on, and is empty if the loop does not run.
     """
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="failures")

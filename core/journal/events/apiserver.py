@@ -7,9 +7,7 @@ from core.journal.events.base import JournalEvent, each
 
 
 class Line(NamedTuple):
-    """The verdict of one stage of an API request, such as authorization. `who` is the plugin, rule or user
-    concerned.
-    """
+    """The verdict of one stage of an API request, such as authorization. `who` is the plugin, rule or user concerned."""
 
     stage: str
     verdict: str

@@ -19,8 +19,7 @@ def each(make: Callable[[Any], Any]) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class JournalEvent:
-    """The base class of the events in a cluster's journal. Each subclass is one kind of event, and sets these
-    attributes:
+    """The base class of the events in a cluster's journal. Each subclass is one kind of event, and sets these attributes:
 
     kind     its name in the journal, in the browser and in docs/reference/journal.md
     fine     whether it is fine-grained, and so recorded only while a dashboard is open

@@ -31,9 +31,7 @@ class Notes:
             self.is_urgent = self.is_urgent or not _can_wait(event)
 
     def _with_cause(self, event: JournalEvent) -> JournalEvent:
-        """Return the event with the revision that triggered the running reconciliation, which the loop does not
-        know.
-        """
+        """Return the event with the revision that triggered the running reconciliation, which the loop does not know."""
         key, cause = self.handled
         match event:
             case RuntimeCalled():

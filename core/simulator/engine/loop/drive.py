@@ -46,8 +46,8 @@ class LoopWrite(NamedTuple):
 class Driven:
     """The result of one `Driver.drive` call.
 
-    next_due   the virtual time of the next timer
-    busy       whether the time budget ran out with work left
+    next_due      the virtual time of the next timer
+    busy          whether the time budget ran out with work left
     step_writes   the writes, which are collected only while a user steps the clock
     """
 
@@ -153,9 +153,7 @@ class Driver:
         return inf if due is None else self.host.cluster.wall_delay(due, self.host.clock.wall())
 
     def flush(self) -> None:
-        """Save the buffered journal events, Kubernetes Events and container processes, before the driver becomes
-        idle.
-        """
+        """Save the buffered journal events, Kubernetes Events and container processes, before the driver becomes idle."""
         host = self.host
         if self._detail_due is not None or host.outbox or host.tasks.is_dirty:
             self._detail_due = None
@@ -196,9 +194,7 @@ class Driver:
         return self.host.tasks.is_dirty and not can_wait and not self.host.streams.save_delay
 
     def _must_save(self) -> bool:
-        """Return whether the host needs a transaction now. With a manual clock, any buffered journal event needs
-        one.
-        """
+        """Return whether the host needs a transaction now. With a manual clock, any buffered journal event needs one."""
         return self.host.has_unsaved() or (self._is_inline and self.host.has_detail())
 
     def _is_detail_due(self) -> bool:
@@ -279,8 +275,7 @@ class Driver:
                 agenda.mark_ready(loop)
 
     def _update_progress(self) -> None:
-        """Set the virtual time up to which all work is done, which the next transaction stores to let the clock
-        advance.
+        """Set the virtual time up to which all work is done, which the next transaction stores to let the clock advance.
 
         The oldest waiting loop, due process or unfinished reconciliation determines that time.
         """

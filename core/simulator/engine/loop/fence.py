@@ -43,9 +43,7 @@ class Fence:
             )
 
     def _claim(self, owner: str, wall: float) -> dict[str, int]:
-        """Become the cluster's owner, and return the epoch of each `RoleState` row. A concurrent claim may win
-        instead.
-        """
+        """Become the cluster's owner, and return the epoch of each `RoleState` row. A concurrent claim may win instead."""
         states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=ROLES)
         owners = dict(states.values_list("role", "owner"))
         missing = [role for role in ROLES if role not in owners]

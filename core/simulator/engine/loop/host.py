@@ -74,8 +74,7 @@ class Host(ComponentHost):
         )
 
     def is_report_due(self, progress: float) -> bool:
-        """Return whether storing `progress`, the virtual time up to which all work is done, would raise the clock's
-        limit.
+        """Return whether storing `progress`, the virtual time up to which all work is done, would raise the clock's limit.
 
         A manual clock needs no such reports, because it cannot run ahead of its driver.
         """
@@ -101,9 +100,7 @@ class Host(ComponentHost):
         self.webhooks.catch_up()
 
     def _deliver(self) -> None:
-        """Deliver new watch events to the control loops. While a dashboard is open, journal which components got
-        them.
-        """
+        """Deliver new watch events to the control loops. While a dashboard is open, journal which components got them."""
         delivery = Delivery(self.units.paused) if self.notes.is_watched() else None
         if self.informers.catch_up(delivery):
             self.traffic.update()
@@ -152,9 +149,7 @@ class Host(ComponentHost):
             restart_after_lost_lease(transaction, self.units.exited.pop(0))
 
     def _sync_topology(self) -> None:
-        """Apply the stored components and faults: power nodes on and off, cut links, and start or stop control
-        loops.
-        """
+        """Apply the stored components and faults: power nodes on and off, cut links, and start or stop control loops."""
         components = {row.target: row for row in Component.objects.filter(cluster_id=self.cluster_id)}
         self.transport.reachable = api_state({target: row.state for target, row in components.items()}) == State.RUNNING
         self._sync_machines(components)

@@ -37,9 +37,7 @@ class NodeLinks:
         self.reconciles = reconciles
 
     def send(self, waiting: list[Reconcile]) -> list[Reconcile]:
-        """Return the reconciliations whose requests reach the API server now. The others become pending again on
-        arrival.
-        """
+        """Return the reconciliations whose requests reach the API server now. The others become pending again on arrival."""
         waiting = [reconcile for reconcile in waiting if not self._hold_if_paused(reconcile)]
         if waiting and (seconds := self.host.network.api_wait(self.host.agenda.now)):
             waiting = [reconcile for reconcile in waiting if not self._queue(reconcile, seconds)]
@@ -71,8 +69,7 @@ class NodeLinks:
         return True
 
     def _queue(self, reconcile: Reconcile, seconds: float) -> bool:
-        """Delay a reconciliation's requests by `seconds` at an overloaded API server, and return whether they were
-        delayed.
+        """Delay a reconciliation's requests by `seconds` at an overloaded API server, and return whether they were delayed.
 
         Leases and heartbeats do not wait, because API Priority and Fairness gives them their own priority levels.
         """

@@ -58,8 +58,7 @@ class Outbox:
         self._waiting.append((request, failed))
 
     def take(self, beside: int | None = None) -> list[Request]:
-        """Remove and return the oldest requests, to send along with `beside` other requests; all of them if that is
-        None.
+        """Remove and return the oldest requests, to send along with `beside` other requests; all of them if that is None.
 
         Pass their responses to `handle_responses`.
         """

@@ -83,9 +83,7 @@ def _rows(loop: str, look: QueueSnapshot) -> tuple[Depth, list[QueuedKey]]:
 
 
 def _expiry_times(snapshot: QueuesChanged) -> Iterator[float]:
-    """Yield, for each work queue in `snapshot`, the virtual time at which it changes by itself: 0 if it has active
-    keys.
-    """
+    """Yield, for each work queue in `snapshot`, the virtual time at which it changes by itself: 0 if it has active keys."""
     dues = {key.loop: key.due for key in reversed(snapshot.keys) if key.place == RESTING}
     for depth in snapshot.depths:
         if depth.waiting or depth.working:

@@ -21,9 +21,7 @@ class RaftTicker:
         self._is_ticking = False
 
     def advance(self) -> None:
-        """Run the Raft ticks that are due, and keep ticking until etcd is stable. Call this after a fault or a
-        recovery.
-        """
+        """Run the Raft ticks that are due, and keep ticking until etcd is stable. Call this after a fault or a recovery."""
         wait = self._catch_up()
         if wait is not None and not self._is_ticking:
             self._is_ticking = True

@@ -45,9 +45,7 @@ class Reconcile:
 
 
 class Reconciles:
-    """Runs the reconciliations of one cluster. Those in `pending` have API requests to send, possibly in a later
-    drive.
-    """
+    """Runs the reconciliations of one cluster. Those in `pending` have API requests to send, possibly in a later drive."""
 
     def __init__(self, units: Units, failures: Failures, notes: Notes) -> None:
         self.units = units
@@ -136,9 +134,7 @@ class Reconciles:
             )
 
     def _has_new_counts(self, reconcile: Reconcile, found: tuple[Compared, ...]) -> bool:
-        """Return whether the observed and desired counts differ from the key's last reconciliation, and remember
-        them.
-        """
+        """Return whether the observed and desired counts differ from the key's last reconciliation, and remember them."""
         key = reconcile.loop.id, reconcile.key
         before = self._found.pop(key, ())
         if found:

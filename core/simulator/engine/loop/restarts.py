@@ -1,5 +1,4 @@
-"""Restarts a component that has lost its Lease, as the kubelet restarts the static Pod of a real control plane
-component.
+"""Restarts a component that has lost its Lease, as the kubelet restarts the static Pod of a real control plane component.
 
 The restart is stored like any other, as a new value of `Component.starts`. `Component.driven` goes back to 0 and stays there
 until the new process holds the Lease. So any worker that drives it, also in a fork, keeps its loops stopped until then.

@@ -28,9 +28,7 @@ class Suspended:
 
 
 class SlowWrites:
-    """Tracks the writes that wait for a webhook or an etcd commit. `also` saves the host's state in each
-    transaction.
-    """
+    """Tracks the writes that wait for a webhook or an etcd commit. `also` saves the host's state in each transaction."""
 
     def __init__(
         self, server: ApiServer, agenda: Agenda[Reconciler], units: Units, also: Callable[[Transaction], None]
@@ -49,17 +47,13 @@ class SlowWrites:
         self._set_timer(min(each.check_at for each in answers if isinstance(each, Awaited)))
 
     def adopt(self, wait: WebhookWait) -> None:
-        """Take over a request that waits for a webhook, so that it completes although its sender does not wait for
-        it.
-        """
+        """Take over a request that waits for a webhook, so that it completes although its sender does not wait for it."""
         wait.request.can_wait = True
         self.suspend(None, [wait], lambda answers: wait.on_answer(answers[0]))
 
     @property
     def has_news(self) -> bool:
-        """Whether a waiting write may have completed: a webhook has responded, a timer has fired, or etcd has
-        committed.
-        """
+        """Whether a waiting write may have completed: a webhook has responded, a timer has fired, or etcd has committed."""
         if not self._suspended:
             return False
         has_outcome = any(wait.is_over for wait in self._webhook_waits())

@@ -44,9 +44,7 @@ class Units:
         return bool(self._running)
 
     def sync(self, desired: Mapping[str, Unit]) -> None:
-        """Match the running processes to `desired`: stop the removed and restarted ones, start the new, and apply
-        pauses.
-        """
+        """Match the running processes to `desired`: stop the removed and restarted ones, start the new, and apply pauses."""
         for target, running in list(self._running.items()):
             unit = desired.get(target)
             if unit is None or unit.starts != running.unit.starts:
@@ -71,9 +69,7 @@ class Units:
                 election.check_now()
 
     def unload(self, target: str) -> None:
-        """Remove a component's loops from memory. The next `sync` creates them again, which does not count as a
-        restart.
-        """
+        """Remove a component's loops from memory. The next `sync` creates them again, which does not count as a restart."""
         if target in self._running:
             self._stop(self._running[target].unit)
 
