@@ -144,8 +144,8 @@ class Assignment(models.Model):
     @cached_property
     def seated(self) -> list[Any]:
         """The work of each student who has a cluster, with that cluster and its run. It is read once."""
-        students = self.students.exclude(cluster=None).select_related("cluster__run", "enrollment")
-        return list(students.order_by("enrollment__name", "pk"))
+        works = self.students.exclude(cluster=None).select_related("cluster__run", "enrollment")
+        return list(works.order_by("enrollment__name", "pk"))
 
 
 class Enrollment(models.Model):
@@ -247,12 +247,12 @@ class AssignmentWork(models.Model):
     def owning(cls, cluster_id: int) -> "AssignmentWork | None":
         """Return the work that this cluster belongs to, or None."""
         try:
-            student = (_with_cluster(cluster_id) or _with_other_cluster(cluster_id))[0]
-            student.classroom = _assignment(student.classroom_id)[0]
-            student.classroom.course = _course(student.classroom.course_id)[0]
+            work = (_with_cluster(cluster_id) or _with_other_cluster(cluster_id))[0]
+            work.classroom = _assignment(work.classroom_id)[0]
+            work.classroom.course = _course(work.classroom.course_id)[0]
         except IndexError:  # also if the class has just been deleted
             return None
-        return student
+        return work
 
 
 class OtherCluster(models.Model):

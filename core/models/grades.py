@@ -65,16 +65,16 @@ class ArchivedRun(models.Model):
     @classmethod
     def archive(cls, cluster_id: int, wall: float) -> None:
         """Keep the run or demo of a cluster that is about to be deleted. An exam keeps the results of its own tasks."""
-        for showing in DemoRun.objects.filter(cluster=cluster_id).select_related("cluster"):
-            demo = showing.as_run()
-            cls.objects.create(owner_id=showing.cluster.owner_id, lab=demo.lab, steps=demo.steps, ended=wall)
+        for demo in DemoRun.objects.filter(cluster=cluster_id).select_related("cluster"):
+            unsaved = demo.as_run()
+            cls.objects.create(owner_id=demo.cluster.owner_id, lab=unsaved.lab, steps=unsaved.steps, ended=wall)
         for run in LabRun.objects.filter(cluster=cluster_id, exam_task=None).select_related("cluster"):
-            student = AssignmentWork.owning(cluster_id)
-            if student or not run.cluster.guest:
+            work = AssignmentWork.owning(cluster_id)
+            if work or not run.cluster.guest:
                 experiments = list(run.experiments.values("id", "number", "outcome", "is_over"))
                 cls.objects.create(
                     owner_id=run.cluster.owner_id,
-                    student=student,
+                    student=work,
                     lab=run.lab,
                     steps=run.steps,
                     experiments=experiments,

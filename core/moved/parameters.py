@@ -13,4 +13,8 @@ RENAMED_PARAMETERS = {
         "expected": {"wish": "fault"},
         "store_estimate": {"bill": "report"},
     },
+    "analysis.readmodel.cluster_view": {"Part.__init__": {"fog": "hidden_reason"}},
+    "analysis.readmodel.fault_records": {"FaultRecords.__init__": {"bill": "report", "programme": "experiment"}},
+    "teaching.labs.cel_context": {"CelContext.__init__": {"moment": "view"}},
+    "web.common.access.visitor": {"Visitor.__init__": {"student": "work"}},
 }

@@ -1,5 +1,5 @@
 // Looking back: which moment the picture shows, how it gets there, and how the address says so. A moment is named in seconds on the
-// page's clock, as in every link to one (core/web/dashboard/moments.py).
+// page's clock, as in every link to one (core/web/dashboard/time_links.py).
 import { Replay } from './replay.js';
 
 const NOISE = 1e-3; // hundredths

@@ -97,7 +97,7 @@ def test_an_instructor_of_the_platform_gets_no_seat_and_no_login(platform, exam)
 def grade(exam, points):
     """Give every student these points, and run a round."""
     for enrollment in Enrollment.objects.all():
-        runs.student_in(exam, enrollment)
+        runs.work_in(exam, enrollment)
     submissions = [] if points is None else [{"time": 1, "points": points, "seconds": 1}]
     AssignmentWork.objects.update(maximum=8, submissions=submissions)
     IdentityProvider.objects.update(next_delivery=0)

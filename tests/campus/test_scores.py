@@ -36,7 +36,7 @@ def send(platform, exam, wall_clock):
 
     def run_round(*hand_ins, after=60, **fields):
         for enrollment in Enrollment.objects.all():
-            runs.student_in(exam, enrollment)
+            runs.work_in(exam, enrollment)
         if hand_ins:
             fields["submissions"] = [{"time": time, "points": points, "seconds": 1} for time, points in hand_ins]
         AssignmentWork.objects.update(**{"maximum": 8} | fields)

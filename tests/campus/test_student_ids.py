@@ -45,7 +45,7 @@ def test_an_entry_with_work_needs_its_word(platform, exam, entry, work):
     if work == "joined":
         enter_word(Client(), entry, "/join/")
     elif work == "graded":
-        AssignmentWork.objects.filter(pk=runs.student_in(exam, entry).pk).update(override=3)
+        AssignmentWork.objects.filter(pk=runs.work_in(exam, entry).pk).update(override=3)
     else:
         launch(platform, exam, "u2")
         Client().post(f"/class/{exam.code}/campus/", {"disconnect": entry.identities.get().pk})
@@ -62,7 +62,7 @@ def test_an_entry_with_work_needs_its_word(platform, exam, entry, work):
 
 @pytest.mark.parametrize("url", [ENTER, "/join/"])
 def test_the_word_disconnects_an_account_that_had_only_the_id(platform, exam, entry, url):
-    runs.student_in(exam, entry)  # such as for extra time
+    runs.work_in(exam, entry)  # such as for extra time
     other = launch(platform, exam, "u2")
     other.post("/join/", {"code": exam.code, "name": "S007", "word": "a guess"})
     assert opened(other) == [entry]

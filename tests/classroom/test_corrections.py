@@ -89,7 +89,7 @@ def correct(work, points, number=1, attempt=1, note="Seen in the review"):
 
 
 def exam_without_clusters(name, seed):
-    student = runs.student_in(Assignment.objects.get(), roster.admit(Course.objects.get(), name))
+    student = runs.work_in(Assignment.objects.get(), roster.admit(Course.objects.get(), name))
     return start_exam(FORMATS["cka"], seed, student=student)
 
 

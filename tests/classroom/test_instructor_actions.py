@@ -113,7 +113,7 @@ def test_deletion_undoes_no_work(desk):
     send(desk, "grace", "delete", "deployments.apps", "shop")
     assert holds(desk, f"{SHOP}.size() == 1", f"{PODS}.size() == 3") == [True, True]
     never = Never("Nothing is deleted.", Expression("history.filter(h, h.did == 'deleted')"))
-    assert never.check(desk.at.view(desk.at.run.step, desk.at.moment)).standing == "passed"
+    assert never.check(desk.at.cel_context(desk.at.run.step, desk.at.cluster_view)).standing == "passed"
     play(desk, "kubectl create deployment shop --image=nginx", "run 20s")
     assert holds(desk, f"{PODS}.size() == 1") == [True]
 
@@ -122,7 +122,7 @@ def test_deletion_undoes_no_work(desk):
 def test_student_cannot_pass_as_another(desk, acting):
     scale(play(desk, "push kill node/worker-1"), STUDENT, 1, acting=acting, options={"fieldManager": "teacher"})
     never = Never("It is not scaled.", Expression("history.filter(h, h.name == 'shop' && h.object.spec.replicas == 1)"))
-    assert never.check(desk.at.view(desk.at.run.step, desk.at.moment)).standing == "wrong"
+    assert never.check(desk.at.cel_context(desk.at.run.step, desk.at.cluster_view)).standing == "wrong"
 
 
 def test_drain(desk):

@@ -179,7 +179,7 @@ def test_one_browser_is_in_several_classes(room):
     assert [browser.post(path).headers["Location"] for path in reversed(buttons)] == pages
     assert browser.get(f"/me/?class={room.code}&as=json").json()["name"] == "Ada"
     cookies = {name: cookie.value for name, cookie in browser.cookies.items()}
-    assert admitted({"path": f"/ws/clusters/{first.cluster.name}/", "cookies": cookies}).student == first
+    assert admitted({"path": f"/ws/clusters/{first.cluster.name}/", "cookies": cookies}).work == first
     cookie = f"sessionid={cookies['sessionid']}".encode()
     scope = {"method": "POST", "path": f"/clusters/{first.cluster.name}/do/apply", "headers": [(b"cookie", cookie)]}
     assert limit_of(scope).size > body_limits.ANONYMOUS.size

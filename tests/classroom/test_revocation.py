@@ -26,7 +26,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def ada(world):
     course = courses.create()
     enrollment = course.enrollments.create(name="Ada", is_on_roster=True)
-    student = runs.student_in(assignments.add(course, "cluster", "managed", assignments.Schedule()), enrollment)
+    student = runs.work_in(assignments.add(course, "cluster", "managed", assignments.Schedule()), enrollment)
     student.cluster = world.cluster
     student.save()
     return enrollment

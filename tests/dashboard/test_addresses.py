@@ -3,7 +3,7 @@
 import pytest
 from django.template import Context, Template
 
-from core.web.dashboard.moments import moment_address
+from core.web.dashboard.time_links import time_link
 
 STARTED = 1_767_225_600.123
 
@@ -13,13 +13,13 @@ STARTED = 1_767_225_600.123
     [(0, "?at=0.00"), (12.34, "?at=12.34"), (12.341, "?at=12.35"), (7200, "?at=7200.00"), (-1, "?at=0.00")],
 )
 def test_a_moment_holds_what_it_is_named_after(seconds, address):
-    assert moment_address(STARTED + seconds, STARTED) == address
+    assert time_link(STARTED + seconds, STARTED) == address
 
 
 def test_a_link_may_open_a_panel():
-    assert moment_address(STARTED + 5, STARTED, "pod/default/web") == "?at=5.00#pod/default/web"
+    assert time_link(STARTED + 5, STARTED, "pod/default/web") == "?at=5.00#pod/default/web"
 
 
 def test_templates_write_such_links():
-    page = Template('<a href="{{ time|moment_address:started }}#etcd/">')
+    page = Template('<a href="{{ time|time_link:started }}#etcd/">')
     assert page.render(Context({"time": STARTED + 5, "started": STARTED})) == '<a href="?at=5.00#etcd/">'

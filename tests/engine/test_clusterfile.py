@@ -79,7 +79,7 @@ def test_header_alone_agrees_with_the_whole_file(lines):
 def test_every_part_of_a_cluster_is_in_the_file():
     assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction}
     kept_by_reset = {"revision", "compacted", "journal_seq", "leniencies"}
-    assert set(OF_THE_CLUSTER) - kept_by_reset == set(checkpoint.OF_A_MOMENT) - {"signing_key"}
+    assert set(OF_THE_CLUSTER) - kept_by_reset == set(checkpoint.RESTORED_COLUMNS) - {"signing_key"}
 
 
 def test_what_was_written_is_read_again(world):

@@ -5,7 +5,7 @@ from importlib import import_module
 
 import pytest
 
-from core.analysis.incidents.impact.queries import NotKept, cost_of, read_span
+from core.analysis.incidents.impact.queries import NotKept, impact_of, read_span
 from core.analysis.incidents.impact.serialization import report_of
 from core.analysis.incidents.impact.summary import caveat
 from core.analysis.incidents.predictions.forecast import NAME, PlannedFault, estimates, last_estimate
@@ -50,7 +50,7 @@ def done(world, planned):
     act(world.cluster, planned.verb, planned.target, planned.peer, now=world.clock.now)
     world.run(360)
     (fault,) = newest(world.cluster.pk, [Intervened], 1)
-    return report_of(cost_of(world.cluster, fault.seq, world.now))
+    return report_of(impact_of(world.cluster, fault.seq, world.now))
 
 
 @pytest.mark.parametrize("planned", FAULTS, ids=lambda planned: f"{planned.verb} {planned.target}")
@@ -107,7 +107,7 @@ def test_a_fault_whose_history_is_compacted_is_forgotten(world):
     Cluster.objects.filter(pk=world.cluster.pk).update(forgotten=10_000)
     world.cluster.refresh_from_db()
     with pytest.raises(NotKept):
-        cost_of(world.cluster, fault.seq, world.now)
+        impact_of(world.cluster, fault.seq, world.now)
 
 
 def test_a_write_that_no_log_has_any_more_is_told(world):
@@ -115,7 +115,7 @@ def test_a_write_that_no_log_has_any_more_is_told(world):
     assert bill["writes"]["lost"] == []
     world.cluster.members.update(runs=[])
     (fault,) = newest(world.cluster.pk, [Intervened], 1)
-    cost = cost_of(world.cluster, fault.seq, world.now)
+    cost = impact_of(world.cluster, fault.seq, world.now)
     assert len(cost.lost) == cost.changes > 0
 
 

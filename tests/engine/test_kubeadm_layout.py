@@ -4,7 +4,7 @@ import io
 
 import pytest
 
-from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.queries import impact_of
 from core.analysis.incidents.predictions.forecast import PlannedFault, last_estimate
 from core.journal.events import Intervened
 from core.lib.kube.holders import leader_of
@@ -106,7 +106,7 @@ def test_a_lost_node_takes_its_components_with_it_and_standbys_take_over(three: 
     assert leader(three, "scheduler") in ("scheduler-2", "scheduler-3")
     assert runs_a_pod(three)
     fault = JournalEntry.objects.get(cluster=three.cluster, kind=Intervened.kind)
-    assert "Lease" in str(cost_of(three.cluster, fault.seq, three.now))
+    assert "Lease" in str(impact_of(three.cluster, fault.seq, three.now))
     with pytest.raises(NothingToDo, match="start that machine first"):
         do(three, "restart", "apiserver")
     do(three, "restart", f"node/{FIRST}", 30)

@@ -4,7 +4,7 @@ import pytest
 
 from core.models import Fault, JournalEntry, Revision
 from core.simulator.engine.history import checkpoints, retention
-from core.simulator.engine.history.past import earliest, moment_at, status_then
+from core.simulator.engine.history.past import earliest, position_at, status_then
 from core.simulator.faults import act
 from tests.long_running import long_running_world, row_counts
 from tests.world import World
@@ -49,4 +49,4 @@ def test_ended_faults_and_elections_are_deleted_with_their_part_of_the_timeline(
     assert not empty_entries.exists()
     assert JournalEntry.objects.filter(kind="fault").count() == 3
     world.cluster.refresh_from_db()
-    assert len(status_then(world.cluster, moment_at(world.cluster, earliest(world.cluster)))["faults"]) == 1
+    assert len(status_then(world.cluster, position_at(world.cluster, earliest(world.cluster)))["faults"]) == 1

@@ -4,7 +4,7 @@ import io
 
 import pytest
 
-from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.queries import impact_of
 from core.analysis.incidents.impact.serialization import report_of
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -62,7 +62,7 @@ def active(cluster):
 
 def report(world, verb):
     (fault,) = newest(world.cluster.pk, [Intervened], 1, verb=verb)
-    return report_of(cost_of(world.cluster, fault.seq, world.now))
+    return report_of(impact_of(world.cluster, fault.seq, world.now))
 
 
 @pytest.mark.parametrize("kind", IMPAIRMENTS)

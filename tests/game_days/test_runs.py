@@ -198,7 +198,7 @@ def test_review_has_the_design_that_met_the_objective(monkeypatch):
     work.configure("collect")
     review = work.teacher.get(f"{work.base}runs/{learner.cluster.student.pk}/review/")
     assert "spent 25% of the error budget" in review.text
-    names = {obj["metadata"]["name"] for obj in objects_of(review.context["works"][0]["submission"])}
+    names = {obj["metadata"]["name"] for obj in objects_of(review.context["cards"][0]["submission"])}
     assert names & {"web", "afterward"} == {"web"}
 
 
@@ -215,7 +215,7 @@ def test_class_gets_one_seed_and_is_ranked_by_best_runs(client, monkeypatch):
     console = client.get(f"/class/{classroom.code}/")
     rows = console.context["ranking"]
     assert seeds == [seeds[0]] * 4
-    assert [(row["place"], row["student"].name, row["best"]) for row in rows] == [
+    assert [(row["place"], row["work"].name, row["best"]) for row in rows] == [
         (1, "Bo", 1),
         (2, "Ada", 2),
         (2, "Cy", 1),

@@ -39,6 +39,6 @@ class Onlooker:
         here = sitting.run.step
         for place, step in enumerate(sitting.lab.steps[: here + 1]):
             is_open = isinstance(step, Predict) and self._steps.get(step.question.name, here) == here
-            if is_open and (truth := step.question.known(sitting.view(place, sitting.moment))):
+            if is_open and (truth := step.question.known(sitting.cel_context(place, sitting.cluster_view))):
                 self._steps[step.question.name] = here
                 self.truths[step.question.name].add(step.question.answer.tell(truth.value))

@@ -69,7 +69,7 @@ def test_timeout_that_is_too_short_is_measured_named_and_reset():
         column(player, "kubectl set env deployment/orders TIMEOUT=1ms", "run 50s")
         why, _ = asked(view_of(player), "service/default/storefront")
         later = column(player, "open flood", "run 30s")
-        traffic = recent_traffic(player.session.moment, 0)
+        traffic = recent_traffic(player.session.cluster_view, 0)
     assert "storefront: 0% of 40 requests/s succeed" in page
     assert "The caller's timeout ended a request to payments after 1.0 ms" in why
     assert "catalog: 100% of" in later

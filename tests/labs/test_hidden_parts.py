@@ -102,7 +102,7 @@ def test_fog_lifts_for_who_has_found_it_and_not_for_who_guesses(drill: Client) -
 
 def test_who_judges_sees_through_the_fog(drill: Client) -> None:
     sitting = LabSession(LabRun.objects.get(), lab_named("blind-drill"))
-    assert sitting.moment.parts[BROKEN].state == State.STOPPED
+    assert sitting.cluster_view.parts[BROKEN].state == State.STOPPED
 
 
 def test_fog_is_named_by_part_or_by_kind() -> None:

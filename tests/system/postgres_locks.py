@@ -15,7 +15,7 @@ from core.teaching.classroom.grade_history import Reason, locked
 def test_changes_to_a_student_and_to_the_assignment_do_not_deadlock():
     course = courses.create()
     assignment = course.assignments.create(kind="exam", lab="cka")
-    student = runs.student_in(assignment, roster.admit(course, "Ada"))
+    student = runs.work_in(assignment, roster.admit(course, "Ada"))
     has_assignment = Event()
 
     def change_everyone():

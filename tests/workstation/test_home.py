@@ -62,7 +62,7 @@ def test_changes_wait_for_the_database_and_the_shell_ends_with_its_home(monkeypa
 @pytest.mark.parametrize("state", [{"is_paused": True}, {"ended": 1}, {"deadline": 1}], ids=str)
 def test_no_terminal_changes_files_while_an_exam_is_paused_or_not_copied_yet(state):
     assignment = assignments.add(courses.create(), "exam", "cka", assignments.Schedule())
-    student = runs.student_in(assignment, roster.admit(assignment.course, "Ada"))
+    student = runs.work_in(assignment, roster.admit(assignment.course, "Ada"))
     exam = Exam.objects.create(name="cka", seed=1, student=student, started=0, deadline=1e12)
     exam.tasks.create(number=1, seed=1)
     with learner_at(World(workers=0)) as shell:

@@ -89,7 +89,7 @@ def in_plugin(source: str) -> Iterator[Message]:
         yield Message(_opening(source).partition(": ")[2], NOTED)
 
 
-def in_programme(source: str) -> Iterator[Message]:
+def in_experiment(source: str) -> Iterator[Message]:
     """What a chaos programme is called, and what it is about."""
     return (Message(text, NOTED) for text in re.findall(r"^(?:title|about) +(.+)", source, re.MULTILINE))
 
@@ -119,7 +119,7 @@ SOURCES = {
     "core/kubernetes/controllers/**/*.py": in_controller,
     "core/kubernetes/cloud/**/*.py": in_controller,
     "core/kubernetes/apiserver/admission/**/*.py": in_plugin,
-    "core/simulator/faults/experiments/shipped/*.txt": in_programme,
+    "core/simulator/faults/experiments/shipped/*.txt": in_experiment,
     "core/lib/glossary/terms.yaml": in_glossary,
     "core/teaching/labs/course/topics.yaml": in_topics,
     "core/lib/language/retired.yaml": in_retired,

@@ -22,35 +22,35 @@ OBJECTS_MAX = 200  # of each resource
 Step = tuple[Thing, Answer]
 
 
-def explain(moment: ClusterView, address: str) -> Chain | None:
+def explain(view: ClusterView, address: str) -> Chain | None:
     """Explain why a subject waits or fails, or return None if it does neither. `address` is that of its panel.
 
     Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does not exist, or during a drill.
     """
-    if EXPLANATIONS in moment.hidden:
+    if EXPLANATIONS in view.hidden:
         raise NothingThere(CLOSED)
     kind, _, subject = address.partition("/")
-    walk = packets.read(moment, *packets.parts_of(subject)).walk if kind == PACKET else None
-    return ask(moment, address, walk)
+    walk = packets.read(view, *packets.parts_of(subject)).walk if kind == PACKET else None
+    return ask(view, address, walk)
 
 
-def problems(moment: ClusterView) -> Iterator[tuple[str, Chain]]:
+def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
     """Yield each subject that waits or fails, with its explanation, most urgent first. Yield nothing during a drill."""
-    detected = detect(moment)
+    detected = detect(view)
     for problem in detected:
-        yield problem.subject, explanation_of(moment, problem)
-    if EXPLANATIONS in moment.hidden or outage(moment) is not None:
+        yield problem.subject, explanation_of(view, problem)
+    if EXPLANATIONS in view.hidden or outage(view) is not None:
         return
     listed = {problem.subject for problem in detected}
-    for subject in subjects(moment):
-        if subject not in listed and (chain := ask(moment, subject)) and worst(chain.clauses) != Verdict.HOLDS:
+    for subject in subjects(view):
+        if subject not in listed and (chain := ask(view, subject)) and worst(chain.clauses) != Verdict.HOLDS:
             yield subject, chain
 
 
-def subjects(moment: ClusterView) -> Iterator[str]:
+def subjects(view: ClusterView) -> Iterator[str]:
     """Yield the objects that can wait without having a problem, such as a running Job or an unused claim."""
     for resource in (*WORKLOADS, "pods", CLAIMS, "services", AUTOSCALERS):
-        for obj in moment.objects.all(resource)[:OBJECTS_MAX]:
+        for obj in view.objects.all(resource)[:OBJECTS_MAX]:
             if controller_of(obj) is None:
                 yield address_of(resource, key_of(obj))
 

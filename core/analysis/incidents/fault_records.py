@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from core.analysis.incidents.impact.queries import NotKept, cost_of
+from core.analysis.incidents.impact.queries import NotKept, impact_of
 from core.analysis.incidents.impact.serialization import ImpactReport, report_of
 from core.analysis.incidents.predictions import prediction_client, prediction_requests
 from core.analysis.incidents.predictions.storage import expected
@@ -24,7 +24,7 @@ def read(cluster: Cluster, now: float) -> FaultRecords:
 
 def visible_report(cluster: Cluster, seq: int, until: float) -> ImpactReport:
     """Return the impact report of the fault `seq`. Raises NotKept, also if an exercise hides its target."""
-    return report_of(cost_of(cluster, seq, until, hidden_in(cluster.pk)))
+    return report_of(impact_of(cluster, seq, until, hidden_in(cluster.pk)))
 
 
 def _report_or_none(cluster: Cluster, now: float, seq: int) -> ImpactReport | None:

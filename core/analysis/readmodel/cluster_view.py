@@ -35,7 +35,7 @@ from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr
 from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.history.past import Then, cluster_then, moment_at, revision_at, status_then
+from core.simulator.engine.history.past import Then, cluster_then, position_at, revision_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.simulator.engine.nodes.disks import load_disk
@@ -95,8 +95,8 @@ HIDDEN = marked("hidden")
 class Part:
     """A process or machine, by its fault target name. It has been in its state for `age` seconds.
 
-    mode   the proxy mode, for a kube-proxy
-    fog    the reason why it is hidden; empty if it is visible
+    mode           the proxy mode, for a kube-proxy
+    hidden_reason  why it is hidden; empty if it is visible
     """
 
     target: str
@@ -105,12 +105,12 @@ class Part:
     state: str
     age: float
     mode: str = ProxyMode.IPTABLES
-    fog: str = ""
+    hidden_reason: str = ""
 
     @property
     def word(self) -> str:
         """Its translated state, or "hidden"."""
-        return tr(HIDDEN) if self.fog else term(self.state)
+        return tr(HIDDEN) if self.hidden_reason else term(self.state)
 
     @property
     def runs(self) -> bool:
@@ -168,7 +168,7 @@ class ClusterView:
     @classmethod
     def at(cls, cluster: Cluster, time: float) -> "ClusterView":
         """Return the view at a past cluster time. Raises core.simulator.engine.history.past.Forgotten."""
-        return cls.then(cluster, moment_at(cluster, time))
+        return cls.then(cluster, position_at(cluster, time))
 
     @classmethod
     def then(cls, cluster: Cluster, then: Then) -> "ClusterView":

@@ -16,18 +16,18 @@ def nothing(*_: object) -> None:
 class FaultRecords:
     """Queries on a cluster's faults. The defaults describe a cluster without any.
 
-    bill        the impact report of the fault with this journal number; None if it is no longer recorded
+    report      the impact report of the fault with this journal number; None if it is no longer recorded
     expected    the prediction for a fault: the pending one, or the one made for the given injection time
     prepare     start the prediction process ahead of a likely request
     is_looking  whether the simulation for a prediction is running
-    programme   the running chaos experiment
+    experiment  the running chaos experiment
     """
 
-    bill: Callable[[int], dict[str, Any] | None] = nothing
+    report: Callable[[int], dict[str, Any] | None] = nothing
     expected: Callable[..., Prediction | None] = nothing
     prepare: Callable[[], None] = nothing
     is_looking: Callable[[int], bool] = bool
-    programme: ChaosExperiment | None = None
+    experiment: ChaosExperiment | None = None
 
     @classmethod
     def of(cls, cluster: Cluster, now: float) -> "FaultRecords":

@@ -56,8 +56,8 @@ def as_shown(status: Status, hidden: Mapping[str, str]) -> Status:
         return without_internals(status, hidden[INTERNALS])
     since = min(row["since"] for row in status["components"])
     runs = {"state": State.RUNNING, "since": since}
-    fog = {part: {"fog": why} for part, why in hidden.items() if why}  # of a blind drill not even this may be seen
-    rows = [row | runs | fog.get(row["name"], {}) if row["name"] in hidden else row for row in status["components"]]
+    reasons = {part: {"fog": why} for part, why in hidden.items() if why}  # of a blind drill not even this may be seen
+    rows = [row | runs | reasons.get(row["name"], {}) if row["name"] in hidden else row for row in status["components"]]
     nodes = [row | {"state": State.RUNNING} if NODE + row["name"] in hidden else row for row in status["nodes"]]
     faults = [row for row in status["faults"] if row["target"] not in hidden]
     return status | {"components": rows, "nodes": nodes, "faults": faults}

@@ -13,26 +13,26 @@ from core.linux.network.objects import ListedObjects
 from core.simulator.engine.nodes.topology import ClusterTopology, Sources, listeners_of
 
 
-def network(moment: ClusterView) -> ClusterTopology:
+def network(view: ClusterView) -> ClusterTopology:
     """Return the network that a packet walks now."""
-    states = {target: part.state for target, part in moment.parts.items()}
-    disk = cache(lambda node: booted_disk(moment, node))
-    links, objects = Links.of_status(moment.status["faults"]), ListedObjects(moment.objects.all)
-    cluster = moment.cluster
-    sources = Sources(objects, disk, states, moment.cuts, links, cluster.is_kubeadm, cluster.missing_addons)
-    return ClusterTopology(sources, moment.now)
+    states = {target: part.state for target, part in view.parts.items()}
+    disk = cache(lambda node: booted_disk(view, node))
+    links, objects = Links.of_status(view.status["faults"]), ListedObjects(view.objects.all)
+    cluster = view.cluster
+    sources = Sources(objects, disk, states, view.cuts, links, cluster.is_kubeadm, cluster.missing_addons)
+    return ClusterTopology(sources, view.now)
 
 
-def booted_disk(moment: ClusterView, node: str) -> Disk:
+def booted_disk(view: ClusterView, node: str) -> Disk:
     """Return a node's disk. The newest boot that its records name is taken for the current one."""
-    disk = moment.disk(node)
+    disk = view.disk(node)
     rules = disk.note(Rules)
     disk.boot = max([rules.boot if rules else disk.boot, *(sandbox.boot for sandbox in disk.sandboxes)])
     return disk
 
 
-def ports_of(moment: ClusterView, pod: Obj) -> list[int]:
+def ports_of(view: ClusterView, pod: Obj) -> list[int]:
     """Return the TCP ports on which a Pod listens, and then those that it declares."""
-    sockets = listeners_of(booted_disk(moment, node_of(pod)), str(key_of(pod))) if node_of(pod) else ()
+    sockets = listeners_of(booted_disk(view, node_of(pod)), str(key_of(pod))) if node_of(pod) else ()
     declared = [entry["containerPort"] for each in containers_of(pod["spec"]) for entry in each.get("ports") or ()]
     return [each.port for each in sockets if each.protocol == TCP and each.port] + declared

@@ -29,31 +29,31 @@ class End:
     obj: Obj
 
 
-def sender(moment: ClusterView, name: str, turn: int) -> End:
+def sender(view: ClusterView, name: str, turn: int) -> End:
     """Who is named, or, if nobody is, the running pod whose turn it is. Raises NothingThere."""
     if not name:
-        able = [pod for pod in moment.objects.all("pods") if can_send(moment, pod)]
+        able = [pod for pod in view.objects.all("pods") if can_send(view, pod)]
         if not able:
             raise NothingThere(tr("there is no running Pod to send a packet from"))
-        return of_pod(moment, able[turn % len(able)])
-    end = receiver(moment, name)
+        return of_pod(view, able[turn % len(able)])
+    end = receiver(view, name)
     kind = name.partition("/")[0]
-    if kind not in ("pod", "node") or not (can_send(moment, end.obj) if kind == "pod" else is_up(moment, end.node)):
+    if kind not in ("pod", "node") or not (can_send(view, end.obj) if kind == "pod" else is_up(view, end.node)):
         raise NothingThere(tr("{name} is not running, so it cannot send a packet", name=name))
     return end
 
 
-def receiver(moment: ClusterView, name: str, of: End | None = None) -> End:
+def receiver(view: ClusterView, name: str, of: End | None = None) -> End:
     """Raises NothingThere. `of`: who sends, for whom `localhost` is itself."""
     kind, _, rest = name.partition("/")
     namespace, _, own = rest.partition("/")
     match kind:
         case "service":
-            return of_service(moment.find("services", namespace, own))
+            return of_service(view.find("services", namespace, own))
         case "pod":
-            return of_pod(moment, moment.find("pods", namespace, own))
+            return of_pod(view, view.find("pods", namespace, own))
         case "node":
-            node = moment.find("nodes", "", rest)
+            node = view.find("nodes", "", rest)
             return End(name, rest, address_of(node), DAEMONS["kubelet"], node)
         case "localhost" if of is not None:
             return End(LOCALHOST, of.node, LOOPBACK, of.port, of.obj)
@@ -68,31 +68,31 @@ def of_service(service: Obj) -> End:
     return End(f"service/{key}", "", service["spec"]["clusterIP"], ports[0]["port"], service)
 
 
-def of_pod(moment: ClusterView, pod: Obj) -> End:
+def of_pod(view: ClusterView, pod: Obj) -> End:
     """Raises NothingThere while it has no address."""
     key, address = key_of(pod), (pod.get("status") or {}).get("podIP")
     if not address:
         raise NothingThere(tr("Pod {name} has no IP address yet", name=key))
-    return End(f"pod/{key}", pod["spec"]["nodeName"], address, next(iter(ports_of(moment, pod)), USUAL_PORT), pod)
+    return End(f"pod/{key}", pod["spec"]["nodeName"], address, next(iter(ports_of(view, pod)), USUAL_PORT), pod)
 
 
-def can_send(moment: ClusterView, pod: Obj) -> bool:
+def can_send(view: ClusterView, pod: Obj) -> bool:
     """Whether a process of it runs, on a machine that does."""
     status = pod.get("status") or {}
     runs = any("running" in (each.get("state") or {}) for each in status.get("containerStatuses") or ())
-    return runs and bool(status.get("podIP")) and is_up(moment, pod["spec"].get("nodeName", ""))
+    return runs and bool(status.get("podIP")) and is_up(view, pod["spec"].get("nodeName", ""))
 
 
-def is_up(moment: ClusterView, node: str) -> bool:
+def is_up(view: ClusterView, node: str) -> bool:
     """Whether the machine is there, and runs."""
-    machine = moment.parts.get(f"node/{node}")
+    machine = view.parts.get(f"node/{node}")
     return machine is not None and machine.runs
 
 
-def offered(moment: ClusterView) -> tuple[list[str], list[str]]:
+def offered(view: ClusterView) -> tuple[list[str], list[str]]:
     """Whom one can choose to send from, and to."""
-    pods = [f"pod/{key_of(pod)}" for pod in moment.objects.all("pods") if can_send(moment, pod)][:OFFERED_MAX]
-    nodes = [f"node/{key_of(node)}" for node in moment.objects.all("nodes")][:OFFERED_MAX]
-    virtual = [obj for obj in moment.objects.all("services") if has_virtual_ip(obj)][:OFFERED_MAX]
-    up = [node for node in nodes if is_up(moment, node.removeprefix("node/"))]
+    pods = [f"pod/{key_of(pod)}" for pod in view.objects.all("pods") if can_send(view, pod)][:OFFERED_MAX]
+    nodes = [f"node/{key_of(node)}" for node in view.objects.all("nodes")][:OFFERED_MAX]
+    virtual = [obj for obj in view.objects.all("services") if has_virtual_ip(obj)][:OFFERED_MAX]
+    up = [node for node in nodes if is_up(view, node.removeprefix("node/"))]
     return pods + up, [*(f"service/{key_of(service)}" for service in virtual), *pods, *nodes, LOCALHOST]

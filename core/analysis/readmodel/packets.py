@@ -64,22 +64,22 @@ def parts_of(subject: str) -> tuple[str, str, str, str]:
     return sender, receiver, port, number
 
 
-def read(moment: ClusterView, sender: str, receiver: str, port: str, number: str) -> Sent:
+def read(view: ClusterView, sender: str, receiver: str, port: str, number: str) -> Sent:
     """Send the packet. An empty `sender` means any Pod, and an empty `port` the receiver's first.
 
     Raises NothingThere if an end (see `packet_ends.py`) does not exist or has no address.
     """
     connection = int(number) % CONNECTIONS if is_number(number) else 1
-    of = packet_ends.sender(moment, sender, connection)
-    to = packet_ends.receiver(moment, receiver, of)
+    of = packet_ends.sender(view, sender, connection)
+    to = packet_ends.receiver(view, receiver, of)
     if port and not (is_number(port) and 0 < int(port) <= PORT_MAX):
         raise NothingThere(
             tr("{port!r} is not a valid port: enter a number from 1 to {most}", port=port, most=PORT_MAX)
         )
     target = int(port) if port else to.port
     first = Packet(of.address, to.address, source_port=FIRST_PORT + connection, port=target)
-    draw = random.Random(f"{moment.cluster.seed}:{to.address}:{connection}")
-    wired = network(moment)
+    draw = random.Random(f"{view.cluster.seed}:{to.address}:{connection}")
+    wired = network(view)
     is_named = of.obj["kind"] == "Pod" and to.obj["kind"] == "Service"
     failed = injected_errors.failed_lookup(wired, first, of.node, draw) if is_named else None
     walk = failed or send(wired, first, draw, start=of.node, turn=connection)
@@ -90,10 +90,10 @@ def read(moment: ClusterView, sender: str, receiver: str, port: str, number: str
         receiver=to,
         port=target,
         walk=walk,
-        lookup=lookup(of.obj, to.obj, has_dns_pods=moment.cluster.is_kubeadm) if is_named and failed is None else None,
-        proxy=moment.parts.get(f"kube-proxy/{of.node}"),
+        lookup=lookup(of.obj, to.obj, has_dns_pods=view.cluster.is_kubeadm) if is_named and failed is None else None,
+        proxy=view.parts.get(f"kube-proxy/{of.node}"),
         tables=home.tables if (home := wired.node(of.node)) else {},
-        wires={tuple(sorted(wire)): frozenset(f"node/{end}" for end in wire) in moment.cuts for wire in walk.wires},
+        wires={tuple(sorted(wire)): frozenset(f"node/{end}" for end in wire) in view.cuts for wire in walk.wires},
     )
 
 

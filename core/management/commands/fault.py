@@ -53,10 +53,10 @@ class Command(ClusterCommand):
         peer = " ".join(options["peer"])
         if options["predict"]:
             try:
-                bill = ask(cluster, PlannedFault(options["verb"], options["target"], peer))
+                report = ask(cluster, PlannedFault(options["verb"], options["target"], peer))
             except NoForecast as error:
                 raise CommandError(str(error)) from None
-            self.stdout.write(f"{as_text(bill)}\n{caveat(bill)}")
+            self.stdout.write(f"{as_text(report)}\n{caveat(report)}")
             return
         try:
             done = do(cluster, options["verb"], options["target"], peer, by=author(cluster, COMMAND_LINE))

@@ -6,8 +6,8 @@ from core.simulator.jobs.protocol import LOCAL, Requester
 
 def requester_of(cluster: Cluster) -> Requester:
     """Return the cluster's owner. A student is the same person in all assignments of a class."""
-    if student := AssignmentWork.owning(cluster.pk):
-        return Requester(f"student {student.enrollment_id}", is_limited=True)
+    if work := AssignmentWork.owning(cluster.pk):
+        return Requester(f"student {work.enrollment_id}", is_limited=True)
     if owner := cluster.owner:
         return Requester(f"user {owner.pk}", is_limited=not owner.is_staff)
     return LOCAL

@@ -21,7 +21,7 @@ from core.web.common.guards import drill_routes
 from core.web.common.guards.attempts import Tries
 from core.web.common.guards.middleware import is_allowed, refusal
 from core.web.common.security import HtmxHttpRequest, ViewFunction, embeddable
-from core.web.dashboard.views.sharing import embedded_stage
+from core.web.dashboard.views.sharing import embedded_dashboard
 
 from_one_place = Tries(60, name="login-address")  # a class shares one address
 for_one_name = Tries(10, name="login-name")
@@ -83,7 +83,7 @@ def embedded(request: HtmxHttpRequest, door: str, key: str, lang: str, rest: str
     link = embedded_link_at(door, key)
     if link is None:
         return embeddable(render(request, "classroom/no-embedded-link.html", status=404))
-    return _as_viewer(request, link, reverse("embed", args=[door, key, lang]), rest, {"stage": embedded_stage})
+    return _as_viewer(request, link, reverse("embed", args=[door, key, lang]), rest, {"stage": embedded_dashboard})
 
 
 def _as_viewer(

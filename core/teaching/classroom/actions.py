@@ -105,39 +105,39 @@ def last_action(course: Course) -> str:
     return message
 
 
-def _inject_fault(classroom: Assignment, arguments: Arguments) -> str:
+def _inject_fault(assignment: Assignment, arguments: Arguments) -> str:
     """Apply the same fault to every cluster. In a suspended cluster, it takes effect when the cluster resumes."""
     fault = {"verb": arguments.verb, "target": arguments.target, "peer": arguments.peer}
     refused: Counter[str] = Counter()
-    students = list(classroom.students.exclude(cluster=None).select_related("cluster"))
-    for student in students:
-        assert student.cluster is not None
+    works = list(assignment.students.exclude(cluster=None).select_related("cluster"))
+    for work in works:
+        assert work.cluster is not None
         try:
-            break_or_heal(student.cluster, fault, by=TEACHER)
+            break_or_heal(work.cluster, fault, by=TEACHER)
         except REFUSALS as error:  # this cluster already has the fault, or lacks the target
             refused[str(error)] += 1
-    done = trn("applied to {count} cluster", "applied to {count} clusters", len(students) - refused.total())
+    done = trn("applied to {count} cluster", "applied to {count} clusters", len(works) - refused.total())
     others = (tr("skipped {number}: {why}", number=number, why=retold(why)) for why, number in refused.most_common())
     return "; ".join([done, *others])
 
 
-def _reveal(classroom: Assignment, arguments: Arguments) -> None:
+def _reveal(assignment: Assignment, arguments: Arguments) -> None:
     """Set how much of a poll the class sees. A poll with visible responses moves into the room view."""
     step = arguments.step
-    if arguments.shown == Reveal.TRUTH or classroom.has_revealed(step):  # hiding it again unlocks no prediction
-        classroom.revealed = sorted({*classroom.revealed, step})
-    classroom.told[step] = arguments.shown
-    classroom.save(update_fields=["told", "revealed"])
+    if arguments.shown == Reveal.TRUTH or assignment.has_revealed(step):  # hiding it again unlocks no prediction
+        assignment.revealed = sorted({*assignment.revealed, step})
+    assignment.told[step] = arguments.shown
+    assignment.save(update_fields=["told", "revealed"])
     if arguments.shown:
-        project_step(classroom.course, step)
+        project_step(assignment.course, step)
 
 
-def _project(classroom: Assignment, arguments: Arguments) -> None:
+def _project(assignment: Assignment, arguments: Arguments) -> None:
     """Show a student's cluster on the projector. Without a student, clear the projector."""
-    classroom.mirrored = _student(classroom, arguments)
-    classroom.save(update_fields=["mirrored"])
-    if classroom.mirrored:
-        project_step(classroom.course, "")
+    assignment.mirrored = _work(assignment, arguments)
+    assignment.save(update_fields=["mirrored"])
+    if assignment.mirrored:
+        project_step(assignment.course, "")
 
 
 def _remove(course: Course, arguments: Arguments) -> None:
@@ -152,8 +152,8 @@ def _select(course: Course, arguments: Arguments) -> None:
         course.save(update_fields=["current"])
 
 
-def _student(classroom: Assignment, arguments: Arguments) -> AssignmentWork | None:
-    return None if arguments.student is None else classroom.students.filter(pk=arguments.student).first()
+def _work(assignment: Assignment, arguments: Arguments) -> AssignmentWork | None:
+    return None if arguments.student is None else assignment.students.filter(pk=arguments.student).first()
 
 
 ACTIONS: dict[str, ClassAction | CourseAction] = {

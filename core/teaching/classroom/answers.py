@@ -73,13 +73,13 @@ class Believed:
     is_told: bool
 
 
-def polls(classroom: Assignment, lab: Lab | None, seats: list[Seat], say: Say = str) -> list[Poll]:
+def polls(assignment: Assignment, lab: Lab | None, seats: list[Seat], say: Say = str) -> list[Poll]:
     """Each question that somebody answered."""
     if lab is None:
         return []
     records = [seat.records for seat in seats]
     found = (
-        poll_of(step, step.question, records, Reveal(classroom.told.get(step.id, "")), say)
+        poll_of(step, step.question, records, Reveal(assignment.told.get(step.id, "")), say)
         for step in lab.steps
         if hasattr(step, "question")
     )
@@ -101,7 +101,7 @@ def poll_of(step: Step, question: Question, records: list[dict[str, Any]], shown
     return Poll(step.id, step.title, say(question.ask), len(kept), bars, shown)
 
 
-def misconceptions(classroom: Assignment, lab: Lab | None, seats: list[Seat]) -> list[Believed]:
+def misconceptions(assignment: Assignment, lab: Lab | None, seats: list[Seat]) -> list[Believed]:
     """How many guessed otherwise than it was, at the step that a misconception names."""
     if lab is None:
         return []
@@ -111,20 +111,20 @@ def misconceptions(classroom: Assignment, lab: Lab | None, seats: list[Seat]) ->
         records = (seat.records[each.step] for seat in seats if each.step in seat.records)
         results = [_is_right(step, record) for record in records if step and record["given"] is not None]
         wrong, right = results.count(False), results.count(True)
-        is_told = classroom.told.get(each.step) == Reveal.TRUTH
+        is_told = assignment.told.get(each.step) == Reveal.TRUTH
         found.append(Believed(each.belief, lab.title_of(each.step), wrong, wrong + right, is_told))
     return found
 
 
-def table(classroom: Assignment, say: Say = str, only: AssignmentWork | None = None) -> Iterator[dict[str, Any]]:
+def table(assignment: Assignment, say: Say = str, only: AssignmentWork | None = None) -> Iterator[dict[str, Any]]:
     """A row a student and step that was begun: `FIELDS`. Unknown is None."""
-    lab = lab_of(classroom)
-    for student in [only] if only else classroom.seated:
-        run = getattr(student.cluster, "run", None)
+    lab = lab_of(assignment)
+    for work in [only] if only else assignment.seated:
+        run = getattr(work.cluster, "run", None)
         for step in lab.steps if lab else ():
             if run and (record := run.steps.get(step.id)):
                 yield {
-                    "student": student.name,
+                    "student": work.name,
                     "step": say(step.heading),
                     "kind": step.kind,
                     **_told(step, record, say),

@@ -90,7 +90,7 @@ def extend(assignment: Assignment, enrollment: Enrollment, due: float | None) ->
     regular = assignment.due or assignment.closes or assignment.closed
     if due is not None and (regular is None or due <= regular):
         raise BadRequest(tr("an extension must end after the assignment’s due date"))
-    AssignmentWork.objects.filter(pk=runs.student_in(assignment, enrollment).pk).update(extension=due)
+    AssignmentWork.objects.filter(pk=runs.work_in(assignment, enrollment).pk).update(extension=due)
 
 
 def freeze(assignment: Assignment, *, frozen: bool) -> None:
@@ -99,8 +99,8 @@ def freeze(assignment: Assignment, *, frozen: bool) -> None:
     assignment.save(update_fields=["frozen"])
     is_paused = frozen and assignment.closed is None
     timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
-    for student in assignment.students.all():
-        for cluster in student.clusters():
+    for work in assignment.students.all():
+        for cluster in work.clusters():
             (pause if frozen else resume)(cluster)
 
 

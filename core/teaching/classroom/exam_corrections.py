@@ -17,10 +17,10 @@ Action = GradeChange.Action
 UNKNOWN_TASK = marked("choose a task of this exam")
 
 
-def set_points(student: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
+def set_points(work: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
     """Replace the points of one task, or with None return to those of its check."""
-    with locked(student.classroom):
-        task = ExamTask.objects.filter(pk=task_id, exam__student=student).first()
+    with locked(work.classroom):
+        task = ExamTask.objects.filter(pk=task_id, exam__student=work).first()
         if task is None:
             raise BadRequest(tr(UNKNOWN_TASK))
         if task.outcome in ending.UNDECIDED:
@@ -34,8 +34,8 @@ def set_points(student: AssignmentWork, task_id: int, points: float | None, reas
             before = points_of_task(task)
             task.awarded = points
             task.save(update_fields=["awarded"])
-            exam_scores.rebuild(student.pk)
-            log_change(student, Action.TASK, reason, f"{task.number}: {format_change(before, points_of_task(task))}")
+            exam_scores.rebuild(work.pk)
+            log_change(work, Action.TASK, reason, f"{task.number}: {format_change(before, points_of_task(task))}")
 
 
 def set_dropped(assignment: Assignment, name: str, reason: Reason, *, is_dropped: bool) -> None:
@@ -59,23 +59,23 @@ def set_dropped(assignment: Assignment, name: str, reason: Reason, *, is_dropped
         log_change(assignment, Action.DROP if is_dropped else Action.RESTORE, reason, name)
 
 
-def reopen(student: AssignmentWork, minutes: int, reason: Reason) -> None:
+def reopen(work: AssignmentWork, minutes: int, reason: Reason) -> None:
     """Let the student continue the current attempt for some minutes, from the work that was handed in."""
     if not 1 <= minutes <= EXTRA_MINUTES_MAX:
         raise BadRequest(tr("enter the minutes as a number from 1 to {most}", most=EXTRA_MINUTES_MAX))
-    with start_lock("student", student.pk):
-        student.refresh_from_db()
-        exam = student.exams.filter(attempt=student.attempt).first()
+    with start_lock("student", work.pk):
+        work.refresh_from_db()
+        exam = work.exams.filter(attempt=work.attempt).first()
         if exam is None:
             raise BadRequest(tr("the student has not started an exam"))
         if exam.ended is None:
             raise BadRequest(tr("the exam is already running; to make it longer, set the extra time"))
-        assignment = student.classroom
+        assignment = work.classroom
         reopening.restore_work(exam, is_paused=_is_paused(assignment))
         with locked(assignment):
             reopening.resume(exam, minutes, is_paused=_is_paused(assignment))
-            exam_scores.rebuild(student.pk)
-            log_change(student, Action.REOPEN, reason, f"{minutes} min")
+            exam_scores.rebuild(work.pk)
+            log_change(work, Action.REOPEN, reason, f"{minutes} min")
     ending.wake()
 
 

@@ -35,7 +35,7 @@ class ExamRow(NamedTuple):
     code: str
     assignment: int
     enrollment: int
-    student: int
+    work_id: int
     name: str
     roster_id: str
     points: float | None
@@ -79,7 +79,7 @@ def progress_of(assignment: Assignment, now: float) -> list[ExamProgress]:
     found = []
     for person in gradebook.enrollments_of(assignment.course):
         row = _row(assignment, person, works.get(person.pk, gradebook.NO_WORK), now)
-        if attempts := exams[row.student]:
+        if attempts := exams[row.work_id]:
             row = row._replace(browsers=_second_browsers(attempts, assignment.course.time_zone))
             found.append(_started(row, attempts[-1], tasks[attempts[-1].pk], now))
         else:
@@ -93,7 +93,7 @@ def _row(assignment: Assignment, person: Enrollment, work: Work, now: float) -> 
         code=assignment.code,
         assignment=assignment.pk,
         enrollment=person.pk,
-        student=work.pk,
+        work_id=work.pk,
         name=person.name,
         roster_id=person.student_id,
         points=grade.points,

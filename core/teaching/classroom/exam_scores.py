@@ -9,17 +9,17 @@ from core.teaching.classroom.grades import Submission, improvements
 from core.teaching.labs.exams.results import result_of_exam, tasks_to_review
 
 
-def record_result(student: AssignmentWork, exam_id: int | None) -> None:
+def record_result(work: AssignmentWork, exam_id: int | None) -> None:
     """Store the score after an exam's last check. If a regrade has changed it, add that to the history."""
-    submissions = student.frozen_submissions.filter(task__exam=exam_id)
+    submissions = work.frozen_submissions.filter(task__exam=exam_id)
     is_regrade = submissions.values_list("reason", flat=True).last() == FrozenSubmission.Reason.REGRADE
-    regrades = student.classroom.changes.filter(student=None, action=GradeChange.Action.REGRADE)
+    regrades = work.classroom.changes.filter(student=None, action=GradeChange.Action.REGRADE)
     if not is_regrade or (regrade := regrades.order_by("pk").last()) is None:
-        rebuild(student.pk)
+        rebuild(work.pk)
         return
-    with logging_regrade(student, Reason(regrade.author, regrade.note)):
-        rebuild(student.pk)
-        student.refresh_from_db()
+    with logging_regrade(work, Reason(regrade.author, regrade.note)):
+        rebuild(work.pk)
+        work.refresh_from_db()
 
 
 def rebuild(student_id: int) -> None:
@@ -27,21 +27,21 @@ def rebuild(student_id: int) -> None:
 
     Each attempt keeps its hand-in time. One that is reopened or being regraded keeps its points until it has new ones.
     """
-    student, now = AssignmentWork.objects.select_for_update().get(pk=student_id), WallClock().wall()
-    stored = {each["time"]: Submission(**each) for each in student.submissions}
+    work, now = AssignmentWork.objects.select_for_update().get(pk=student_id), WallClock().wall()
+    stored = {each["time"]: Submission(**each) for each in work.submissions}
     attempts = []
-    for exam in student.exams.order_by("attempt", "pk"):
+    for exam in work.exams.order_by("attempt", "pk"):
         result = result_of_exam(exam)
-        student.maximum = result.total.maximum
+        work.maximum = result.total.maximum
         if result.is_final and exam.handed_in is not None:
             attempts.append(Submission(exam.handed_in, result.total.earned, exam.seconds_spent(now)))
         elif exam.handed_in in stored:
             attempts.append(stored[exam.handed_in])
     if submissions := improvements(attempts):
         best = submissions[-1]
-        if best.points > student.points:
-            student.scored = now
-        student.points, student.reported_seconds = best.points, best.seconds
-        student.submissions = [asdict(each) for each in submissions]
-    student.needs_review = tasks_to_review(student_id).exists()
-    student.save(update_fields=["points", "maximum", "scored", "reported_seconds", "submissions", "needs_review"])
+        if best.points > work.points:
+            work.scored = now
+        work.points, work.reported_seconds = best.points, best.seconds
+        work.submissions = [asdict(each) for each in submissions]
+    work.needs_review = tasks_to_review(student_id).exists()
+    work.save(update_fields=["points", "maximum", "scored", "reported_seconds", "submissions", "needs_review"])

@@ -20,8 +20,8 @@ MINUTES_MAX = 600
 
 def is_fixed(assignment: Assignment) -> bool:
     """Return whether a student has an exam or a manual grade, so that a change would mix two scales."""
-    students = assignment.students
-    return students.filter(exams__isnull=False).exists() or students.exclude(override=None).exists()
+    works = assignment.students
+    return works.filter(exams__isnull=False).exists() or works.exclude(override=None).exists()
 
 
 def offered(assignment: Assignment, hidden: Collection[str]) -> dict[str, Lab]:

@@ -31,39 +31,39 @@ COUNTS = {"attempts": Action.ATTEMPT, "answer_attempts": Action.ANSWERS}
 ABOVE_MAXIMUM = marked("the manual grade of {name} is above the new maximum of {most}; change that grade first")
 
 
-def override(student: AssignmentWork, points: float | None, reason: Reason) -> None:
+def override(work: AssignmentWork, points: float | None, reason: Reason) -> None:
     """Set a manual grade, or with None return to the earned one."""
     if points is not None:
-        maximum = student.maximum or assignments.choice_of(student.classroom).maximum
-        if not maximum and student.classroom.kind == EmptyClusterActivity.kind:
+        maximum = work.maximum or assignments.choice_of(work.classroom).maximum
+        if not maximum and work.classroom.kind == EmptyClusterActivity.kind:
             raise BadRequest(tr("set the maximum points on the assignment’s page first"))
         check_range(points, maximum)
-    with locked(student):
-        if student.override != points:
-            submissions = gradebook.submissions_of(student, WallClock().wall())
+    with locked(work):
+        if work.override != points:
+            submissions = gradebook.submissions_of(work, WallClock().wall())
             earned = submissions[-1]["points"] if submissions else None
-            before = earned if student.override is None else student.override
-            student.override = points
-            student.save(update_fields=["override"])
-            log_change(student, Action.OVERRIDE, reason, format_change(before, points))
+            before = earned if work.override is None else work.override
+            work.override = points
+            work.save(update_fields=["override"])
+            log_change(work, Action.OVERRIDE, reason, format_change(before, points))
 
 
-def excuse(student: AssignmentWork, reason: Reason, *, is_excused: bool) -> None:
+def excuse(work: AssignmentWork, reason: Reason, *, is_excused: bool) -> None:
     """Leave the assignment out of the student's totals, or count it again."""
-    with locked(student):
-        if student.is_excused != is_excused:
-            student.is_excused = is_excused
-            student.save(update_fields=["is_excused"])
-            log_change(student, Action.EXCUSE if is_excused else Action.INCLUDE, reason)
+    with locked(work):
+        if work.is_excused != is_excused:
+            work.is_excused = is_excused
+            work.save(update_fields=["is_excused"])
+            log_change(work, Action.EXCUSE if is_excused else Action.INCLUDE, reason)
 
 
-def grant_attempt(student: AssignmentWork, reason: Reason) -> None:
+def grant_attempt(work: AssignmentWork, reason: Reason) -> None:
     """Allow one attempt after the current one."""
-    with locked(student):
-        if (allowed := policy_of(student).attempts) <= student.attempt:
-            student.granted_attempts = student.attempt + 1
-            student.save(update_fields=["granted_attempts"])
-            log_change(student, Action.ATTEMPT, reason, format_change(allowed, student.granted_attempts))
+    with locked(work):
+        if (allowed := policy_of(work).attempts) <= work.attempt:
+            work.granted_attempts = work.attempt + 1
+            work.save(update_fields=["granted_attempts"])
+            log_change(work, Action.ATTEMPT, reason, format_change(allowed, work.granted_attempts))
 
 
 def grant_time(target: AssignmentWork | Assignment, minutes: int, reason: Reason) -> None:
@@ -81,13 +81,13 @@ def grant_time(target: AssignmentWork | Assignment, minutes: int, reason: Reason
     ending.wake()
 
 
-def extend(student: AssignmentWork, due: float | None, reason: Reason) -> None:
+def extend(work: AssignmentWork, due: float | None, reason: Reason) -> None:
     """Set or remove the student's own due date."""
-    with locked(student):
-        if student.extension != due:
-            assignments.extend(student.classroom, student.enrollment, due)
-            zone = student.classroom.course.time_zone
-            log_change(student, Action.EXTEND, reason, _date_change(student.extension, due, zone))
+    with locked(work):
+        if work.extension != due:
+            assignments.extend(work.classroom, work.enrollment, due)
+            zone = work.classroom.course.time_zone
+            log_change(work, Action.EXTEND, reason, _date_change(work.extension, due, zone))
 
 
 def reschedule(assignment: Assignment, schedule: assignments.Schedule, reason: Reason) -> None:
@@ -112,21 +112,21 @@ def collect(assignment: Assignment, reason: Reason) -> None:
     scores.collect(assignment)
 
 
-def review(student: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
+def review(work: AssignmentWork, task_id: int, points: float | None, reason: Reason) -> None:
     """Decide an exam task that could not be set up or checked. A correct diagnosis keeps its point."""
-    with locked(student.classroom):
-        for task in tasks_to_review(student.pk).filter(pk=task_id):
+    with locked(work.classroom):
+        for task in tasks_to_review(work.pk).filter(pk=task_id):
             earned = points_of_task(task)
             if points is None or points not in review_choices(task):
                 raise BadRequest(tr("choose the points from the list"))
             task.awarded = points
             task.save(update_fields=["awarded"])
-            exam_scores.rebuild(student.pk)
-            log_change(student, Action.REVIEW, reason, f"{task.number}: {format_change(earned, points)}")
+            exam_scores.rebuild(work.pk)
+            log_change(work, Action.REVIEW, reason, f"{task.number}: {format_change(earned, points)}")
 
 
 def grade_answer(
-    student: AssignmentWork,
+    work: AssignmentWork,
     run: LabRun | ArchivedRun,
     answer: WrittenAnswer,
     points: float | None,
@@ -134,11 +134,11 @@ def grade_answer(
     reason: Reason,
 ) -> None:
     """Set the points of the written answer with this digest, or with None withdraw them. Raises BadAward."""
-    with scores.regrading(student, answer.answered):
+    with scores.regrading(work, answer.answered):
         award(run, answer.step, points, digest)
         if points != answer.awarded:
             log_change(
-                student,
+                work,
                 Action.WRITTEN,
                 reason,
                 f"{answer.step.title[:TITLE_MAX]}: {format_change(answer.awarded, points)}",
@@ -186,25 +186,25 @@ def regrade(assignment: Assignment, reason: Reason, *, scales_manual_grades: boo
 
 
 def _recompute_scores(assignment: Assignment, maximum: float, reason: Reason) -> None:
-    for student in assignment.students.exclude(maximum=None).select_for_update():
-        with logging_regrade(student, reason):
-            scores.recompute(student, maximum)
+    for work in assignment.students.exclude(maximum=None).select_for_update():
+        with logging_regrade(work, reason):
+            scores.recompute(work, maximum)
 
 
 def _scale_manual_grades(assignment: Assignment, before: float, after: float, reason: Reason) -> None:
     """Keep each manual grade's share of the maximum. A maximum of 0 has no shares."""
     if before == after or not (before and after):
         return
-    for student in assignment.students.select_for_update():
-        if points := student.override:
-            student.override = round(points * after / (student.maximum or before), 2)
-            student.save(update_fields=["override"])
-            log_change(student, Action.OVERRIDE, reason, format_change(points, student.override))
+    for work in assignment.students.select_for_update():
+        if points := work.override:
+            work.override = round(points * after / (work.maximum or before), 2)
+            work.save(update_fields=["override"])
+            log_change(work, Action.OVERRIDE, reason, format_change(points, work.override))
 
 
 def _check_manual_grades(assignment: Assignment, maximum: float) -> None:
-    if student := assignment.students.filter(override__gt=maximum).first():
-        raise BadRequest(tr(ABOVE_MAXIMUM, name=student.name, most=f"{maximum:g}"))
+    if work := assignment.students.filter(override__gt=maximum).first():
+        raise BadRequest(tr(ABOVE_MAXIMUM, name=work.name, most=f"{maximum:g}"))
 
 
 def check_range(value: float, most: float) -> None:

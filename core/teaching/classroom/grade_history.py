@@ -37,22 +37,22 @@ def assignment_of(target: AssignmentWork | Assignment) -> Assignment:
 
 def log_change(target: AssignmentWork | Assignment, action: str, reason: Reason, detail: str = "") -> GradeChange:
     """Add an entry for one student, or for the whole assignment."""
-    student = target if isinstance(target, AssignmentWork) else None
+    work = target if isinstance(target, AssignmentWork) else None
     changes = assignment_of(target).changes
-    return changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+    return changes.create(student=work, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
 
 
 @contextmanager
-def logging_regrade(student: AssignmentWork, reason: Reason) -> Iterator[None]:
+def logging_regrade(work: AssignmentWork, reason: Reason) -> Iterator[None]:
     """Add an entry if the block changes the student's points or maximum."""
-    before = _fraction(student)
+    before = _fraction(work)
     yield
-    if _fraction(student) != before:
-        log_change(student, GradeChange.Action.REGRADE, reason, f"{before} → {_fraction(student)}")
+    if _fraction(work) != before:
+        log_change(work, GradeChange.Action.REGRADE, reason, f"{before} → {_fraction(work)}")
 
 
-def _fraction(student: AssignmentWork) -> str:
-    return f"{student.points:g}/{student.maximum or 0:g}"
+def _fraction(work: AssignmentWork) -> str:
+    return f"{work.points:g}/{work.maximum or 0:g}"
 
 
 def format_change(before: float | None, after: float | None) -> str:

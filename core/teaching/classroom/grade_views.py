@@ -43,7 +43,7 @@ def page(request: HttpRequest, code: str, number: int, assignment_id: int) -> Ht
     enrollment = get_object_or_404(course.enrollments, pk=number)
     assignment = get_object_or_404(course.assignments, pk=assignment_id)
     if request.method == "POST":
-        return change(request, runs.student_in(assignment, enrollment))
+        return change(request, runs.work_in(assignment, enrollment))
     work = next(each for each in work_of(enrollment) if each.column.assignment == assignment)
     tasks = tasks_to_review(work.grade.work.pk).select_related("run__cluster")
     changes = assignment.changes.filter(Q(student=None) | Q(student__enrollment=enrollment))
@@ -122,26 +122,26 @@ def _change_assignment(assignment: Assignment, fields: dict[str, Any], reason: R
         grade_changes.regrade(assignment, reason, scales_manual_grades=scales)
 
 
-def _change_grade(student: AssignmentWork, fields: dict[str, Any], reason: Reason) -> None:
+def _change_grade(work: AssignmentWork, fields: dict[str, Any], reason: Reason) -> None:
     action = fields["action"]
     if action == "time":
-        grade_changes.grant_time(student, fields["minutes"] or 0, reason)
+        grade_changes.grant_time(work, fields["minutes"] or 0, reason)
     elif action in ("task", "undo"):
         points = _required(fields["points"]) if action == "task" else None
-        exam_corrections.set_points(student, fields["task"] or 0, points, reason)
+        exam_corrections.set_points(work, fields["task"] or 0, points, reason)
     elif action == "reopen":
-        exam_corrections.reopen(student, fields["minutes"] or 0, reason)
+        exam_corrections.reopen(work, fields["minutes"] or 0, reason)
     elif action == "override":
-        grade_changes.override(student, fields["points"], reason)
+        grade_changes.override(work, fields["points"], reason)
     elif action in ("excuse", "include"):
-        grade_changes.excuse(student, reason, is_excused=action == "excuse")
+        grade_changes.excuse(work, reason, is_excused=action == "excuse")
     elif action == "attempt":
-        grade_changes.grant_attempt(student, reason)
+        grade_changes.grant_attempt(work, reason)
     elif action == "extend":
-        due = dates.parse(fields["due"], student.classroom.course.time_zone, is_deadline=True)
-        grade_changes.extend(student, due, reason)
+        due = dates.parse(fields["due"], work.classroom.course.time_zone, is_deadline=True)
+        grade_changes.extend(work, due, reason)
     elif action == "review":
-        grade_changes.review(student, fields["task"] or 0, fields["points"], reason)
+        grade_changes.review(work, fields["task"] or 0, fields["points"], reason)
     else:
         raise BadRequest(tr("choose one of the actions on this page"))
 

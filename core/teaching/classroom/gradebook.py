@@ -85,8 +85,8 @@ def enrollments_of(course: Course) -> list[Enrollment]:
 def read(course: Course, now: float, only: Enrollment | None = None) -> Gradebook:
     """Return the gradebook of the class, or one that has the row of `only` one person."""
     columns = columns_of(course)
-    students = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
-    works = {(row[0], row[1]): Work(*row[2:]) for row in students.values_list("enrollment", "classroom", *Work._fields)}
+    stored = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
+    works = {(row[0], row[1]): Work(*row[2:]) for row in stored.values_list("enrollment", "classroom", *Work._fields)}
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
         grades = [
@@ -119,7 +119,7 @@ def counted(work: Work, assignment: Assignment, now: float) -> Work:
     return collected(work) if assignment.closed is not None and work.points else work
 
 
-def submissions_of(student: AssignmentWork, now: float) -> list[dict[str, float]]:
+def submissions_of(work: AssignmentWork, now: float) -> list[dict[str, float]]:
     """Return the submissions that count for one student, oldest first."""
-    work = Work._make(getattr(student, name) for name in Work._fields)
-    return list(counted(work, student.classroom, now).submissions)
+    columns = Work._make(getattr(work, name) for name in Work._fields)
+    return list(counted(columns, work.classroom, now).submissions)

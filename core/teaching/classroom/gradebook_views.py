@@ -63,15 +63,15 @@ def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
 def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     """Redirect to a student's run. The gradebook links here, so that it need not look up thousands of runs."""
     course = course_with(code)
-    student = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
+    work = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
     request.session.pop(EDITING, None)  # each visit starts read-only
-    if url := runs.url_of(student):
+    if url := runs.url_of(work):
         is_assistant = staff.role_in(course, visitor_of(request).user) == staff.StaffRole.ASSISTANT
         return redirect("review-run", course.code, number) if is_assistant else redirect(url)
     messages.info(request, tr("The cluster of this run was deleted. The grade is kept."))
-    if student.frozen_submissions.exists():
+    if work.frozen_submissions.exists():
         return redirect("review-run", course.code, number)
-    return redirect("student", course.code, student.enrollment_id)
+    return redirect("student", course.code, work.enrollment_id)
 
 
 def _read(course: Course) -> Gradebook:

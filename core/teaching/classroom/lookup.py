@@ -54,12 +54,12 @@ def enrollment_in(request: HttpRequest, code: str) -> Enrollment | None:
     return None
 
 
-def student_of(enrollment: Enrollment, assignment_id: str) -> AssignmentWork | None:
+def find_work(enrollment: Enrollment, assignment_id: str) -> AssignmentWork | None:
     """Return the person's row in the assignment with this ID; without an ID, the one used last."""
-    for student in _students(enrollment.pk):
-        for assignment in _assignment(student.classroom_id) if assignment_id in ("", str(student.classroom_id)) else ():
-            student.classroom, assignment.course = assignment, enrollment.course
-            return student
+    for work in _works(enrollment.pk):
+        for assignment in _assignment(work.classroom_id) if assignment_id in ("", str(work.classroom_id)) else ():
+            work.classroom, assignment.course = assignment, enrollment.course
+            return work
     return None
 
 
@@ -74,5 +74,5 @@ def _assignment(pk: int) -> QuerySet[Assignment]:
 
 
 @prepared
-def _students(enrollment_id: int) -> QuerySet[AssignmentWork]:
+def _works(enrollment_id: int) -> QuerySet[AssignmentWork]:
     return AssignmentWork.objects.filter(enrollment_id=enrollment_id).order_by("-seen")

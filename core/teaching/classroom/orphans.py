@@ -19,8 +19,8 @@ def delete_orphans() -> None:
     """Delete them all."""
     unowned = Cluster.objects.filter(student=None, other_students=None, name__regex=NAME)
     numbers = [match[1] for cluster in unowned.filter(guest=False) if (match := re.match(NAME, cluster.name))]
-    for student in AssignmentWork.objects.filter(pk__in=numbers):
-        runs.delete_interrupted(student)
+    for work in AssignmentWork.objects.filter(pk__in=numbers):
+        runs.delete_interrupted(work)
     for cluster in unowned.filter(guest=True, name__regex=f"{NAME}$"):  # copies that an earlier release made
         if _came_from_a_join(cluster):
             clusters.delete(cluster)

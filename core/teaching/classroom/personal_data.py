@@ -22,10 +22,10 @@ from core.terminal.workstation.home import files_of_student
 def answers_of(enrollment: Enrollment) -> list[tuple[str, list[dict[str, Any]]]]:
     """Return the title of each lab that the person has started, with the answers in the reader's language."""
     found = []
-    for student in enrollment.students.order_by("classroom"):
-        lab = assignments.lab_of(student.classroom)
-        if lab and (rows := list(answers.table(student.classroom, lab.translations.say, only=student))):
-            found.append((assignments.choice_of(student.classroom).title, rows))
+    for work in enrollment.students.order_by("classroom"):
+        lab = assignments.lab_of(work.classroom)
+        if lab and (rows := list(answers.table(work.classroom, lab.translations.say, only=work))):
+            found.append((assignments.choice_of(work.classroom).title, rows))
     return found
 
 
@@ -43,7 +43,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "student_id": enrollment.student_id,
         "joined": enrollment.joined,
         "seen": enrollment.seen,
-        "assignments": [_assignment(student) for student in enrollment.students.order_by("classroom")],
+        "assignments": [_assignment(work) for work in enrollment.students.order_by("classroom")],
         "answers": [row | {"assignment": title} for title, rows in answers_of(enrollment) for row in rows],
         "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "grades_sent_to": grade_recipients(enrollment),
@@ -77,8 +77,8 @@ def _submission(submission: FrozenSubmission, *, is_held: bool) -> dict[str, Any
     return exported
 
 
-def _hides_cluster(student: AssignmentWork) -> bool:
-    runs = LabRun.objects.filter(cluster__in=student.clusters())
+def _hides_cluster(work: AssignmentWork) -> bool:
+    runs = LabRun.objects.filter(cluster__in=work.clusters())
     return any(run.fog or holds_download(run.cluster) for run in runs)
 
 
@@ -87,31 +87,31 @@ def _verdict(verdict: dict[str, Any]) -> dict[str, Any]:
     return {"step": verdict["step"], "answer": verdict["answer"], "goals": goals}
 
 
-def _assignment(student: AssignmentWork) -> dict[str, Any]:
+def _assignment(work: AssignmentWork) -> dict[str, Any]:
     """The points of unfinished work appear only for a lab, because an exam keeps them secret until it ends."""
-    assignment, ended = student.classroom, ExamTask.objects.filter(exam__student=student, exam__ended__isnull=False)
-    is_held = policy_of(student).holds_debrief(WallClock().wall())
-    submissions = gradebook.submissions_of(student, WallClock().wall())
+    assignment, ended = work.classroom, ExamTask.objects.filter(exam__student=work, exam__ended__isnull=False)
+    is_held = policy_of(work).holds_debrief(WallClock().wall())
+    submissions = gradebook.submissions_of(work, WallClock().wall())
     return {
         "title": assignments.choice_of(assignment).title,
         "kind": assignment.kind,
         "activity": assignment.lab,
-        "started": student.joined,
-        "extension": student.extension,
-        "active_seconds": student.active_seconds,
-        "points": student.points if submissions or assignments.lab_of(assignment) else None,
-        "maximum": student.maximum,
+        "started": work.joined,
+        "extension": work.extension,
+        "active_seconds": work.active_seconds,
+        "points": work.points if submissions or assignments.lab_of(assignment) else None,
+        "maximum": work.maximum,
         "submissions": submissions,
-        "frozen_submissions": [_submission(each, is_held=is_held) for each in student.frozen_submissions.all()],
-        "commands": [command.text for command in StudentCommand.objects.filter(cluster__student=student)],
-        "attempt": student.attempt,
-        "extra_minutes": student.extra_minutes,
-        "exam_browsers": sorted(time for exam in student.exams.all() for time in exam.browsers.values()),
-        "manual_grade": student.override,
-        "is_excused": student.is_excused,
-        "changes": list(student.changes.order_by("pk").values("time", "action", "detail", "note")),
+        "frozen_submissions": [_submission(each, is_held=is_held) for each in work.frozen_submissions.all()],
+        "commands": [command.text for command in StudentCommand.objects.filter(cluster__student=work)],
+        "attempt": work.attempt,
+        "extra_minutes": work.extra_minutes,
+        "exam_browsers": sorted(time for exam in work.exams.all() for time in exam.browsers.values()),
+        "manual_grade": work.override,
+        "is_excused": work.is_excused,
+        "changes": list(work.changes.order_by("pk").values("time", "action", "detail", "note")),
         "earlier_answers": [
-            {step: record.get("given") for step, record in run.steps.items()} for run in student.archived_runs.all()
+            {step: record.get("given") for step, record in run.steps.items()} for run in work.archived_runs.all()
         ],
         "exam_tasks": [] if is_held else list(ended.values("number", "drill", "is_diagnosed", "outcome", "met")),
     }

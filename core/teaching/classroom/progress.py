@@ -24,7 +24,7 @@ NEEDS_HELP = 2  # a `Progress.need` from which the console marks the student
 class Seat(NamedTuple):
     """A student who has a cluster. `step`, `moved` and `records` come from its lab run, if it has one."""
 
-    student: int
+    work_id: int
     enrollment: int
     name: str
     roster_id: str
@@ -49,7 +49,7 @@ class Row(NamedTuple):
     """
 
     code: str
-    student: int
+    work_id: int
     enrollment: int
     name: str
     roster_id: str
@@ -78,32 +78,32 @@ class Progress(NamedTuple):
     need: float
 
 
-def seats_of(classroom: Assignment) -> list[Seat]:
+def seats_of(assignment: Assignment) -> list[Seat]:
     """Return the students who have a cluster, by name."""
     now = WallClock().wall()
-    return [_seat(classroom, row, now) for row in _seats(classroom.pk)]
+    return [_seat(assignment, row, now) for row in _seats(assignment.pk)]
 
 
-def _seat(classroom: Assignment, row: tuple[Any, ...], now: float) -> Seat:
+def _seat(assignment: Assignment, row: tuple[Any, ...], now: float) -> Seat:
     enrollment, name, roster_id, seen, cluster, asleep, step, moved, records, *fields = row
-    work = counted(Work._make(fields), classroom, now)
+    work = counted(Work._make(fields), assignment, now)
     person = work.pk, enrollment, name, roster_id, work.joined, seen
-    grade = grade_in(work, classroom, now)
+    grade = grade_in(work, assignment, now)
     score = work.submissions, grade.points if grade.note else work.points, work.maximum
     return Seat(*person, *score, cluster, asleep, step, moved, load_json(records or "{}"), grade.note)
 
 
-def progress_of(classroom: Assignment, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
+def progress_of(assignment: Assignment, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
     """Return the progress of these students. Those who most likely need help come first."""
     parts = defaultdict(list)
-    components = sorted(_components(classroom.pk), key=lambda row: row[3] != "node")
-    for cluster, name, state, *_ in (*_members(classroom.pk), *components):
+    components = sorted(_components(assignment.pk), key=lambda row: row[3] != "node")
+    for cluster, name, state, *_ in (*_members(assignment.pk), *components):
         parts[cluster].append((name, state))
-    found = (_progress(classroom, lab, seat, parts, now) for seat in seats)
+    found = (_progress(assignment, lab, seat, parts, now) for seat in seats)
     return sorted(found, key=lambda each: (-each.need, each.row.name))
 
 
-def _progress(classroom: Assignment, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
+def _progress(assignment: Assignment, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
     place, records = seat.step or 0, seat.records
     step = lab.steps[min(place, len(lab.steps) - 1)] if lab else None
     record = records.get(step.id, {}) if step else {}
@@ -111,8 +111,8 @@ def _progress(classroom: Assignment, lab: Lab | None, seat: Seat, parts: Mapping
     since, is_away = now - max(seat.moved or 0, seat.joined or now), now - seat.seen > AWAY
     need = 0.0 if is_away or not lab or seat.submissions else since / STUCK + tries / 3 + hints / 3
     row = Row(
-        code=classroom.code,
-        student=seat.student,
+        code=assignment.code,
+        work_id=seat.work_id,
         enrollment=seat.enrollment,
         name=seat.name,
         roster_id=seat.roster_id,
@@ -129,27 +129,29 @@ def _progress(classroom: Assignment, lab: Lab | None, seat: Seat, parts: Mapping
         is_away=is_away,
         is_stuck=need >= NEEDS_HELP,
         is_asleep=seat.asleep is not None,
-        is_projected=seat.student == classroom.mirrored_id,
+        is_projected=seat.work_id == assignment.mirrored_id,
         note=seat.note,
     )
     return Progress(row, since, need)
 
 
 @prepared
-def _seats(classroom_id: int) -> QuerySet[AssignmentWork, Any]:
+def _seats(assignment_id: int) -> QuerySet[AssignmentWork, Any]:
     person = "enrollment_id", "enrollment__name", "enrollment__student_id", "seen", "cluster_id", "cluster__asleep"
     run = "cluster__run__step", "cluster__run__moved", Cast("cluster__run__steps", TextField())  # for orjson
-    students = AssignmentWork.objects.filter(classroom_id=classroom_id, cluster__isnull=False)
-    return students.order_by("enrollment__name", "pk").values_list(*person, *run, *Work._fields)
+    works = AssignmentWork.objects.filter(classroom_id=assignment_id, cluster__isnull=False)
+    return works.order_by("enrollment__name", "pk").values_list(*person, *run, *Work._fields)
 
 
 @prepared
-def _members(classroom_id: int) -> QuerySet[EtcdMember, Any]:
-    members = EtcdMember.objects.filter(cluster__student__classroom=classroom_id)
+def _members(assignment_id: int) -> QuerySet[EtcdMember, Any]:
+    members = EtcdMember.objects.filter(cluster__student__classroom=assignment_id)
     return members.order_by("node_id").values_list("cluster_id", "name", "state")
 
 
 @prepared
-def _components(classroom_id: int) -> QuerySet[Component, Any]:
-    shown = Component.objects.filter(Q(kind="node") | ~Q(state=State.RUNNING), cluster__student__classroom=classroom_id)
+def _components(assignment_id: int) -> QuerySet[Component, Any]:
+    shown = Component.objects.filter(
+        Q(kind="node") | ~Q(state=State.RUNNING), cluster__student__classroom=assignment_id
+    )
     return shown.order_by("id").values_list("cluster_id", "target", "state", "kind")

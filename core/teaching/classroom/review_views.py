@@ -22,7 +22,7 @@ from core.teaching.labs.frozen.capture import capture
 from core.teaching.labs.frozen.session import exercise_of
 from core.web.common.access.visitor import EDITING
 
-Work = dict[str, Any]
+Card = dict[str, Any]
 LISTED = ("student", "task", "attempt", "reason", "time", "points", "source_id")
 
 
@@ -31,19 +31,19 @@ LISTED = ("student", "task", "attempt", "reason", "time", "points", "source_id")
 def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Show what earned the grade, and list all submissions. `?current` shows the student's clusters in its place."""
     course = course_with(code)
-    student = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
-    submissions = list(student.frozen_submissions.only(*LISTED).prefetch_related("task"))
+    work = get_object_or_404(AssignmentWork, classroom__course=course, pk=number)
+    submissions = list(work.frozen_submissions.only(*LISTED).prefetch_related("task"))
     if "current" in request.GET:
-        works = _current_works(student)
-    elif student.classroom.kind == "exam":
-        works = _exam_works(student)
+        cards = _current_cards(work)
+    elif work.classroom.kind == "exam":
+        cards = _exam_cards(work)
     else:
-        works = _graded_works(student, submissions)
+        cards = _graded_cards(work, submissions)
     context = {
         "course": course,
-        "student": student,
-        "works": works,
-        "has_clusters": bool(student.clusters()),
+        "work": work,
+        "cards": cards,
+        "has_clusters": bool(work.clusters()),
         "submissions": [(each, dates.as_text(each.time, course.time_zone)) for each in submissions],
     }
     return render(request, "classroom/review.html", context)
@@ -52,43 +52,43 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
 @require_POST
 def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Turn the terminal and the buttons in one student's clusters on or off, for this browser."""
-    student = get_object_or_404(AssignmentWork, classroom__course=course_with(code), pk=number)
-    request.session[EDITING] = student.pk if "allow" in request.POST else None
-    for cluster in student.clusters():
+    work = get_object_or_404(AssignmentWork, classroom__course=course_with(code), pk=number)
+    request.session[EDITING] = work.pk if "allow" in request.POST else None
+    for cluster in work.clusters():
         if cluster.name == request.POST.get("cluster"):
             return redirect("lab" if hasattr(cluster, "run") else "stage", cluster.name)
     return redirect("review-run", code, number)
 
 
-def _graded_works(student: AssignmentWork, submissions: list[FrozenSubmission]) -> list[Work]:
-    handed_in = gradebook.submissions_of(student, WallClock().wall())
-    if not handed_in and student.cluster and student.classroom.closed is None:
-        return _current_works(student)
-    if found := earning(submissions, handed_in[-1]["points"] if handed_in else student.points):
-        return [_frozen(each) for each in student.frozen_submissions.filter(pk__in=[each.pk for each in found])]
-    return [work | {"is_missing": bool(handed_in)} for work in _current_works(student)]
+def _graded_cards(work: AssignmentWork, submissions: list[FrozenSubmission]) -> list[Card]:
+    handed_in = gradebook.submissions_of(work, WallClock().wall())
+    if not handed_in and work.cluster and work.classroom.closed is None:
+        return _current_cards(work)
+    if found := earning(submissions, handed_in[-1]["points"] if handed_in else work.points):
+        return [_frozen(each) for each in work.frozen_submissions.filter(pk__in=[each.pk for each in found])]
+    return [card | {"is_missing": bool(handed_in)} for card in _current_cards(work)]
 
 
-def _exam_works(student: AssignmentWork) -> list[Work]:
+def _exam_cards(work: AssignmentWork) -> list[Card]:
     """Return the tasks of every attempt, the best attempt first."""
-    exams = sorted(student.exams.order_by("attempt"), key=lambda exam: -_points_of(student, exam))
-    return [_task_work(student, task) for exam in exams for task in exam.tasks.defer("state")]
+    exams = sorted(work.exams.order_by("attempt"), key=lambda exam: -_points_of(work, exam))
+    return [_task_card(work, task) for exam in exams for task in exam.tasks.defer("state")]
 
 
-def _points_of(student: AssignmentWork, exam: Exam) -> float:
+def _points_of(work: AssignmentWork, exam: Exam) -> float:
     """A reopened attempt keeps its stored points."""
-    stored: dict[float | None, float] = {each["time"]: each["points"] for each in student.submissions}
+    stored: dict[float | None, float] = {each["time"]: each["points"] for each in work.submissions}
     return stored.get(exam.handed_in, result_of_exam(exam).total.earned)
 
 
-def _task_work(student: AssignmentWork, task: ExamTask) -> Work:
-    if submission := latest_submission(student, task):
-        work = _frozen(submission)
-        work["is_reopened"] = task.exam.ended is None
+def _task_card(work: AssignmentWork, task: ExamTask) -> Card:
+    if submission := latest_submission(work, task):
+        card = _frozen(submission)
+        card["is_reopened"] = task.exam.ended is None
     else:
-        work = _current(student, task.run.cluster) if task.run else {}
-        work["is_missing"] = task.outcome not in (ExamTask.Outcome.OPEN, ExamTask.Outcome.SKIPPED)
-    return work | {
+        card = _current(work, task.run.cluster) if task.run else {}
+        card["is_missing"] = task.outcome not in (ExamTask.Outcome.OPEN, ExamTask.Outcome.SKIPPED)
+    return card | {
         "task": task,
         "title": title_of_task(task),
         "points": points_of_task(task),
@@ -97,23 +97,23 @@ def _task_work(student: AssignmentWork, task: ExamTask) -> Work:
     }
 
 
-def _frozen(submission: FrozenSubmission) -> Work:
+def _frozen(submission: FrozenSubmission) -> Card:
     cluster = Cluster.objects.filter(pk=submission.source_id or 0).first()
     return work_context(submission, contents.excerpt(submission)) | _links(submission, cluster)
 
 
-def _current_works(student: AssignmentWork) -> list[Work]:
-    return [_current(student, cluster) for cluster in sorted(student.clusters(), key=lambda cluster: cluster.pk)]
+def _current_cards(work: AssignmentWork) -> list[Card]:
+    return [_current(work, cluster) for cluster in sorted(work.clusters(), key=lambda cluster: cluster.pk)]
 
 
-def _current(student: AssignmentWork, cluster: Cluster) -> Work:
+def _current(work: AssignmentWork, cluster: Cluster) -> Card:
     """Files stay private until the work is frozen."""
     task = ExamTask.objects.filter(run__cluster=cluster).defer("state").first()
-    unsaved = capture(student, cluster, getattr(cluster, "run", None), task)
+    unsaved = capture(work, cluster, getattr(cluster, "run", None), task)
     return work_context(unsaved, {}) | _links(unsaved, cluster)
 
 
-def _links(submission: FrozenSubmission, cluster: Cluster | None) -> Work:
+def _links(submission: FrozenSubmission, cluster: Cluster | None) -> Card:
     """Return the live cluster and, for a drill, its solution."""
     lab = exercise_of(submission)
     if cluster is None or lab is None or lab.drill is None:

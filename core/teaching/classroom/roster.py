@@ -63,9 +63,9 @@ def open_class(lab: Lab, course: Course | None = None) -> Assignment:
     return assignments.add(course or courses.create(), LabActivity.kind, lab.name, assignments.Schedule())
 
 
-def join(classroom: Assignment, name: str, word: str = "") -> AssignmentWork:
+def join(assignment: Assignment, name: str, word: str = "") -> AssignmentWork:
     """Admit a person to the class and open this assignment. Raises NotJoined or runs.NotStarted."""
-    return runs.open_run(classroom, admit(classroom.course, name, word))
+    return runs.open_run(assignment, admit(assignment.course, name, word))
 
 
 def admit(
@@ -230,6 +230,6 @@ def request_deletion(enrollment: Enrollment, *, is_wanted: bool) -> None:
 
 def forget(enrollment: Enrollment) -> None:
     """Delete all that is stored about a person in a class."""
-    for student in enrollment.students.all():
-        runs.delete(student)
+    for work in enrollment.students.all():
+        runs.delete(work)
     enrollment.delete()

@@ -136,7 +136,5 @@ def _change(course: Course, enrollment: Enrollment, action: str, request: HtmxHt
     fields = forms.ExtensionForm.read(request.POST)
     assignment = get_object_or_404(course.assignments, pk=fields["assignment"] or 0)
     due = dates.parse(fields["due"], course.time_zone, is_deadline=True)
-    grade_changes.extend(
-        runs.student_in(assignment, enrollment), due, grade_changes.Reason(request.user.get_username())
-    )
+    grade_changes.extend(runs.work_in(assignment, enrollment), due, grade_changes.Reason(request.user.get_username()))
     return tr("Your changes are saved.")

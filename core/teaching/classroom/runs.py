@@ -46,137 +46,140 @@ def is_open(assignment: Assignment, now: float) -> bool:
     return assignment.opens is None or assignment.opens <= now
 
 
-def student_in(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
+def work_in(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     """Return the person's row in the assignment, and create it if necessary."""
     with turn():
         return AssignmentWork.objects.get_or_create(classroom=assignment, enrollment=enrollment)[0]
 
 
-def url_of(student: AssignmentWork) -> str | None:
+def url_of(work: AssignmentWork) -> str | None:
     """Return the page of the student's run, or None if it has not started or its cluster was deleted."""
-    return activities()[student.classroom.kind].url(student)
+    return activities()[work.classroom.kind].url(work)
 
 
 def open_run(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     """Return the student with a run of the assignment, and start one if there is none. Raises NotStarted or MustWait."""
-    student = student_in(assignment, enrollment)
-    with _lock(student):
-        student.refresh_from_db()
-        if url_of(student) is None:
-            _start(student)
-    return student
+    work = work_in(assignment, enrollment)
+    with _lock(work):
+        work.refresh_from_db()
+        if url_of(work) is None:
+            _start(work)
+    return work
 
 
-def end_attempt(student: AssignmentWork, attempt: int) -> None:
+def end_attempt(work: AssignmentWork, attempt: int) -> None:
     """Hand in this attempt and delete its clusters, so that the next opening starts another. Raises NotStarted.
 
     It does nothing unless `attempt` is the current one, so a double click costs only one.
     """
-    with _lock(student):
-        student.refresh_from_db()
-        if student.attempt != attempt or url_of(student) is None:
+    with _lock(work):
+        work.refresh_from_db()
+        if work.attempt != attempt or url_of(work) is None:
             return
-        _refuse_if_closed(student)
-        if attempt >= policy_of(student).attempts:
+        _refuse_if_closed(work)
+        if attempt >= policy_of(work).attempts:
             raise NotStarted(tr("you have no attempts left"))
-        if activities()[student.classroom.kind].is_busy(student):
+        if activities()[work.classroom.kind].is_busy(work):
             raise NotStarted(tr("finish your current attempt, and wait for its result"))
-        scores.hand_in(student, now=WallClock().wall())
-        freezing.copy_pending(student)
-        student.attempt += 1
+        scores.hand_in(work, now=WallClock().wall())
+        freezing.copy_pending(work)
+        work.attempt += 1
         with turn():
-            student.save(update_fields=["attempt"])
-        _delete_clusters(student)
+            work.save(update_fields=["attempt"])
+        _delete_clusters(work)
 
 
-def _refuse_if_closed(student: AssignmentWork) -> None:
-    if policy_of(student).is_closed(WallClock().wall()):
+def _refuse_if_closed(work: AssignmentWork) -> None:
+    if policy_of(work).is_closed(WallClock().wall()):
         raise NotStarted(tr("this assignment is closed"))
 
 
-def _start(student: AssignmentWork) -> None:
-    assignment, now = student.classroom, WallClock().wall()
+def _start(work: AssignmentWork) -> None:
+    assignment, now = work.classroom, WallClock().wall()
     if not is_open(assignment, now):
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
         raise NotStarted(tr("this assignment opens on {date}", date=opens))
-    _refuse_if_closed(student)
+    _refuse_if_closed(work)
     if assignment.kind == "exam" and assignment.frozen and assignment.closed is None:
         raise NotStarted(tr(FROZEN))
-    if place := waiting.place_of(student):
+    if place := waiting.place_of(work):
         raise MustWait(place)
-    _delete_clusters(student)
-    seed = 1 + int(_digest(student, student.attempt)[-8:], 16) % SEED_MAX
+    _delete_clusters(work)
+    seed = 1 + int(_digest(work, work.attempt)[-8:], 16) % SEED_MAX
     try:
-        activities()[assignment.kind].start(assignment.lab, student, seed, _cluster_name(student))
+        activities()[assignment.kind].start(assignment.lab, work, seed, _cluster_name(work))
     except (clusters.BadCluster, Http404, JobFailed) as error:
-        _delete_clusters(student)
+        _delete_clusters(work)
         raise NotStarted(
             tr("the assignment could not start; tell your instructor: {why}", why=retold(str(error)))
         ) from None
-    student.joined, student.seen = student.joined or now, now
+    work.joined, work.seen = work.joined or now, now
     with turn():
-        student.save(update_fields=["joined", "seen"])
-        scores.record(student)
+        work.save(update_fields=["joined", "seen"])
+        scores.record(work)
     if Assignment.objects.filter(pk=assignment.pk, frozen=True).exists():
-        timing.set_paused(Exam.objects.filter(student=student), is_paused=assignment.closed is None)
-        for cluster in student.clusters():
+        timing.set_paused(Exam.objects.filter(student=work), is_paused=assignment.closed is None)
+        for cluster in work.clusters():
             pause(cluster)
-        student.refresh_from_db()
+        work.refresh_from_db()
 
 
-def revoke_credentials(students: QuerySet[AssignmentWork]) -> None:
+def revoke_credentials(works: QuerySet[AssignmentWork]) -> None:
     """End access to these students' clusters from outside. A student who is signed in can get new credentials."""
-    owned = Cluster.objects.filter(Q(student__in=students) | Q(other_students__in=students))
+    owned = Cluster.objects.filter(Q(student__in=works) | Q(other_students__in=works))
     cluster_ids = set(owned.values_list("pk", flat=True))
     with turn(), transaction.atomic():
         Cluster.note(cluster_ids, credentials_revoked=WallClock().wall())
         ApiToken.objects.filter(cluster__in=cluster_ids).delete()
 
 
-def delete(student: AssignmentWork) -> None:
+def delete(work: AssignmentWork) -> None:
     """Delete a run and its grade. The clusters go first, so that a crash leaves no orphan."""
-    with _lock(student):
-        _delete_clusters(student)
-        for copy in Cluster.objects.filter(copied_submissions__student=student):
+    with _lock(work):
+        _delete_clusters(work)
+        for copy in Cluster.objects.filter(copied_submissions__student=work):
             clusters.delete(copy)
-        student.delete()
+        work.delete()
 
 
 def delete_all(assignment: Assignment) -> None:
     """Delete every run of the assignment."""
-    for student in assignment.students.all():
-        delete(student)
+    for work in assignment.students.all():
+        delete(work)
     if assignment.template is not None:
         clusters.delete(assignment.template)
 
 
-def delete_interrupted(student: AssignmentWork) -> None:
+def delete_interrupted(work: AssignmentWork) -> None:
     """Delete the clusters that an interrupted start created but did not assign. A start in progress finishes first."""
-    with _lock(student):
-        for cluster in _named_for(student).filter(student=None, other_students=None, guest=False):
+    with _lock(work):
+        for cluster in _named_for(work).filter(student=None, other_students=None, guest=False):
             clusters.delete(cluster)
 
 
-def _delete_clusters(student: AssignmentWork) -> None:
-    for cluster in {*student.clusters(), *_named_for(student).filter(guest=False)}:
+def _delete_clusters(work: AssignmentWork) -> None:
+    for cluster in {*work.clusters(), *_named_for(work).filter(guest=False)}:
         clusters.delete(cluster)
-    student.cluster = None
+    work.cluster = None
 
 
-def _named_for(student: AssignmentWork) -> QuerySet[Cluster]:
-    name = _cluster_name(student)
+def _named_for(work: AssignmentWork) -> QuerySet[Cluster]:
+    name = _cluster_name(work)
     return Cluster.objects.filter(Q(name=name) | Q(name__startswith=f"{name}-"))
 
 
-def _cluster_name(student: AssignmentWork) -> str:
+def _cluster_name(work: AssignmentWork) -> str:
     """The name omits the class code, because people who may not join can see it."""
-    return f"class-{_digest(student)[:5]}-{student.pk}"
+    return f"class-{_digest(work)[:5]}-{work.pk}"
 
 
-def _digest(student: AssignmentWork, attempt: int = 1) -> str:
+def _digest(work: AssignmentWork, attempt: int = 1) -> str:
     suffix = f"/{attempt}" if attempt > 1 else ""
-    return salted_hmac(SALT, f"{student.classroom.code}/{student.pk}{suffix}", algorithm="sha256").hexdigest()
+    return salted_hmac(SALT, f"{work.classroom.code}/{work.pk}{suffix}", algorithm="sha256").hexdigest()
 
 
-def _lock(student: AssignmentWork) -> AbstractContextManager[None]:
-    return start_lock("student", student.pk)
+def _lock(work: AssignmentWork) -> AbstractContextManager[None]:
+    return start_lock("student", work.pk)
+
+
+student_in = work_in  # a released name, which bench/exam_class.py uses

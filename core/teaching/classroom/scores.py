@@ -33,17 +33,17 @@ DOUBLE_CLICK = 10.0  # wall seconds
 UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
 
 
-def record(student: AssignmentWork) -> None:
+def record(work: AssignmentWork) -> None:
     """Store the current score. A finished run is handed in, as of the student's last activity."""
-    if score := _score_of(student):
-        _store(student, score, is_handed_in=score.is_finished)
+    if score := _score_of(work):
+        _store(work, score, is_handed_in=score.is_finished)
 
 
-def hand_in(student: AssignmentWork, *, now: float, reason: str = Reason.HAND_IN) -> None:
+def hand_in(work: AssignmentWork, *, now: float, reason: str = Reason.HAND_IN) -> None:
     """End the run if its kind can end, and hand in its best score at the wall-clock time `now`."""
-    activities()[student.classroom.kind].finish(student)
-    stored = Score(student.points, student.maximum or 0, student.reported_seconds, needs_review=student.needs_review)
-    _store(student, _score_of(student) or stored, is_handed_in=True, now=now, reason=reason)
+    activities()[work.classroom.kind].finish(work)
+    stored = Score(work.points, work.maximum or 0, work.reported_seconds, needs_review=work.needs_review)
+    _store(work, _score_of(work) or stored, is_handed_in=True, now=now, reason=reason)
 
 
 def collect(assignment: Assignment) -> None:
@@ -58,70 +58,70 @@ def collect(assignment: Assignment) -> None:
 
 def resume_collection(assignment: Assignment) -> None:
     """Hand in the work that a collection has not reached. The periodic job calls it after a crash or a full disk."""
-    for student in assignment.students.exclude(joined=None).select_related("cluster"):
-        hand_in(student, now=student.scored or student.joined or 0, reason=Reason.COLLECTION)
+    for work in assignment.students.exclude(joined=None).select_related("cluster"):
+        hand_in(work, now=work.scored or work.joined or 0, reason=Reason.COLLECTION)
     with turn():
         unfinished = Assignment.objects.filter(pk=assignment.pk, collecting_since=assignment.collecting_since)
         unfinished.update(collecting_since=None)
 
 
-def is_finished_and_frozen(student: AssignmentWork) -> bool:
+def is_finished_and_frozen(work: AssignmentWork) -> bool:
     """Return whether another submission would add nothing to the grade's record."""
-    score = _score_of(student)
-    return score is not None and score.is_finished and freezing.has_frozen_records(student)
+    score = _score_of(work)
+    return score is not None and score.is_finished and freezing.has_frozen_records(work)
 
 
 @contextmanager
-def regrading(student: AssignmentWork, answered: float) -> Iterator[None]:
+def regrading(work: AssignmentWork, answered: float) -> Iterator[None]:
     """Wrap an instructor's change to the points of an answer, which the student gave at the wall-clock time `answered`.
 
     Unlike the student's own changes, it can lower the grade, and it applies to work that is already handed in.
     """
     with turn(), transaction.atomic():
-        row, before = AssignmentWork.objects.select_for_update().get(pk=student.pk), _attempts(student)
-        frozen = list(student.frozen_submissions.values_list("pk", flat=True))
+        row, before = AssignmentWork.objects.select_for_update().get(pk=work.pk), _attempts(work)
+        frozen = list(work.frozen_submissions.values_list("pk", flat=True))
         yield
-        after = _attempts(student)
+        after = _attempts(work)
         change = best_of(after) - best_of(before)
         row.points = round(row.points + change, 2)
         row.submissions = adjusted_by_attempt(row.submissions, answered, before, after)
         row.scored = max(row.scored, answered) if change > 0 else row.scored
         row.save(update_fields=FIELDS)  # replaces what `_on_saved_run` has stored in the meantime
-        student.frozen_submissions.exclude(pk__in=frozen).delete()  # likewise
+        work.frozen_submissions.exclude(pk__in=frozen).delete()  # likewise
         _rescore_frozen(row)
 
 
-def recompute(student: AssignmentWork, maximum: float) -> None:
+def recompute(work: AssignmentWork, maximum: float) -> None:
     """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
-    found = [attempt.points for attempt in _attempts(student) if attempt.ended < inf]
-    if score := _score_of(student):
+    found = [attempt.points for attempt in _attempts(work) if attempt.ended < inf]
+    if score := _score_of(work):
         found.append(score.points)
         maximum = score.maximum
-    points = max(found, default=min(student.points, maximum))
-    student.submissions = rescaled(student.submissions, student.points, points)
-    student.points, student.maximum = points, maximum
-    student.save(update_fields=FIELDS)
-    _rescore_frozen(student)
+    points = max(found, default=min(work.points, maximum))
+    work.submissions = rescaled(work.submissions, work.points, points)
+    work.points, work.maximum = points, maximum
+    work.save(update_fields=FIELDS)
+    _rescore_frozen(work)
 
 
-def _rescore_frozen(student: AssignmentWork) -> None:
+def _rescore_frozen(work: AssignmentWork) -> None:
     """If the grade now rests on an answer from after the last submission, freeze that answer too."""
-    assignment, frozen = student.classroom, student.frozen_submissions
+    assignment, frozen = work.classroom, work.frozen_submissions
     if not frozen.exists() or (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
         return
-    rescore(student, lab)
-    is_handed_in = any(each["points"] == student.points for each in student.submissions)
-    if is_handed_in and not frozen.filter(points__gte=student.points).exists():
-        freezing.freeze(student, Reason.REGRADE)
+    rescore(work, lab)
+    is_handed_in = any(each["points"] == work.points for each in work.submissions)
+    if is_handed_in and not frozen.filter(points__gte=work.points).exists():
+        freezing.freeze(work, Reason.REGRADE)
 
 
-def _attempts(student: AssignmentWork) -> list[Attempt]:
+def _attempts(work: AssignmentWork) -> list[Attempt]:
     """Return the student's runs of a lab, oldest first."""
-    assignment = student.classroom
+    assignment = work.classroom
     if (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
         return []
-    runs = [(each.as_run(), each.ended) for each in student.archived_runs.order_by("pk")]
-    runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=student)]
+    runs = [(each.as_run(), each.ended) for each in work.archived_runs.order_by("pk")]
+    runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=work)]
     return [Attempt(points_on_scale(run, lab, assignment.scale), _last_answered(run), ended) for run, ended in runs]
 
 
@@ -131,22 +131,22 @@ def _last_answered(run: LabRun) -> float:
 
 def record_missing() -> None:
     """Store the scores of runs from a release that stored none."""
-    for student in AssignmentWork.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
-        record(student)
+    for work in AssignmentWork.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
+        record(work)
 
 
-def _score_of(student: AssignmentWork) -> Score | None:
+def _score_of(work: AssignmentWork) -> Score | None:
     try:
-        return activities()[student.classroom.kind].score(student)
+        return activities()[work.classroom.kind].score(work)
     except UnknownLab:  # the stored score stands
         return None
 
 
 def _store(
-    student: AssignmentWork, score: Score, *, is_handed_in: bool, now: float | None = None, reason: str = ""
+    work: AssignmentWork, score: Score, *, is_handed_in: bool, now: float | None = None, reason: str = ""
 ) -> None:
     with turn(), transaction.atomic():
-        row = AssignmentWork.objects.select_for_update().filter(pk=student.pk).first()
+        row = AssignmentWork.objects.select_for_update().filter(pk=work.pk).first()
         if row is None:
             return
         before = [getattr(row, name) for name in FIELDS]
@@ -162,31 +162,31 @@ def _store(
         if before != [getattr(row, name) for name in FIELDS]:
             row.save(update_fields=FIELDS)
         if reason or not is_first_score:  # a first score with points is that of an earlier release
-            _freeze(student, reason, has_risen=has_risen, is_new_hand_in=len(row.submissions) > hand_ins)
+            _freeze(work, reason, has_risen=has_risen, is_new_hand_in=len(row.submissions) > hand_ins)
     for name in FIELDS:
-        setattr(student, name, getattr(row, name))
+        setattr(work, name, getattr(row, name))
 
 
-def _freeze(student: AssignmentWork, reason: str, *, has_risen: bool, is_new_hand_in: bool) -> None:
+def _freeze(work: AssignmentWork, reason: str, *, has_risen: bool, is_new_hand_in: bool) -> None:
     """Freeze the work in the transaction that makes its score count. `reason` is empty unless a person hands it in."""
-    assignment = student.classroom
+    assignment = work.classroom
     if assignment.kind == "exam":
         return
     if has_risen and assignment.kind == "game-day":
-        freezing.freeze_passing_experiment(student)
-    if reason and policy_of(student).is_closed(WallClock().wall()):
+        freezing.freeze_passing_experiment(work)
+    if reason and policy_of(work).is_closed(WallClock().wall()):
         return  # the closing freezes the work, and later changes must not replace that
     if reason:
-        if (is_new_hand_in or not _is_repeated(student, reason)) and not is_finished_and_frozen(student):
-            freezing.freeze(student, reason, assignment.collecting_since if reason == Reason.COLLECTION else None)
-    elif (is_new_hand_in or (has_risen and assignment.closed is not None)) and not freezing.has_frozen_records(student):
-        freezing.freeze(student, Reason.HAND_IN)
+        if (is_new_hand_in or not _is_repeated(work, reason)) and not is_finished_and_frozen(work):
+            freezing.freeze(work, reason, assignment.collecting_since if reason == Reason.COLLECTION else None)
+    elif (is_new_hand_in or (has_risen and assignment.closed is not None)) and not freezing.has_frozen_records(work):
+        freezing.freeze(work, Reason.HAND_IN)
 
 
-def _is_repeated(student: AssignmentWork, reason: str) -> bool:
-    earlier = student.frozen_submissions.filter(reason=reason, attempt=student.attempt)
+def _is_repeated(work: AssignmentWork, reason: str) -> bool:
+    earlier = work.frozen_submissions.filter(reason=reason, attempt=work.attempt)
     if reason == Reason.COLLECTION:
-        since = (student.classroom.collecting_since or 0) - DOUBLE_CLICK
+        since = (work.classroom.collecting_since or 0) - DOUBLE_CLICK
         earlier = earlier.filter(Q(time__gte=since) | Q(copied__gte=since))
     return earlier.exists()
 
@@ -196,8 +196,8 @@ def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: 
     """The score commits in the same transaction as the step that earned it. That of an exam does not depend on runs."""
     if update_fields is not None and UNSCORED_FIELDS.issuperset(update_fields):
         return
-    if (student := AssignmentWork.owning(instance.cluster_id)) and student.classroom.kind != "exam":
-        record(student)
+    if (work := AssignmentWork.owning(instance.cluster_id)) and work.classroom.kind != "exam":
+        record(work)
 
 
 @receiver(score_changed)

@@ -48,13 +48,13 @@ class _Result:
 
 def groups_of(assignment: Assignment, lab: Lab, now: float) -> list[tuple[Obstacle, list[Row]]]:
     """Return the groups, the largest first. It changes no run and resumes no cluster."""
-    seats = {seat.student: seat for seat in progress.seats_of(assignment)}
+    seats = {seat.work_id: seat for seat in progress.seats_of(assignment)}
     rows = [each.row for each in progress.progress_of(assignment, lab, list(seats.values()), now) if each.row.is_stuck]
     if not lab.drill:
-        _examine_oldest([seats[row.student] for row in rows], lab, now)
+        _examine_oldest([seats[row.work_id] for row in rows], lab, now)
     groups, shown = defaultdict(list), dict[Obstacle, Obstacle]()
     for row in rows:
-        obstacle = _obstacle(lab, row, seats[row.student])
+        obstacle = _obstacle(lab, row, seats[row.work_id])
         key = obstacle._replace(incident=MEASUREMENT.sub("", obstacle.incident))
         groups[shown.setdefault(key, obstacle)].append(row)
     return sorted(groups.items(), key=lambda group: (-len(group[1]), group[0]))

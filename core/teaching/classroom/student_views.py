@@ -18,7 +18,7 @@ from core.models import Assignment, AssignmentWork, Cluster, Enrollment
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.teaching.classroom.grade_labels import work_of
-from core.teaching.classroom.lookup import enrollment_in, student_of
+from core.teaching.classroom.lookup import enrollment_in, find_work
 from core.teaching.classroom.next_assignment import next_assignment
 from core.teaching.classroom.retention import kept_until
 from core.teaching.classroom.roster import NotJoined
@@ -94,8 +94,8 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
     """List the assignments of each class that this browser has joined, with their due dates and grades."""
     classes = []
     for enrollment in student_sessions.enrollments_of(request.session):
-        for student in enrollment.students.filter(submissions=[]).exclude(joined=None).select_related("classroom"):
-            scores.record(student)  # an exam ends without a request
+        for started in enrollment.students.filter(submissions=[]).exclude(joined=None).select_related("classroom"):
+            scores.record(started)  # an exam ends without a request
         works = sorted(work_of(enrollment), key=lambda work: (work.grade.due is None, work.grade.due or 0))
         pending = [work for work in works if work.is_pending]
         to_do = [work for work in pending if work.is_open]
@@ -110,7 +110,7 @@ def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
     assignment, enrollment = _own_assignment(request, number)
     if attempt := parse_index(request.POST.get("after", "")):
         try:
-            runs.end_attempt(runs.student_in(assignment, enrollment), attempt)
+            runs.end_attempt(runs.work_in(assignment, enrollment), attempt)
         except runs.NotStarted as error:
             messages.error(request, str(error))
             return redirect("my-labs")
@@ -146,11 +146,11 @@ def open_or_wait(request: HtmxHttpRequest, assignment: Assignment, enrollment: E
 def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
     enrollments = student_sessions.enrollments_of(request.session)
-    student = AssignmentWork.objects.filter(classroom=number, enrollment__in=enrollments).first()
-    if student is not None and waiting.is_waiting(student):
-        response = open_or_wait(request, student.classroom, student.enrollment)
+    work = AssignmentWork.objects.filter(classroom=number, enrollment__in=enrollments).first()
+    if work is not None and waiting.is_waiting(work):
+        response = open_or_wait(request, work.classroom, work.enrollment)
     else:
-        response = redirect((student and runs.url_of(student)) or "my-labs")
+        response = redirect((work and runs.url_of(work)) or "my-labs")
     return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response
 
 
@@ -171,10 +171,10 @@ def _in_line(request: HtmxHttpRequest, assignment: Assignment, enrollment: Enrol
 def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Hand in the student's work on an assignment."""
     assignment, enrollment = _own_assignment(request, number)
-    student = get_object_or_404(assignment.students.exclude(joined=None), enrollment=enrollment)
+    work = get_object_or_404(assignment.students.exclude(joined=None), enrollment=enrollment)
     now = WallClock().wall()
-    is_closed = policy_of(student).is_closed(now)  # the points are then from before, so they are not late
-    scores.hand_in(student, now=(student.scored or student.joined or now) if is_closed else now)
+    is_closed = policy_of(work).is_closed(now)  # the points are then from before, so they are not late
+    scores.hand_in(work, now=(work.scored or work.joined or now) if is_closed else now)
     messages.info(request, tr("Your work is handed in. The best result that you have handed in counts."))
     return redirect("my-labs")
 
@@ -191,14 +191,14 @@ def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Assignment, 
 def word(request: HtmxHttpRequest) -> HttpResponse:
     """Show the instructor's notices on the lab page, and take the student's choice about the projector."""
     enrollment = _enrollment(request)
-    if enrollment is None or (student := student_of(enrollment, request.GET.get("assignment", ""))) is None:
+    if enrollment is None or (work := find_work(enrollment, request.GET.get("assignment", ""))) is None:
         return HttpResponse()
-    student_sessions.record_seen(enrollment, student)
+    student_sessions.record_seen(enrollment, work)
     if request.method == "POST" and (answer := forms.ProjectorConsentForm.read(request.POST)["answer"]):
-        student.shown = answer
-        student.save(update_fields=["shown"])
-    is_mirrored = student.classroom.mirrored_id == student.pk
-    context = {"student": student, "is_mirrored": is_mirrored, "choices": AssignmentWork.Shown.choices}
+        work.shown = answer
+        work.save(update_fields=["shown"])
+    is_mirrored = work.classroom.mirrored_id == work.pk
+    context = {"work": work, "is_mirrored": is_mirrored, "choices": AssignmentWork.Shown.choices}
     return render(request, "classroom/word.html", context)
 
 

@@ -76,7 +76,7 @@ def _exam_console(request: HtmxHttpRequest, assignment: Assignment, shared: dict
     people = exam_progress.progress_of(assignment, now)
     phases = Counter(each.row.phase for each in people)
     context = shared | {
-        "classroom": assignment,
+        "assignment": assignment,
         "tables": render_exam_tables(people),
         "phases": [(phase.value, phases[phase]) for phase in exam_progress.Phase if phases[phase]],
         "is_held": holds_debriefs(assignment, now),
@@ -89,23 +89,23 @@ def _exam_console(request: HtmxHttpRequest, assignment: Assignment, shared: dict
     return render(request, "classroom/exam-console.html", context)
 
 
-def _progress(classroom: Assignment, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
-    seats = progress.seats_of(classroom)
+def _progress(assignment: Assignment, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
+    seats = progress.seats_of(assignment)
     return {
-        "classroom": classroom,
+        "assignment": assignment,
         "lab": lab,
-        "rows": render_rows(progress.progress_of(classroom, lab, seats, now), can_act=can_act),
+        "rows": render_rows(progress.progress_of(assignment, lab, seats, now), can_act=can_act),
         "seated": len(seats),
-        "ranking": ranking(classroom) if classroom.kind == GameDayActivity.kind else None,
-        "without_cluster": _without_cluster(classroom.course_id, classroom.pk),
-        "polls": answers.polls(classroom, lab, seats, lab.translations.say if lab else str),
-        "misconceptions": answers.misconceptions(classroom, lab, seats),
+        "ranking": ranking(assignment) if assignment.kind == GameDayActivity.kind else None,
+        "without_cluster": _without_cluster(assignment.course_id, assignment.pk),
+        "polls": answers.polls(assignment, lab, seats, lab.translations.say if lab else str),
+        "misconceptions": answers.misconceptions(assignment, lab, seats),
     }
 
 
 @prepared
-def _without_cluster(course_id: int, classroom_id: int) -> QuerySet[Enrollment]:
-    seated = AssignmentWork.objects.filter(classroom_id=classroom_id, cluster__isnull=False).values("enrollment_id")
+def _without_cluster(course_id: int, assignment_id: int) -> QuerySet[Enrollment]:
+    seated = AssignmentWork.objects.filter(classroom_id=assignment_id, cluster__isnull=False).values("enrollment_id")
     return Enrollment.objects.filter(course_id=course_id).exclude(pk__in=seated).order_by("name")
 
 
@@ -172,22 +172,22 @@ def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
 @speaking(ENGLISH)
 def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
     """Export the answers or exam tasks of an assignment as CSV or JSON, in English. JSON adds polls and misconceptions."""
-    classroom = _exported(request, code)
-    source = exam_results if classroom.kind == "exam" else answers
-    rows = list(source.table(classroom))
+    assignment = _exported(request, code)
+    source = exam_results if assignment.kind == "exam" else answers
+    rows = list(source.table(assignment))
     if form == "json":
-        lab, seats = assignments.lab_of(classroom), progress.seats_of(classroom)
+        lab, seats = assignments.lab_of(assignment), progress.seats_of(assignment)
         return JsonResponse(
             {
-                "class": classroom.code,
-                "lab": classroom.lab,
+                "class": assignment.code,
+                "lab": assignment.lab,
                 "answers": rows,
-                "polls": [poll.as_json() for poll in answers.polls(classroom, lab, seats)],
-                "questions": own_polls.results_of(classroom.course),
-                "misconceptions": [asdict(each) for each in answers.misconceptions(classroom, lab, seats)],
+                "polls": [poll.as_json() for poll in answers.polls(assignment, lab, seats)],
+                "questions": own_polls.results_of(assignment.course),
+                "misconceptions": [asdict(each) for each in answers.misconceptions(assignment, lab, seats)],
             }
         )
-    headers = {"Content-Disposition": f'attachment; filename="{classroom.code}.csv"'}
+    headers = {"Content-Disposition": f'attachment; filename="{assignment.code}.csv"'}
     return HttpResponse(as_csv(source.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
 
 

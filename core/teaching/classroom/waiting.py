@@ -19,14 +19,14 @@ AWAY_AFTER = 30.0  # wall seconds without a poll, after which the line passes a 
 ADMIT_ALL_FOR = 600.0  # wall seconds for which an instructor lets a class skip the line
 
 
-def place_of(student: AssignmentWork) -> int:
+def place_of(work: AssignmentWork) -> int:
     """Return the student's place in line, from 1, and add the student if necessary.
 
     Return 0 if the run may start now. That uses up the student's turn, so hold the student's lock until it has started.
     """
     now, load = WallClock().wall(), ServerLoad.read()
-    entry = WaitingStudent.objects.filter(student=student).first()
-    if student.classroom.course.admits_all_until > now:
+    entry = WaitingStudent.objects.filter(student=work).first()
+    if work.classroom.course.admits_all_until > now:
         if entry is not None:
             with turn():
                 entry.delete()
@@ -35,7 +35,7 @@ def place_of(student: AssignmentWork) -> int:
         if not episode_of(load).is_overloaded(now) and not in_line(now).exists():
             return 0
         with turn():
-            entry, _ = WaitingStudent.objects.get_or_create(student=student, defaults={"polled": now})
+            entry, _ = WaitingStudent.objects.get_or_create(student=work, defaults={"polled": now})
     elif now - entry.polled > NOTE_EVERY:
         with turn():
             WaitingStudent.objects.filter(pk=entry.pk).update(polled=now)
@@ -43,9 +43,9 @@ def place_of(student: AssignmentWork) -> int:
     return 0 if _turn_at(load, place) <= now and _admit(entry, now) else place
 
 
-def is_waiting(student: AssignmentWork) -> bool:
+def is_waiting(work: AssignmentWork) -> bool:
     """Whether the student has a place in line, even if the line is passing it."""
-    return WaitingStudent.objects.filter(student=student).exists()
+    return WaitingStudent.objects.filter(student=work).exists()
 
 
 def in_line(now: float) -> QuerySet[WaitingStudent]:

@@ -22,7 +22,7 @@ from core.teaching.labs.steps import Write
 class Row(NamedTuple):
     """One student's answer."""
 
-    student: AssignmentWork
+    work: AssignmentWork
     run: LabRun | ArchivedRun
     answer: WrittenAnswer
 
@@ -34,7 +34,7 @@ class Row(NamedTuple):
     @property
     def key(self) -> str:
         """The suffix of the row's field names."""
-        return f"{self.student.pk}-{self.run.pk}" if self.is_archived else str(self.student.pk)
+        return f"{self.work.pk}-{self.run.pk}" if self.is_archived else str(self.work.pk)
 
     @property
     def awarded(self) -> str:
@@ -69,18 +69,18 @@ def _sheets(course: Course) -> Iterator[Sheet]:
         lab = assignments.lab_of(assignment)
         if lab is None or not (steps := [step for step in lab.steps if isinstance(step, Write)]):
             continue
-        rows = [Row(student, run, answer) for student, run in _runs(assignment) for answer in written_answers(run, lab)]
+        rows = [Row(work, run, answer) for work, run in _runs(assignment) for answer in written_answers(run, lab)]
         for step in steps:
             key = f"{assignment.pk}-{lab.steps.index(step)}"
             yield Sheet(key, lab, step, [row for row in rows if row.answer.step is step])
 
 
 def _runs(assignment: Assignment) -> Iterator[tuple[AssignmentWork, LabRun | ArchivedRun]]:
-    students = assignment.students.select_related("cluster__run", "enrollment").prefetch_related("archived_runs")
-    for student in students.order_by("enrollment__name", "pk"):
-        yield from ((student, run) for run in student.archived_runs.all())
-        if student.cluster is not None:
-            yield student, student.cluster.run
+    works = assignment.students.select_related("cluster__run", "enrollment").prefetch_related("archived_runs")
+    for work in works.order_by("enrollment__name", "pk"):
+        yield from ((work, run) for run in work.archived_runs.all())
+        if work.cluster is not None:
+            yield work, work.cluster.run
 
 
 def _save(request: HttpRequest, row: Row) -> bool:
@@ -93,8 +93,8 @@ def _save(request: HttpRequest, row: Row) -> bool:
         if (points := read_number(typed, ("",), decimal("."))) is None and typed:
             raise BadAward(tr("Enter a number from 0 to {most:g}.", most=float(row.answer.step.points)))
         reason = grade_changes.Reason(request.user.get_username())
-        grade_changes.grade_answer(row.student, row.run, row.answer, points, digest, reason)
+        grade_changes.grade_answer(row.work, row.run, row.answer, points, digest, reason)
     except BadAward as error:
-        messages.error(request, f"{row.student.name}: {error}")
+        messages.error(request, f"{row.work.name}: {error}")
         return False
     return True

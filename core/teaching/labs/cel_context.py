@@ -58,7 +58,7 @@ class CelContext:
     inputs        collects what the expressions read
     """
 
-    moment: ClusterView
+    view: ClusterView
     since: Mark
     answers: Mapping[str, Any] = field(default_factory=dict)
     sent: dict[str, list[str]] = field(default_factory=dict)
@@ -71,7 +71,7 @@ class CelContext:
         """Evaluate an expression. Raises NotYet or BadExpression."""
         self.inputs.add(expression)
         values = {name: VARIABLES[name].read(self, expression) for name in expression.names}
-        cluster = self.moment.cluster
+        cluster = self.view.cluster
         return expression.of(values, self._connect, run=(cluster.pk, cluster.created_at, self.since))
 
     def explain(self, expression: Expression) -> Explanation | None:
@@ -87,26 +87,26 @@ class CelContext:
         ends = f"{sender} {receiver}"
         if ends not in self.sent and self.teacher.has_last_change:
             raise NotYet("the instructor made the last change")
-        if ends not in self.sent and not self.moment.is_past:
+        if ends not in self.sent and not self.view.is_past:
             self.sent[ends] = self._send(sender, receiver)
         return self.sent.get(ends, [])
 
     def _send(self, sender: str, receiver: str) -> list[str]:
-        walks = (send(self.moment, sender, receiver, "", str(number)).walk for number in range(1, CONNECTIONS + 1))
+        walks = (send(self.view, sender, receiver, "", str(number)).walk for number in range(1, CONNECTIONS + 1))
         return [walk.receiver if walk.verdict == WalkResult.ANSWERED else "" for walk in walks]
 
     def clock(self, time: float) -> float:
         """Convert a virtual time to the cluster time that the dashboard shows."""
-        return time - self.moment.cluster.started
+        return time - self.view.cluster.started
 
     def read_objects(self, expression: Expression) -> dict[str, Any]:
         """Return the objects of the resources that the expression names."""
-        return {name: self.teacher.objects(self.moment, stored_name(name)) for name in expression.resources}
+        return {name: self.teacher.objects(self.view, stored_name(name)) for name in expression.resources}
 
     def read_history(self, expression: Expression) -> list[dict[str, Any]]:
         """Return the writes that the expression needs."""
-        cluster, filters = self.moment.cluster, expression.filters["history"]
-        span = cluster.pk, self.since.revision, cluster.revision if self.moment.is_past else maxsize
+        cluster, filters = self.view.cluster, expression.filters["history"]
+        span = cluster.pk, self.since.revision, cluster.revision if self.view.is_past else maxsize
         match only(filters, "resource"):
             case None:
                 rows = list(_written(*span)[:HISTORY_MAX])
@@ -129,11 +129,11 @@ class CelContext:
 
     def read_journal(self, expression: Expression) -> list[dict[str, Any]]:
         """Return the journal events that the expression needs."""
-        filters, since = expression.filters["journal"], (self.moment.cluster.pk, self.since.seq)
+        filters, since = expression.filters["journal"], (self.view.cluster.pk, self.since.seq)
         kinds = only(filters, "kind")
         entries = after(*since) if kinds is None else of_kinds(*since, kinds)
-        if self.moment.is_past:
-            entries = [entry for entry in entries if entry.seq <= self.moment.cluster.journal_seq]
+        if self.view.is_past:
+            entries = [entry for entry in entries if entry.seq <= self.view.cluster.journal_seq]
         if self.teacher.view is not None:
             entries = [
                 entry for entry in entries if not self.teacher.explains_event(entry, is_invariant=self.is_invariant)
@@ -143,12 +143,12 @@ class CelContext:
 
     def read_parts(self) -> dict[str, str]:
         """Return the state of each component and etcd member."""
-        members = {member["name"]: member["state"] for member in self.moment.status["etcd"]["members"]}
-        return self.teacher.faults.states(members | {part.target: part.state for part in self.moment.parts.values()})
+        members = {member["name"]: member["state"] for member in self.view.status["etcd"]["members"]}
+        return self.teacher.faults.states(members | {part.target: part.state for part in self.view.parts.values()})
 
     def read_roles(self) -> dict[str, str]:
         """Return the role of each etcd member."""
-        members = self.moment.status["etcd"]["members"]
+        members = self.view.status["etcd"]["members"]
         roles = {
             member["name"]: self.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members
         }
@@ -156,29 +156,29 @@ class CelContext:
 
     def read_traffic(self) -> dict[str, dict[str, float]]:
         """Return the recent requests of each Service, unless they show the effect of an instructor's change."""
-        return {} if self.teacher.has_last_change else recent_traffic(self.moment, self.since.time)
+        return {} if self.teacher.has_last_change else recent_traffic(self.view, self.since.time)
 
     def read_cuts(self) -> list[str]:
         """Return the partitioned links."""
-        return self.teacher.faults.cuts(" ".join(sorted(ends)) for ends in self.moment.cuts)
+        return self.teacher.faults.cuts(" ".join(sorted(ends)) for ends in self.view.cuts)
 
     def read_undrained(self) -> list[str]:
         """Return the nodes whose kubelet was upgraded without a drain."""
-        records = KernelTable.objects.filter(cluster=self.moment.cluster, name=Drained.key).values_list("node", "data")
+        records = KernelTable.objects.filter(cluster=self.view.cluster, name=Drained.key).values_list("node", "data")
         return sorted(node for node, row in records if not Drained(**row).at_upgrade)
 
     def read_snapshots(self) -> dict[str, list[str]]:
         """Return the keys in the saved etcd snapshots."""
-        return snapshot_keys(self.moment.cluster.pk)
+        return snapshot_keys(self.view.cluster.pk)
 
     def read_fsync(self) -> dict[str, float]:
         """Return the seconds that an fsync of each etcd member takes."""
-        return self.teacher.faults.fsync({row["name"]: row["fsync"] for row in self.moment.status["etcd"]["members"]})
+        return self.teacher.faults.fsync({row["name"]: row["fsync"] for row in self.view.status["etcd"]["members"]})
 
 
-def mark(moment: ClusterView) -> Mark:
-    """Return the position of `moment` in the history."""
-    return Mark(moment.now, moment.cluster.revision, moment.cluster.journal_seq)
+def mark(view: ClusterView) -> Mark:
+    """Return the position of `view` in the history."""
+    return Mark(view.now, view.cluster.revision, view.cluster.journal_seq)
 
 
 def _written(cluster_id: int, since: int, until: int) -> QuerySet[Revision]:

@@ -16,19 +16,19 @@ class Must:
     that: Expression
     unreachable: Expression | None = None
 
-    def check(self, view: CelContext) -> Finding:
+    def check(self, context: CelContext) -> Finding:
         """Open until it is so; wrong once it is unreachable."""
-        if _holds(view, self.that):
+        if _holds(context, self.that):
             return Finding(self.say, StepStatus.PASSED)
-        is_lost = self.unreachable is not None and _holds(view, self.unreachable)
-        found = None if "traffic" in self.that.names else view.explain(self.that)  # it would change every second
+        is_lost = self.unreachable is not None and _holds(context, self.unreachable)
+        found = None if "traffic" in self.that.names else context.explain(self.that)  # it would change every second
         mismatch = found.mismatch if found and not found.is_absent else None  # the student may not have started yet
         return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN, mismatch=mismatch)
 
 
-def _holds(view: CelContext, expression: Expression) -> bool:
+def _holds(context: CelContext, expression: Expression) -> bool:
     try:
-        return view.ask(expression) is True
+        return context.ask(expression) is True
     except NotYet:
         return False
 
@@ -40,10 +40,10 @@ class Never:
     say: str
     what: Expression
 
-    def check(self, view: CelContext) -> Finding:
+    def check(self, context: CelContext) -> Finding:
         """Wrong from the first that is found, whose moment is told."""
         try:
-            found = replace(view, is_invariant=True).ask(self.what)
+            found = replace(context, is_invariant=True).ask(self.what)
         except NotYet:
             found = []
         return (

@@ -37,14 +37,14 @@ class Question:
     shown: Expression | None = None
     misled: dict[str, str] | None = None
 
-    def known(self, view: CelContext) -> Truth | None:
+    def known(self, context: CelContext) -> Truth | None:
         """Return the correct answer, or None if the run has not shown it yet."""
         if self.truth is None:
             return None
         try:
-            if self.when and view.ask(self.when) is not True:
+            if self.when and context.ask(self.when) is not True:
                 return None
-            return Truth(view.ask(self.truth), None if self.shown is None else float(view.ask(self.shown)))
+            return Truth(context.ask(self.truth), None if self.shown is None else float(context.ask(self.shown)))
         except NotYet:
             return None
 

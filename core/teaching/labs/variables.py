@@ -17,7 +17,7 @@ class Variable:
 
 
 VARIABLES = {
-    "now": Variable(DOUBLE, "The cluster time, in seconds", lambda context, _: context.clock(context.moment.now)),
+    "now": Variable(DOUBLE, "The cluster time, in seconds", lambda context, _: context.clock(context.view.now)),
     "began": Variable(
         DOUBLE, "The cluster time at which the step started", lambda context, _: context.clock(context.since.time)
     ),

@@ -48,7 +48,7 @@ def attach_to_class(course: Course, digest: str | None) -> None:
 
 def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
     """Replace or remove the kit of a cluster. Raises ApiError."""
-    is_exercise = _students_of(cluster).exclude(classroom__kind=EMPTY_CLUSTER).exists()
+    is_exercise = _works_of(cluster).exclude(classroom__kind=EMPTY_CLUSTER).exists()
     configmaps = kit_configmaps(digest, is_exercise=is_exercise)
     requests = [Request("create", "configmaps", SHARED_NAMESPACE, body=body, user=APISERVER) for body in configmaps]
     if _configmaps().filter(cluster=cluster).exists():
@@ -61,7 +61,7 @@ def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
 def current_kit(cluster: Cluster) -> Kit | None:
     """Return a cluster's kit. If the class has changed its kit, also update the cluster's image descriptions."""
     digest = next(iter(_digests(_configmaps().filter(cluster=cluster))), None)
-    for of_class in _students_of(cluster).values_list("classroom__course__kit", flat=True)[:1]:
+    for of_class in _works_of(cluster).values_list("classroom__course__kit", flat=True)[:1]:
         if of_class != digest:
             with suppress(ApiError):  # without a quorum, the files still work
                 attach_to_cluster(cluster, of_class)
@@ -85,7 +85,7 @@ def delete_unused_kits() -> None:
             unused.exclude(pk__in=_digests(_configmaps())).delete()
 
 
-def _students_of(cluster: Cluster) -> QuerySet[AssignmentWork]:
+def _works_of(cluster: Cluster) -> QuerySet[AssignmentWork]:
     return AssignmentWork.objects.filter(Q(cluster=cluster) | Q(other_clusters=cluster))
 
 

@@ -37,23 +37,23 @@ def home_of_user(user: User | None) -> int:
     return Home.objects.get_or_create(owner=f"user/{user.pk}" if user else "local", defaults={"user": user})[0].pk
 
 
-def home_of_student(student: Enrollment, others: Sequence[Enrollment] = ()) -> int:
+def home_of_student(enrollment: Enrollment, others: Sequence[Enrollment] = ()) -> int:
     """Return the id of a student's home directory.
 
     `others` are the students of other classes that the same browser is signed in as. One with the same name and student
     ID is the same person, and shares the directory. These matter because several people can use one browser.
     """
     with transaction.atomic():
-        if (own := StudentHome.objects.filter(student=student).first()) is not None:
+        if (own := StudentHome.objects.filter(student=enrollment).first()) is not None:
             return own.home_id
         same_person = [
             other
             for other in others
-            if (other.name.casefold(), other.student_id) == (student.name.casefold(), student.student_id)
+            if (other.name.casefold(), other.student_id) == (enrollment.name.casefold(), enrollment.student_id)
         ]
         shared = StudentHome.objects.filter(student__in=same_person).order_by("-student").first()
-        home = shared.home if shared else Home.objects.get_or_create(owner=f"student/{student.pk}")[0]
-        return StudentHome.objects.get_or_create(student=student, defaults={"home": home})[0].home_id
+        home = shared.home if shared else Home.objects.get_or_create(owner=f"student/{enrollment.pk}")[0]
+        return StudentHome.objects.get_or_create(student=enrollment, defaults={"home": home})[0].home_id
 
 
 def create_exam_home(exam: Exam) -> None:
@@ -66,9 +66,9 @@ def home_of_exam(exam: Exam) -> int | None:
     return Home.objects.filter(exam=exam).values_list("pk", flat=True).first()
 
 
-def files_of_student(student: Enrollment) -> dict[str, str]:
+def files_of_student(enrollment: Enrollment) -> dict[str, str]:
     """Return the content of a student's files in Base64, by path, for the export of personal data."""
-    homes = Home.objects.filter(Q(students__student=student) | Q(exam__student__enrollment=student))
+    homes = Home.objects.filter(Q(students__student=enrollment) | Q(exam__student__enrollment=enrollment))
     rows = HomeFile.objects.filter(home__in=homes, kind=FILE, kit=None).select_related("home").order_by("home", "path")
     return {_exported_path(row): b64encode(bytes(row.content) + bytes(row.zeros)).decode() for row in rows}
 

@@ -42,15 +42,15 @@ def learner_files(run: LabRun) -> Tree:
     return {} if home_id is None else _load(home_id).files()
 
 
-def student_files(student: AssignmentWork) -> Tree:
+def student_files(work: AssignmentWork) -> Tree:
     """Return a student's own home directory as it is now."""
-    home_id = existing_home(student)
+    home_id = existing_home(work)
     return {} if home_id is None else _load(home_id).files()
 
 
-def existing_home(student: AssignmentWork) -> int | None:
+def existing_home(work: AssignmentWork) -> int | None:
     """Return the id of a student's home directory. Only a terminal creates one, because it can be shared."""
-    return StudentHome.objects.filter(student=student.enrollment_id).values_list("home", flat=True).first()
+    return StudentHome.objects.filter(student=work.enrollment_id).values_list("home", flat=True).first()
 
 
 def are_used_by_exam(paths: Collection[str], home_id: int) -> bool:
@@ -121,8 +121,8 @@ def attach_home(cluster: Cluster, home_id: int) -> None:
 def _home_of(run: LabRun) -> int | None:
     if (exam_home := Home.objects.filter(exam__tasks__run=run).first()) is not None:
         return exam_home.pk
-    if (student := AssignmentWork.owning(run.cluster_id)) is not None:
-        return existing_home(student)
+    if (work := AssignmentWork.owning(run.cluster_id)) is not None:
+        return existing_home(work)
     attached = Home.objects.filter(pk=run.steps[TICKET].get("home"), exam=None).first()
     return attached.pk if attached else home_of_user(run.cluster.owner)
 

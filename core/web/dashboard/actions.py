@@ -110,7 +110,7 @@ def virtual_time(cluster: Cluster, at: float | None) -> float | None:
     return None if at is None else cluster.started + at
 
 
-def turn_programme(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
+def control_experiment(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
     """Start or stop a chaos experiment, or check the answer to a blind drill."""
     verb, target, text = ExperimentForm.read(body).values()
     by = author(cluster, by)

@@ -32,7 +32,7 @@ from core.simulator.faults import NothingToDo
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
-from core.web.dashboard.moments import seconds_on_clock
+from core.web.dashboard.time_links import seconds_on_clock
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
 WITHOUT_CAUSE = {

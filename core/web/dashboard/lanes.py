@@ -8,7 +8,7 @@ import orjson
 from core.journal.terms import term
 from core.lib.language import tr
 from core.models import Cluster
-from core.web.dashboard.moments import seconds_on_clock
+from core.web.dashboard.time_links import seconds_on_clock
 
 LEAD = 15.0  # seconds before an incident, to show the healthy state
 

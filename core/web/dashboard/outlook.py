@@ -14,7 +14,7 @@ from core.lib.language import tr
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
 from core.web.dashboard.incident_reports import health_fields, pane_context, pane_html
-from core.web.dashboard.moments import seconds_on_clock
+from core.web.dashboard.time_links import seconds_on_clock
 
 SUBJECTS_MAX = 40
 TRAFFIC_SECONDS = 15

@@ -64,10 +64,10 @@ def guarded(application: Application) -> Any:
 
 async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:
     """Only the terminals of an exam pay for the checks."""
-    found, student = _route_of(scope), visitor.student
-    if student is None or not route_policy(found).is_terminal:
+    found, work = _route_of(scope), visitor.work
+    if work is None or not route_policy(found).is_terminal:
         return receive
-    if not await in_thread(student.exams.exists, _threads):
+    if not await in_thread(work.exams.exists, _threads):
         return receive
     is_paused = partial(is_in_locked_exam, cluster_in(found))
     return PausedInput(receive, lambda: in_thread(is_paused, _threads)).receive

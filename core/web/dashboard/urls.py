@@ -27,6 +27,7 @@ from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
 from core.web.dashboard.views import commands, editor, history, recording, trials
 from core.web.dashboard.views.compare import compare
+from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
 from core.web.dashboard.views.find import find
 from core.web.dashboard.views.glossary import glossary
 from core.web.dashboard.views.home import home, open_file
@@ -36,7 +37,6 @@ from core.web.dashboard.views.matrix import matrix
 from core.web.dashboard.views.outlook import outlook, try_cause, undo_cause
 from core.web.dashboard.views.parts import part
 from core.web.dashboard.views.sharing import share
-from core.web.dashboard.views.stage import replay, snapshot, stage, timeline
 from core.web.dashboard.views.text import text
 
 PANEL = replace(LOOK, closed_in_pause=True)
@@ -50,7 +50,7 @@ urlpatterns = [
     route("manual/", manual.index, "manual", ENTER),
     route("manual/<path:address>", manual.page, "manual-page", ENTER),
     route("trouble", trouble.banner, "trouble", POLLED),
-    route(f"{CLUSTER}/", stage, "stage", LOOK, "dashboard/"),
+    route(f"{CLUSTER}/", dashboard, "stage", LOOK, "dashboard/"),
     route(f"{CLUSTER}/delete", commands.delete, "delete", KEEP),
     route(f"{CLUSTER}/do/fault", commands.fault, "do-fault", WORK),
     route(f"{CLUSTER}/do/clock/<slug:action>", commands.clock, "do-clock", MOVE_CLOCK),
@@ -76,7 +76,7 @@ urlpatterns = [
     route(f"{CLUSTER}/do/look", trials.look, "do-look", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/test-cause", try_cause, "do-test-cause", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/undo-cause", undo_cause, "do-undo-cause", WORK_UNLESS_DRILL),
-    route(f"{CLUSTER}/do/programme", trials.programme, "do-programme", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/programme", trials.experiment, "do-programme", WORK_UNLESS_DRILL),
     route(
         f"{CLUSTER}/faults/<int:seq>/", trials.page, "fault-page", LOOK_UNLESS_DRILL, "reference/faults/#impact-reports"
     ),

@@ -25,7 +25,7 @@ def people() -> dict[str, Visitor]:
     return {
         "ada": Visitor(ada),
         "teacher": Visitor(User.objects.create_user("grace", is_staff=True)),
-        "student": Visitor(student=eve, enrollment=eve.enrollment),
+        "student": Visitor(work=eve, enrollment=eve.enrollment),
         "viewer": Visitor(link=ViewLink.objects.create(cluster=clusters["hers"], door="door")),
         "nobody": Visitor(),
     }

@@ -43,4 +43,4 @@ def test_what_ends_a_fault_stays_visible_with_one_report_for_its_target():
     repairs = [Act("heal", "node/a", "apiserver"), Act("relieve", "node/a", "disk"), Act("drain", "node/a", "stop")]
     bar = bar_of(*repairs)
     assert (bar.main, bar.repairs) == (None, repairs)
-    assert [act.cost for act in bar.reported] == ["fault/node/a"]
+    assert [act.impact_panel for act in bar.reported] == ["fault/node/a"]

@@ -5,7 +5,7 @@ from dataclasses import replace
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
 from core.web.dashboard.inspect.drill_panels import drill_panel
-from core.web.dashboard.inspect.twin.tables import tables
+from core.web.dashboard.inspect.text_view.tables import tables
 from tests.dashboard.demo import working_world
 
 

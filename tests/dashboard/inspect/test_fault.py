@@ -26,7 +26,7 @@ def moment(bill: ImpactReport | None = None, prediction: Prediction | None = Non
     journal = [past(Intervened(*(bill["fault"][name] for name in ("verb", "target", "peer"))), seq=1)] if bill else []
     if bill:
         bill["fault"]["at"] = NOW - bill["until"]
-    trials = FaultRecords(bill=lambda seq: bill if seq == 1 else None, expected=lambda wish, before: prediction)
+    trials = FaultRecords(report=lambda seq: bill if seq == 1 else None, expected=lambda wish, before: prediction)
     return replace(scene(journal=journal, **more), trials=lambda: trials)
 
 
@@ -151,4 +151,8 @@ def test_what_else_was_done_meanwhile_is_named():
 
 
 def test_only_what_mends_a_fault_leads_to_its_bill() -> None:
-    assert [Act(verb, "scheduler").cost for verb in ("restart", "replicate", "kill")] == ["fault/scheduler", "", ""]
+    assert [Act(verb, "scheduler").impact_panel for verb in ("restart", "replicate", "kill")] == [
+        "fault/scheduler",
+        "",
+        "",
+    ]

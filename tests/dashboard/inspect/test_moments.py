@@ -5,7 +5,7 @@ import pytest
 from core.models import Cluster
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.injection import dispatch
-from core.web.dashboard.inspect.moments.panel import moments
+from core.web.dashboard.inspect.checkpoints.panel import checkpoints as checkpoints_panel
 from core.web.dashboard.inspect.panel import Panel
 from tests.apiserver.objects import config_map
 from tests.dashboard.demo import moment_of
@@ -25,7 +25,7 @@ def panel(world: World) -> Panel:
     """People's clock stands where the world's does."""
     Cluster.objects.filter(pk=world.cluster.pk).update(paused=True, clock_base=world.now)
     world.cluster.refresh_from_db()
-    return moments(moment_of(world), "")
+    return checkpoints_panel(moment_of(world), "")
 
 
 def test_moments_are_kept_by_themselves() -> None:

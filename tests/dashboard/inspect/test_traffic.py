@@ -3,7 +3,7 @@
 import pytest
 from django.test import Client
 
-from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.queries import impact_of
 from core.analysis.incidents.impact.serialization import report_of
 from core.analysis.incidents.impact.summary import answered, how_answered
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -77,9 +77,9 @@ def test_the_impact_report_says_whether_it_counted_or_estimated() -> None:
     act(world.cluster, "kill", "node/worker-1", by="test", now=world.clock.now)
     seq = JournalEntry.objects.get(kind="fault").seq
     world.run(1)
-    estimate = report_of(cost_of(Cluster.read(world.cluster.pk), seq, world.now))
+    estimate = report_of(impact_of(Cluster.read(world.cluster.pk), seq, world.now))
     assert answered(estimate).endswith("(estimated from its endpoints)")
-    bill = report_of(cost_of(request(world, "x+x++++++++++++"), seq, world.now))
+    bill = report_of(impact_of(request(world, "x+x++++++++++++"), seq, world.now))
     assert (answered(bill), how_answered(bill)) == ("2 of 3 requests to default/web in 17 s (counted)", "some")
     panel = fault(moment_of(world), str(seq))
     assert [source for _, source in panel.rows["strips"]] == ["counted"]

@@ -6,7 +6,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import ComponentChanged, Intervened
 from core.web.dashboard.inspect.pod.brief import brief
 from core.web.dashboard.inspect.silence import unheard_nodes
-from core.web.dashboard.inspect.twin import log, tables
+from core.web.dashboard.inspect.text_view import log, tables
 from tests.builders import make_node, make_pod
 from tests.dashboard.demo import working_world
 from tests.dashboard.scene import member, past, scene

@@ -7,7 +7,7 @@ import pytest
 
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
-from core.web.dashboard.views.stage import told
+from core.web.dashboard.views.dashboard import told
 from tests.world import START
 
 

@@ -28,7 +28,7 @@ class NotKept(LookupError):
     """The fault does not exist, or its history is no longer retained."""
 
 
-def cost_of(cluster: Cluster, seq: int, until: float, hidden: Collection[str] = ()) -> Impact:
+def impact_of(cluster: Cluster, seq: int, until: float, hidden: Collection[str] = ()) -> Impact:
     """Return the impact of the fault in journal entry `seq`, up to the virtual time `until`. Raises NotKept."""
     return measure(read_span(cluster, seq, until, hidden))
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from core.analysis.incidents.impact import Impact
-from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.queries import impact_of
 from core.analysis.incidents.impact.serialization import ImpactReport, is_recovered, report_of
 from core.journal.events import Intervened
 from core.journal.reading import since
@@ -72,7 +72,7 @@ def estimates(
         left = None if budget is None else budget - (time.monotonic() - began)
         is_reached = copy.run_until(state.time + horizon, left)
         copy.cluster.refresh_from_db()
-        impact = cost_of(copy.cluster, injected.seq, copy.now())
+        impact = impact_of(copy.cluster, injected.seq, copy.now())
         yield impact
         if not is_reached or is_recovered(report_of(impact)):
             return

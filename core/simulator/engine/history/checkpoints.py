@@ -75,8 +75,8 @@ def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | Non
             size=len(data),
             packed=data,
         )
-        moments = SavedCheckpoint.objects.filter(cluster=cluster).defer("packed").order_by("id")
-        gone = [each.pk for each in surplus(list(moments))]
+        stored = SavedCheckpoint.objects.filter(cluster=cluster).defer("packed").order_by("id")
+        gone = [each.pk for each in surplus(list(stored))]
         SavedCheckpoint.objects.filter(pk__in=gone).delete()
     return saved
 

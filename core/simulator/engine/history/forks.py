@@ -118,8 +118,8 @@ def restrict_older_forks() -> None:
 
 def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:
     """A fork stays within the staff of its class, even if the original is deleted."""
-    student = AssignmentWork.owning(origin.pk)
-    cluster.forked_in.add(*([student.classroom.course] if student else origin.forked_in.all()))
+    work = AssignmentWork.owning(origin.pk)
+    cluster.forked_in.add(*([work.classroom.course] if work else origin.forked_in.all()))
     cluster.instructors.add(*origin.instructors.all())
     Cluster.read(origin.pk)  # raises if it was deleted, because the lookups may then have found nothing
 

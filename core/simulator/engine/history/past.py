@@ -41,7 +41,7 @@ class Then(NamedTuple):
     seq: int
 
 
-def moment_at(cluster: Cluster, time: float) -> Then:
+def position_at(cluster: Cluster, time: float) -> Then:
     """The moment after all that happened by `time`. Raises Forgotten."""
     first = earliest(cluster)
     if time < first:

@@ -30,7 +30,7 @@ from core.models import (
     VolumeContent,
 )
 from core.simulator.engine.history.checkpoints import opened
-from core.simulator.engine.history.past import Then, cluster_then, faults_then, last_entry, moment_at, rows_then
+from core.simulator.engine.history.past import Then, cluster_then, faults_then, last_entry, position_at, rows_then
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table, take
 
 ON_DISKS: tuple[type[Model], ...] = (*NODE_DISK, VolumeContent)
@@ -49,7 +49,7 @@ class Rewound:
 def rewound(cluster: Cluster, time: float) -> Rewound:
     """The cluster as it was at the virtual `time`. Raises core.simulator.engine.history.past.Forgotten."""
     present = take(cluster)
-    then, kept = moment_at(cluster, time), kept_before(cluster, time)
+    then, kept = position_at(cluster, time), kept_before(cluster, time)
     disks = opened(kept).parts if kept is not None else lasting_files_of(present, is_kubeadm=cluster.is_kubeadm)
     members, _ = members_at(cluster.pk, then.seq, last_entry(cluster, then), faults_then(cluster, then))
     happened = (row for row in present.parts[JournalEntry] if row["seq"] <= then.seq)

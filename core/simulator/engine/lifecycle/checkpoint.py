@@ -44,7 +44,7 @@ PARTS: tuple[type[Model], ...] = (
 """The models whose rows a cluster consists of, the big ones first. The others that belong to it say who may come in, and who
 of our own machine drives it: of these a copy gets its own."""
 
-OF_A_MOMENT = (
+RESTORED_COLUMNS = (
     *("profile", "layout", "without", "seed", "speed", "paused"),
     *("admission", "etcd", "signing_key", "started", "forgotten"),
 )
@@ -152,7 +152,7 @@ def put_back(checkpoint: Checkpoint, cluster: Cluster, *, wall: float | None = N
             "topology": row.topology + 1,
         }
         clock = {"clock_base": checkpoint.time, "clock_anchor": wall_time() if wall is None else wall}
-        _update(cluster.pk, {name: then[name] for name in OF_A_MOMENT} | numbers | clock | NO_LIMIT)
+        _update(cluster.pk, {name: then[name] for name in RESTORED_COLUMNS} | numbers | clock | NO_LIMIT)
         empty(cluster)
         put_parts(checkpoint.parts, cluster)
         RoleState.objects.filter(cluster=cluster).update(owner="", epoch=F("epoch") + 1, due_at=None, seen_revision=0)

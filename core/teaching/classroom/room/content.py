@@ -36,42 +36,42 @@ class Content:
 
 def content_of(course: Course) -> Content:
     """Return what the room may see now."""
-    classroom = course.current
-    lab = public_lab(classroom, lab_of(classroom)) if classroom else None
-    title = " · ".join(filter(None, (course.name, _title(classroom, lab) if classroom else ""))) or course.code
+    assignment = course.current
+    lab = public_lab(assignment, lab_of(assignment)) if assignment else None
+    title = " · ".join(filter(None, (course.name, _title(assignment, lab) if assignment else ""))) or course.code
     if poll := active_poll(course):
         return Content(title, chart=own_chart(poll, poll.phase))
-    if classroom and lab:
-        if chart := _projected_chart(classroom, lab):
+    if assignment and lab:
+        if chart := _projected_chart(assignment, lab):
             return Content(title, chart=chart)
-        mirrored = classroom.mirrored
+        mirrored = assignment.mirrored
         if mirrored and mirrored.cluster and mirrored.shown != AssignmentWork.Shown.NOT:
             name = mirrored.name if mirrored.shown == AssignmentWork.Shown.NAMED else ""
             return Content(title, cluster=mirrored.cluster.name, student_name=name)
-    progress = () if classroom is None else _step_bars(classroom, lab) if lab else _finished_bars(classroom)
+    progress = () if assignment is None else _step_bars(assignment, lab) if lab else _finished_bars(assignment)
     return Content(title, joined=course.enrollments.exclude(joined=None).count(), progress=progress)
 
 
-def public_lab(classroom: Assignment, lab: Lab | None) -> Lab | None:
+def public_lab(assignment: Assignment, lab: Lab | None) -> Lab | None:
     """Return the assignment's lab, or None if the assignment is of a kind that must stay secret."""
-    return lab if lab and not lab.drill and classroom.kind == LabActivity.kind else None
+    return lab if lab and not lab.drill and assignment.kind == LabActivity.kind else None
 
 
-def _title(classroom: Assignment, lab: Lab | None) -> str:
-    return classroom.title or (lab.translations.say(lab.title) if lab else tr(activities()[classroom.kind].label))
+def _title(assignment: Assignment, lab: Lab | None) -> str:
+    return assignment.title or (lab.translations.say(lab.title) if lab else tr(activities()[assignment.kind].label))
 
 
-def _projected_chart(classroom: Assignment, lab: Lab) -> Chart | None:
-    step = next((step for step in lab.steps if step.id == classroom.projected_step), None)
+def _projected_chart(assignment: Assignment, lab: Lab) -> Chart | None:
+    step = next((step for step in lab.steps if step.id == assignment.projected_step), None)
     if step is None or not hasattr(step, "question"):
         return None
-    records = [seat.records.get(step.id, {}) for seat in seats_of(classroom)]
-    return lab_chart(lab, step, step.question, records, Reveal(classroom.told.get(step.id, "")))
+    records = [seat.records.get(step.id, {}) for seat in seats_of(assignment)]
+    return lab_chart(lab, step, step.question, records, Reveal(assignment.told.get(step.id, "")))
 
 
-def _step_bars(classroom: Assignment, lab: Lab) -> tuple[Bar, ...]:
+def _step_bars(assignment: Assignment, lab: Lab) -> tuple[Bar, ...]:
     """Steps have numbers here, because the title of a later step can answer an earlier question."""
-    runs = [LabRun(step=seat.step or 0, steps=seat.records) for seat in seats_of(classroom)]
+    runs = [LabRun(step=seat.step or 0, steps=seat.records) for seat in seats_of(assignment)]
     width = -(-len(lab.steps) // PROGRESS_BARS)
     counts = Counter(run.step // width for run in runs if not is_finished(run, lab))
     bars = []
@@ -82,7 +82,7 @@ def _step_bars(classroom: Assignment, lab: Lab) -> tuple[Bar, ...]:
     return (*bars, counted_bar(tr("Finished"), len(runs) - counts.total(), len(runs)))
 
 
-def _finished_bars(classroom: Assignment) -> tuple[Bar, ...]:
-    seats = seats_of(classroom)
+def _finished_bars(assignment: Assignment) -> tuple[Bar, ...]:
+    seats = seats_of(assignment)
     total, finished = len(seats), sum(bool(seat.submissions) for seat in seats)
     return counted_bar(tr("Working"), total - finished, total), counted_bar(tr("Handed in"), finished, total)

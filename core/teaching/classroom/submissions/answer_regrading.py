@@ -16,11 +16,11 @@ from core.teaching.labs.steps.write import Write
 
 def judge_again(assignment: Assignment, earlier: Lab, lab: Lab) -> None:
     """Update the passes of every run and submission. The caller computes the scores in the same transaction."""
-    students = assignment.students.all()
+    works = assignment.students.all()
     tables: list[QuerySet[Any]] = [
-        LabRun.objects.filter(cluster__in=students.values("cluster")),
-        ArchivedRun.objects.filter(student__in=students),
-        FrozenSubmission.objects.filter(student__in=students),
+        LabRun.objects.filter(cluster__in=works.values("cluster")),
+        ArchivedRun.objects.filter(student__in=works),
+        FrozenSubmission.objects.filter(student__in=works),
     ]
     for rows in tables:
         for pk, records in list(rows.select_for_update().values_list("pk", "steps")):

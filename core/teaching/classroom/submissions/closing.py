@@ -46,24 +46,24 @@ def wake() -> None:
 def _freeze_closed(assignment: Assignment, now: float) -> None:
     """The clusters that are in use go first."""
     usual = _closing_time(assignment, AssignmentWork())
-    students = assignment.students.exclude(joined=None).exclude(extension=None, frozen_closing=usual)
-    for student in students.order_by(F("cluster__asleep").desc(nulls_first=True)):
-        closing = _closing_time(assignment, student)
-        if closing is not None and closing <= now and closing != student.frozen_closing:
-            with _logging_errors(f"student {student.pk}"):
-                _freeze_once(student, closing)
+    works = assignment.students.exclude(joined=None).exclude(extension=None, frozen_closing=usual)
+    for work in works.order_by(F("cluster__asleep").desc(nulls_first=True)):
+        closing = _closing_time(assignment, work)
+        if closing is not None and closing <= now and closing != work.frozen_closing:
+            with _logging_errors(f"student {work.pk}"):
+                _freeze_once(work, closing)
 
 
-def _closing_time(assignment: Assignment, student: AssignmentWork) -> float | None:
+def _closing_time(assignment: Assignment, work: AssignmentWork) -> float | None:
     """Work without a date stays open, but it counts from the end of the class."""
-    return policy_in(assignment, student).closes or assignment.closed
+    return policy_in(assignment, work).closes or assignment.closed
 
 
-def _freeze_once(student: AssignmentWork, closing: float) -> None:
+def _freeze_once(work: AssignmentWork, closing: float) -> None:
     with turn(), transaction.atomic():
-        unclaimed = AssignmentWork.objects.filter(pk=student.pk).exclude(frozen_closing=closing)
-        if unclaimed.update(frozen_closing=closing) and not scores.is_finished_and_frozen(student):
-            freezing.freeze(student, FrozenSubmission.Reason.CLOSING, closing)
+        unclaimed = AssignmentWork.objects.filter(pk=work.pk).exclude(frozen_closing=closing)
+        if unclaimed.update(frozen_closing=closing) and not scores.is_finished_and_frozen(work):
+            freezing.freeze(work, FrozenSubmission.Reason.CLOSING, closing)
 
 
 @contextmanager

@@ -78,10 +78,10 @@ def _regrade(student_id: int) -> None:
         verdicts = {attempt[0].source_id: _verdicts(attempt) for attempt in attempts}
     except JobStalled:  # the periodic job tries again
         return
-    student = AssignmentWork.objects.get(pk=student_id)
-    with locked(student.classroom):
+    work = AssignmentWork.objects.get(pk=student_id)
+    with locked(work.classroom):
         if requests == list(waiting.values_list("pk", "regrade")):  # otherwise, a later regrade replaces this one
-            _store(student, verdicts, attempts[-1][0].regrade)
+            _store(work, verdicts, attempts[-1][0].regrade)
             waiting.update(awaits_regrade=False)
 
 
@@ -115,25 +115,25 @@ def _can_earn_points(submission: FrozenSubmission, attempt: Attempt) -> bool:
 
 
 def _store(
-    student: AssignmentWork, verdicts: dict[int | None, dict[int, Verdict] | None], request: GradeChange | None
+    work: AssignmentWork, verdicts: dict[int | None, dict[int, Verdict] | None], request: GradeChange | None
 ) -> None:
-    run = LabRun.objects.select_for_update().filter(cluster=student.cluster_id or 0).first()
+    run = LabRun.objects.select_for_update().filter(cluster=work.cluster_id or 0).first()
     reason = Reason(request.author, request.note) if request else Reason("")
-    with locked(student), logging_regrade(student, reason):
-        for attempt in _attempts(student=student):
+    with locked(work), logging_regrade(work, reason):
+        for attempt in _attempts(student=work):
             source_id = attempt[0].source_id
             if (found := verdicts.get(source_id)) is None or (lab := exercise_of(attempt[0])) is None:
                 continue
             best = _update_submissions(attempt, lab, found)
             if best and run and run.cluster_id == source_id:
                 _update_run(run, best)
-            for archived in student.archived_runs.filter(source_id=source_id):
+            for archived in work.archived_runs.filter(source_id=source_id):
                 archived.steps[Repair.kind] |= best
                 archived.save(update_fields=["steps"])
         failed = [source_id for source_id, found in verdicts.items() if found is None]
-        student.frozen_submissions.filter(source_id__in=failed).update(exercise_digest="")  # keeps `needs_review` set
-        student.needs_review = bool(failed)
-        scores.recompute(student, student.maximum or 0)
+        work.frozen_submissions.filter(source_id__in=failed).update(exercise_digest="")  # keeps `needs_review` set
+        work.needs_review = bool(failed)
+        scores.recompute(work, work.maximum or 0)
 
 
 def _update_submissions(attempt: Attempt, lab: Lab, verdicts: dict[int, Verdict]) -> Json:

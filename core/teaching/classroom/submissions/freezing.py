@@ -35,35 +35,35 @@ from core.terminal.workstation.task_files import encode_files, student_files
 Reason = FrozenSubmission.Reason
 
 
-def freeze(student: AssignmentWork, reason: str, due: float | None = None) -> None:
+def freeze(work: AssignmentWork, reason: str, due: float | None = None) -> None:
     """Store the work as it is now, if the student has a cluster. Call it in a transaction that locks the student.
 
     `due` is the wall-clock time of the closing or collection, so that the review can tell that the copy is later.
     """
-    if submission := _capture_current(student, reason):
+    if submission := _capture_current(work, reason):
         submission.time = due or submission.time
         submission.is_pending = True
         submission.save()
         transaction.on_commit(lambda: copy_cluster(submission.pk), robust=True)
 
 
-def has_frozen_records(student: AssignmentWork) -> bool:
+def has_frozen_records(work: AssignmentWork) -> bool:
     """Return whether the latest submission has the answers and verdicts that the student's run has now."""
-    frozen = student.frozen_submissions.values_list("source_id", "steps").last()
-    current = LabRun.objects.filter(cluster__student=student).values_list("cluster", "steps").first()
+    frozen = work.frozen_submissions.values_list("source_id", "steps").last()
+    current = LabRun.objects.filter(cluster__student=work).values_list("cluster", "steps").first()
     return frozen is not None and frozen == current
 
 
-def freeze_passing_experiment(student: AssignmentWork) -> None:
+def freeze_passing_experiment(work: AssignmentWork) -> None:
     """Store the cluster that a game day's first passing run has measured. A rewind or a later design cannot replace it."""
-    run = LabRun.objects.filter(cluster__student=student).first()
-    if run is None or student.frozen_submissions.filter(reason=Reason.CHECK, source_id=run.cluster_id).exists():
+    run = LabRun.objects.filter(cluster__student=work).first()
+    if run is None or work.frozen_submissions.filter(reason=Reason.CHECK, source_id=run.cluster_id).exists():
         return
     best = best_of(list(run.experiments.all()))
     if best is None or (result := outcome_of(best)) is None or not result.is_met:
         return
     saved = SavedCheckpoint.objects.filter(pk=best.checkpoint, cluster=run.cluster_id).first()
-    if saved and (submission := _capture_current(student, Reason.CHECK)):
+    if saved and (submission := _capture_current(work, Reason.CHECK)):
         submission.cluster, submission.copied = saved.packed, submission.time
         submission.save()
 
@@ -83,18 +83,18 @@ def copy_cluster(submission_id: int) -> None:
         row.update(is_pending=False, **fields)
 
 
-def copy_pending(student: AssignmentWork) -> None:
+def copy_pending(work: AssignmentWork) -> None:
     """Complete the student's submissions, before their cluster is deleted."""
-    for submission_id in list(student.frozen_submissions.filter(is_pending=True).values_list("pk", flat=True)):
+    for submission_id in list(work.frozen_submissions.filter(is_pending=True).values_list("pk", flat=True)):
         copy_cluster(submission_id)
 
 
-def _capture_current(student: AssignmentWork, reason: str) -> FrozenSubmission | None:
-    if student.classroom.kind == "exam" or (cluster := Cluster.objects.filter(student=student).first()) is None:
+def _capture_current(work: AssignmentWork, reason: str) -> FrozenSubmission | None:
+    if work.classroom.kind == "exam" or (cluster := Cluster.objects.filter(student=work).first()) is None:
         return None
-    submission = capture(student, cluster, getattr(cluster, "run", None))
+    submission = capture(work, cluster, getattr(cluster, "run", None))
     submission.reason = reason
-    add_home(submission, student_files(student))
+    add_home(submission, student_files(work))
     return submission
 
 
@@ -105,8 +105,8 @@ def _open_goals(submission: FrozenSubmission, lab: Lab, cluster: Cluster) -> Fin
     for position, step in enumerate(lab.steps):
         if isinstance(step, ActStep) and step.id in run.steps and not has_passed(run.steps[step.id]):
             with suppress(BadExpression):
-                view = session.view(position, session.moment)
-                findings[step.id] = [clause.check(view) for clause in step.wants]
+                context = session.cel_context(position, session.cluster_view)
+                findings[step.id] = [clause.check(context) for clause in step.wants]
     return findings
 
 
@@ -119,9 +119,9 @@ def _file_of(state: Checkpoint) -> bytes:
 @receiver(check_scored)
 def _on_scored_check(session: DrillSession, state: Checkpoint, home: Tree, **_: Any) -> None:
     """The best check counts, so its input is what earned the grade."""
-    if (student := AssignmentWork.owning(session.run.cluster_id)) is None or student.classroom.kind == "exam":
+    if (work := AssignmentWork.owning(session.run.cluster_id)) is None or work.classroom.kind == "exam":
         return
-    submission = capture(student, Cluster.read(session.run.cluster_id), session.run)
+    submission = capture(work, Cluster.read(session.run.cluster_id), session.run)
     add_home(submission, home)
     submission.files |= encode_files(session.expectations().files)
     submission.reason = Reason.CHECK
@@ -132,8 +132,8 @@ def _on_scored_check(session: DrillSession, state: Checkpoint, home: Tree, **_: 
 @receiver(post_save, sender=ArchivedRun)
 def _on_archived_run(instance: ArchivedRun, *, created: bool, raw: bool, **_: Any) -> None:
     """Points outlive their cluster, so their verdicts must too. A copy of the cluster would defeat the deletion."""
-    if raw or not created or (student := instance.student) is None or not student.points:
+    if raw or not created or (work := instance.student) is None or not work.points:
         return
-    is_frozen = student.frozen_submissions.filter(points__gte=student.points).exists()
-    if not is_frozen and (submission := _capture_current(student, Reason.DELETION)):
+    is_frozen = work.frozen_submissions.filter(points__gte=work.points).exists()
+    if not is_frozen and (submission := _capture_current(work, Reason.DELETION)):
         submission.save()

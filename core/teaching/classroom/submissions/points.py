@@ -26,14 +26,14 @@ def earning(submissions: Sequence[FrozenSubmission], points: float) -> list[Froz
     return [best] if best.reason == Reason.CHECK else [*checks[-1:], best]
 
 
-def rescore(student: AssignmentWork, lab: Lab) -> None:
+def rescore(work: AssignmentWork, lab: Lab) -> None:
     """Apply the assignment's scale and the points for written answers. It judges nothing."""
-    runs = [*student.archived_runs.values_list("steps", flat=True)]
-    runs += LabRun.objects.filter(cluster__student=student).values_list("steps", flat=True)
-    for submission in student.frozen_submissions.defer("cluster", "packed_files", "timelines"):
+    runs = [*work.archived_runs.values_list("steps", flat=True)]
+    runs += LabRun.objects.filter(cluster__student=work).values_list("steps", flat=True)
+    for submission in work.frozen_submissions.defer("cluster", "packed_files", "timelines"):
         for steps in runs:
             _copy_awards(steps, submission.steps)
-        submission.points = points_on_scale(LabRun(steps=submission.steps), lab, student.classroom.scale)
+        submission.points = points_on_scale(LabRun(steps=submission.steps), lab, work.classroom.scale)
         for report in submission.reports.values():
             for verdict in report["verdicts"]:
                 verdict.update(step_score(submission, lab, verdict["step"]))

@@ -37,8 +37,8 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     course = submission.student.classroom.course
     context = {
         "course": course,
-        "student": submission.student,
-        "work": work_context(submission, contents.all_files(submission)),
+        "work": submission.student,
+        "card": work_context(submission, contents.all_files(submission)),
         "can_copy": staff.role_in(course, visitor_of(request).user) > staff.StaffRole.ASSISTANT,
         **_cluster_context(submission, request.GET.get("object", "")),
     }
@@ -79,7 +79,7 @@ def open_copy(request: HttpRequest, code: str, number: int) -> HttpResponse:
 
 
 def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
-    """Return `work` for `classroom/submission-work.html`."""
+    """Return `card` for `classroom/submission-work.html`."""
     zone = submission.student.classroom.course.time_zone
     is_checked = bool(submission.steps.get(Repair.kind, {}).get("verdict"))
     return {

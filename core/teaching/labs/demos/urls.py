@@ -6,6 +6,6 @@ from core.web.common.policies import CLUSTER, MAKE, WORK, route
 urlpatterns = [
     route("demos/", views.demo_list, "demos", MAKE, "first-demo/"),
     route("scripts/<slug:script>/", views.begin, "begin-script", MAKE),
-    route(f"{CLUSTER}/showing/", views.showing, "showing", WORK, "first-demo/"),
+    route(f"{CLUSTER}/showing/", views.demo_page, "showing", WORK, "first-demo/"),
     route(f"{CLUSTER}/showing/do/<slug:deed>", views.do, "do-showing", WORK),
 ]

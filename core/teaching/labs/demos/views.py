@@ -25,7 +25,7 @@ from core.teaching.labs.runs.progress import key_of
 from core.web.common.found import cluster_named
 from core.web.dashboard import gallery
 from core.web.dashboard.actions import person
-from core.web.dashboard.views.stage import context_of
+from core.web.dashboard.views.dashboard import context_of
 
 TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
 
@@ -52,7 +52,7 @@ def start_demo(script: Script) -> Cluster:
 
 @ensure_csrf_cookie
 @require_GET
-def showing(request: HttpRequest, name: str) -> HttpResponse:
+def demo_page(request: HttpRequest, name: str) -> HttpResponse:
     """The stage, with the caption below it."""
     cluster = cluster_named(name)
     return render(

@@ -27,17 +27,17 @@ class DrillActivity(LabActivity):
         labs = [lab for lab in drill_catalog().labs.values() if lab.drill.is_available]
         return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
 
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the broken cluster."""
         try:
-            run = start_drill(name, seed, cluster_name, student)
+            run = start_drill(name, seed, cluster_name, work)
         except JobFailed as error:
             raise BadCluster(tr(NOT_SET_UP, name=name)) from error
-        assign_cluster(student, run.cluster)
+        assign_cluster(work, run.cluster)
 
-    def score(self, student: AssignmentWork) -> Score | None:
+    def score(self, work: AssignmentWork) -> Score | None:
         """Return the points for the diagnosis and the repair. If the drill cannot be read any more, each is worth one."""
-        run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
+        run = LabRun.objects.filter(cluster__student=work).select_related("cluster").first()
         if run is None:
             return None
         lab, result = lab_of(run), result_of(run)
@@ -46,11 +46,11 @@ class DrillActivity(LabActivity):
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
         needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]
-        failed_regrades = student.frozen_submissions.filter(regrade__isnull=False, exercise_digest="")
+        failed_regrades = work.frozen_submissions.filter(regrade__isnull=False, exercise_digest="")
         needs_review = needs_review or failed_regrades.exists()
-        points, maximum = assigned_points(run, lab, student.classroom)
+        points, maximum = assigned_points(run, lab, work.classroom)
         return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
 
-    def is_busy(self, student: AssignmentWork) -> bool:
+    def is_busy(self, work: AssignmentWork) -> bool:
         """Return whether a check is queued or running."""
-        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=student))
+        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=work))

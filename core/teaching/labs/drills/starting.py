@@ -74,7 +74,7 @@ def start_drill(
     name: str,
     seed: int | None = None,
     cluster_name: str = "",
-    student: AssignmentWork | None = None,
+    work: AssignmentWork | None = None,
     *,
     is_for_exam: bool = False,
     exam: Exam | None = None,
@@ -86,15 +86,15 @@ def start_drill(
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    edition = student.classroom.edition if student else ""
+    edition = work.classroom.edition if work else ""
     lab = drill_named(name, seed, edition)
     check_installed(lab.requires)
     try:
-        broken = jobs.set_up(DrillLab(with_class_images(lab, student)))
+        broken = jobs.set_up(DrillLab(with_class_images(lab, work)))
     except jobs.JobFailed as error:
         logger.warning("cannot set up the drill %s: %s", name, error)  # a page must not show it: it may name the cause
         raise
-    home_id = _home_for(student, exam)
+    home_id = _home_for(work, exam)
     files = DrillLab(lab).files_for_learner(broken.files or {})
     if home_id and not is_for_exam and are_used_by_exam(files, home_id):
         raise FilesInUse(USED_BY_EXAM)
@@ -110,10 +110,10 @@ def start_drill(
     return run
 
 
-def _home_for(student: AssignmentWork | None, exam: Exam | None) -> int | None:
+def _home_for(work: AssignmentWork | None, exam: Exam | None) -> int | None:
     if exam and (home_id := home_of_exam(exam)):
         return home_id
-    return existing_home(student) if student else home_of_user(User.objects.filter(pk=maker.get() or 0).first())
+    return existing_home(work) if work else home_of_user(User.objects.filter(pk=maker.get() or 0).first())
 
 
 def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> LabRun:

@@ -35,7 +35,7 @@ class DrillStep(Step):
         """Return the step's id and title."""
         return {"id": cls.kind, "title": cls.word}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Reading is enough."""
         return StepResult(StepStatus.PASSED)
 
@@ -96,11 +96,11 @@ class Cause(DrillStep):
         choice, cause = self.chosen(given, seed)
         return self.is_faulty(choice) and cause == self.cause
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Open until it is answered."""
         if given is None:
             return StepResult(StepStatus.OPEN)
-        return StepResult(StepStatus.PASSED if self.is_correct(given, view.moment.cluster.seed) else StepStatus.WRONG)
+        return StepResult(StepStatus.PASSED if self.is_correct(given, context.view.cluster.seed) else StepStatus.WRONG)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,7 +117,7 @@ class Repair(DrillStep):
         """The goals and the guard rails."""
         return {"criteria": read_criteria(fields)}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """A view of one moment cannot show that a repair lasts."""
         return StepResult(StepStatus.OPEN)
 

@@ -51,43 +51,43 @@ class ExamActivity(Activity):
         folders |= {lab.name: folder for folder, lab in added_labs().items() if lab.drill}
         return [folder for name, folder in folders.items() if name in used]
 
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""
         if name not in FORMATS:
             raise Http404
-        exam = student.exams.filter(attempt=student.attempt).first() or start_exam(
-            FORMATS[name], seed, student=student, prefix=cluster_name, seen=_seen_in_exams(student)
+        exam = work.exams.filter(attempt=work.attempt).first() or start_exam(
+            FORMATS[name], seed, student=work, prefix=cluster_name, seen=_seen_in_exams(work)
         )
-        exam.student = student
+        exam.student = work
         with suppress(BadCluster):
             open_task(exam.tasks.get(number=1))
 
-    def url(self, student: AssignmentWork) -> str | None:
+    def url(self, work: AssignmentWork) -> str | None:
         """Return the exam's page."""
-        exam = student.exams.filter(attempt=student.attempt).first()
+        exam = work.exams.filter(attempt=work.attempt).first()
         return reverse("exam", args=[exam.pk]) if exam else None
 
-    def score(self, student: AssignmentWork) -> Score | None:
+    def score(self, work: AssignmentWork) -> Score | None:
         """Return the points of the best attempt. Those of an attempt are 0 until it ends."""
-        results = [(result_of_exam(exam), exam) for exam in student.exams.order_by("-attempt")]
+        results = [(result_of_exam(exam), exam) for exam in work.exams.order_by("-attempt")]
         if not results:
             return None
         result, exam = max(results, key=lambda pair: pair[0].total.earned)
         seconds = exam.seconds_spent(WallClock().wall())
-        needs_review = tasks_to_review(student.pk).exists()
+        needs_review = tasks_to_review(work.pk).exists()
         return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.handed_in, needs_review)
 
-    def is_busy(self, student: AssignmentWork) -> bool:
+    def is_busy(self, work: AssignmentWork) -> bool:
         """Return whether an exam is running, or is waiting for its checks."""
-        return student.exams.filter(tasks__outcome__in=UNDECIDED).exists()
+        return work.exams.filter(tasks__outcome__in=UNDECIDED).exists()
 
-    def finish(self, student: AssignmentWork) -> None:
+    def finish(self, work: AssignmentWork) -> None:
         """End the exam. The points follow when its tasks are checked."""
-        for exam in student.exams.all():
+        for exam in work.exams.all():
             end(exam)
 
 
-def _seen_in_exams(student: AssignmentWork) -> set[str]:
+def _seen_in_exams(work: AssignmentWork) -> set[str]:
     """Return the tasks that the student has opened in the earlier attempts and exams of the class."""
-    tasks = ExamTask.objects.filter(exam__student__enrollment=student.enrollment_id).exclude(exam__ended=None)
+    tasks = ExamTask.objects.filter(exam__student__enrollment=work.enrollment_id).exclude(exam__ended=None)
     return set(tasks.exclude(outcome=ExamTask.Outcome.SKIPPED).values_list("drill", flat=True))

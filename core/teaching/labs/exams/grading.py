@@ -48,9 +48,9 @@ def grade(task_id: int) -> None:
 
 def announce(exam_id: int) -> None:
     """Let the class store the exam's score, if it is final. Call it in the transaction that changes an outcome."""
-    for student in AssignmentWork.objects.filter(exams=exam_id).select_for_update():
+    for work in AssignmentWork.objects.filter(exams=exam_id).select_for_update():
         if not ExamTask.objects.filter(exam=exam_id, outcome__in=UNDECIDED).exists():
-            score_changed.send(Exam, student=student, exam_id=exam_id)
+            score_changed.send(Exam, student=work, exam_id=exam_id)
 
 
 def _frozen_verdict(task: ExamTask, submission: FrozenSubmission) -> Verdict:

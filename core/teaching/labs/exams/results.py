@@ -104,9 +104,9 @@ def result_of_exam(exam: Exam) -> ExamResult:
 
 def counted_points(exam: Exam, earned: Points) -> Points:
     """Return the student's grade, which a manual grade or a better attempt can set apart from what this exam earned."""
-    if (student := exam.student) is None:
+    if (work := exam.student) is None:
         return earned
-    return Points(max(student.points, earned.earned) if student.override is None else student.override, earned.maximum)
+    return Points(max(work.points, earned.earned) if work.override is None else work.override, earned.maximum)
 
 
 def _points(tasks: Sequence[ExamTask]) -> Points:

@@ -32,7 +32,7 @@ from core.teaching.labs.loading.registry import UnknownLab, lab_named
 from core.teaching.labs.parsing.text import inline_html
 from core.teaching.labs.runs.policy import policy_of
 from core.teaching.labs.runs.progress import progress_of
-from core.web.common.access.student_sessions import students_of
+from core.web.common.access.student_sessions import works_of
 from core.web.common.access.visitor import visitor_of
 
 EXAMS_SHOWN = 5
@@ -174,7 +174,7 @@ def _own_exam(request: HttpRequest, exam_id: int) -> Exam:
     """Return the exam, which has ended if its time is up. Raises Http404 unless it is the visitor's, or they are a host."""
     exam, visitor = get_object_or_404(Exam, pk=exam_id), visitor_of(request)
     if exam.student is not None:
-        is_own = exam.student in students_of(request.session)
+        is_own = exam.student in works_of(request.session)
     else:
         is_own = visitor.user is not None and exam.owner == visitor.user
     if not (is_own or visitor.is_host):

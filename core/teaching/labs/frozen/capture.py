@@ -20,13 +20,13 @@ from core.terminal.workstation.task_files import encode_files
 
 
 def capture(
-    student: AssignmentWork, cluster: Cluster, run: LabRun | None, task: ExamTask | None = None
+    work: AssignmentWork, cluster: Cluster, run: LabRun | None, task: ExamTask | None = None
 ) -> FrozenSubmission:
     """Return the work as it is now, without anything from the home directory."""
     submission = FrozenSubmission(
-        student=student,
+        student=work,
         task=task,
-        attempt=task.exam.attempt if task else student.attempt,
+        attempt=task.exam.attempt if task else work.attempt,
         time=WallClock().wall(),
         seed=cluster.seed,
         source_id=cluster.pk,
@@ -41,7 +41,7 @@ def capture(
         submission.timelines = in_each_language(lambda: [asdict(entry) for entry in render_timeline()])
     if lab := exercise_of(submission):
         submission.exercise_digest = lab.edition
-        submission.points = points_on_scale(run, lab, student.classroom.scale)
+        submission.points = points_on_scale(run, lab, work.classroom.scale)
         submission.reports = reports_of(submission, lab)
     return submission
 

@@ -23,29 +23,29 @@ class GameDayActivity(LabActivity):
         labs = [lab for lab in game_day_catalog().values() if lab.is_available]
         return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
 
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start the game day with the seed of the assignment, in place of the student's."""
-        edition = student.classroom.edition
+        edition = work.classroom.edition
         if (lab := lab_named(name, edition=edition)).experiment is None:
             raise UnknownLab(name)
-        run = start_game_day(with_class_images(lab, student), student.classroom_id, cluster_name, edition)
-        assign_cluster(student, run.cluster)
+        run = start_game_day(with_class_images(lab, work), work.classroom_id, cluster_name, edition)
+        assign_cluster(work, run.cluster)
 
 
-def ranking(classroom: Assignment) -> list[dict[str, Any]]:
+def ranking(assignment: Assignment) -> list[dict[str, Any]]:
     """Return the rows of `game_days/ranking.html`: each student's best run, best first. Equal results share a place."""
     runs: dict[int, list[ExperimentRun]] = {}
-    of_class = ExperimentRun.objects.filter(run__cluster__student__classroom=classroom)
+    of_class = ExperimentRun.objects.filter(run__cluster__student__classroom=assignment)
     for run in of_class.select_related("run").defer("design", "run__steps"):
         runs.setdefault(run.run.cluster_id, []).append(run)
-    students = classroom.students.filter(cluster__in=runs).select_related("cluster", "enrollment")
+    works = assignment.students.filter(cluster__in=runs).select_related("cluster", "enrollment")
     found = [
-        (result, student, best.number, runs[best.run.cluster_id][-1].number)
-        for student in students
-        if (best := best_of(runs[student.cluster_id or 0])) and (result := outcome_of(best))
+        (result, work, best.number, runs[best.run.cluster_id][-1].number)
+        for work in works
+        if (best := best_of(runs[work.cluster_id or 0])) and (result := outcome_of(best))
     ]
     ranks = sorted(result.rank for result, *_ in found)
     return [
-        {"place": ranks.index(result.rank) + 1, "student": student, "result": result, "best": best, "runs": count}
-        for result, student, best, count in sorted(found, key=lambda row: (row[0].rank, row[1].name))
+        {"place": ranks.index(result.rank) + 1, "work": work, "result": result, "best": best, "runs": count}
+        for result, work, best, count in sorted(found, key=lambda row: (row[0].rank, row[1].name))
     ]

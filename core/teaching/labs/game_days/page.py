@@ -44,7 +44,7 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
         "result": shown,
         "chart": shown and shown.bad and chart_of(shown, objective.seconds, WIDTH, HEIGHT),
         "plots": plots_of(plotted, objective, earlier),
-        "cpu_millis": shown.cpu if shown else requested_cpu(session.moment.objects, session.lab.beginning),
+        "cpu_millis": shown.cpu if shown else requested_cpu(session.cluster_view.objects, session.lab.beginning),
         "faults": timetable(shown) if shown else [],
         "problems": sentences(session.lab, (shown.problems if shown else []) if current else game_day.obstacles()),
         "runs": finished[::-1],

@@ -128,7 +128,7 @@ class GameDaySession:
 
     def obstacles(self) -> list[str]:
         """Return why the experiment cannot start."""
-        return guard_rails.before(self.session.moment, self.session.lab.beginning, self.step)
+        return guard_rails.before(self.session.cluster_view, self.session.lab.beginning, self.step)
 
     def start(self) -> None:
         """Save a checkpoint, and start the experiment with a fast clock. Raises BadAnswer."""
@@ -137,7 +137,7 @@ class GameDaySession:
             raise BadAnswer(REWIND_FIRST)
         if self.obstacles():
             raise BadAnswer(NOT_READY)
-        view = self.session.moment
+        view = self.session.cluster_view
         text, design = chaos_experiment(view, self.session.lab.beginning, self.step), design_of(view.objects)
         saved = checkpoints.keep(self.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
         try:
@@ -170,7 +170,7 @@ class GameDaySession:
         """Return the estimate from the requests of the learner's cluster so far, while its experiment runs."""
         if self.current is None or self.current[0].is_over:
             return None
-        (run, experiment), objective, now = self.current, self.step.objective, self.session.moment.now
+        (run, experiment), objective, now = self.current, self.step.objective, self.session.cluster_view.now
         counts = counts_between(self.cluster.pk, run.began, now)
         bad = objective.bad_requests(counts, str(self.step.tiers[0]), run.began)[: max(0, int(now - run.began))]
         versions = versions_of(self.cluster.pk, self.session.lab.beginning, run.began, len(bad))

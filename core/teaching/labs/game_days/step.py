@@ -53,7 +53,7 @@ class Experiment(Step):
         faults = _faults(fields, objective, has_zones=bool(zones))
         return {"objective": objective, "tiers": _tiers(fields), "faults": faults, "zones": zones, **conditions}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Only `session.py` stores an answer, because this step takes none from the learner."""
         return StepResult(StepStatus.PASSED if isinstance(given, int) and given <= 100 else StepStatus.OPEN)
 

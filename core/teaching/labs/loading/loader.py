@@ -196,11 +196,14 @@ def _beginning(card: Fields, objects: tuple[Obj, ...]) -> Beginning:
 
 
 def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
-    """Yield an error for each component in `fog` or `targets` that the lab's cluster does not have."""
+    """Yield an error for each component in `names` or `targets` that the lab's cluster does not have."""
     there = hidden_parts.parts_of(lab.beginning.workers, lab.beginning.members, lab.beginning.layout)
-    fogs = [(CARD, card.lines.get("fog", 1), lab.fog), *((LESSON, step.line_of("fog"), step.fog) for step in lab.steps)]
-    for place, line, fog in fogs:
-        for part in (each for each in fog if not hidden_parts.covered([each], there)):
+    hidden = [
+        (CARD, card.lines.get("fog", 1), lab.fog),
+        *((LESSON, step.line_of("fog"), step.fog) for step in lab.steps),
+    ]
+    for place, line, names in hidden:
+        for part in (each for each in names if not hidden_parts.covered([each], there)):
             yield BadLab(place, line, f"'fog' names {part!r}, which is not a component of this cluster")
     for step in lab.steps:
         for target in sorted(set(step.targets) - there) if isinstance(step, Diagnose) else ():

@@ -20,7 +20,7 @@ def parts_of(workers: int, members: int = 1, layout: str = "managed") -> frozens
     return frozenset(row.target for row in (*control_plane_rows(cluster, members), *worker_rows(cluster, workers)))
 
 
-def covered(fog: Iterable[str], there: Collection[str]) -> list[str]:
-    """Return the components in `there` that `fog` names. `kubelet` matches the kubelet of every node."""
-    wanted = set(fog)
+def covered(names: Iterable[str], there: Collection[str]) -> list[str]:
+    """Return the components in `there` that `names` names. `kubelet` matches the kubelet of every node."""
+    wanted = set(names)
     return [part for part in there if wanted & {part, part.partition("/")[0]}]

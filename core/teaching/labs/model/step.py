@@ -160,7 +160,7 @@ class Step(ABC):
         return question.answer.read(text)
 
     @abstractmethod
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Return the result of the step in a run. `given` is the student's answer, or None."""
 
 

@@ -29,7 +29,7 @@ def measurements(session: LabSession, verdict: StepResult) -> tuple[Measurement,
     if record is None or not isinstance(step, ActStep) or verdict.standing != StepStatus.OPEN:
         return ()
     services = {name for goal in step.wants if isinstance(goal, Must) for name in SERVICE.findall(goal.that.text)}
-    traffic = recent_traffic(session.moment, record.began.time) if services else {}
+    traffic = recent_traffic(session.cluster_view, record.began.time) if services else {}
     return tuple(
         Measurement(name.removeprefix("default/"), round(100 - 100 * figures["failed"]), round(figures["rate"]))
         for name, figures in sorted(traffic.items())

@@ -52,7 +52,7 @@ def announced_faults(session: LabSession) -> list[str]:
     """Return the instructor's actions during this step, and earlier ones that still last, unless they are hidden."""
     if not session.run.has_teacher_faults:
         return []
-    teacher, record = session.teacher_faults(session.moment), session.record(session.step)
+    teacher, record = session.teacher_faults(session.cluster_view), session.record(session.step)
     seq, revision = (record.began.seq, record.began.revision) if record else (0, 0)
     return teacher.announcements(seq, revision, session.run.fog, ANNOUNCED_MAX)
 

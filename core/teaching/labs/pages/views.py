@@ -59,7 +59,7 @@ from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard import gallery
 from core.web.dashboard.api.copies import PACKED
 from core.web.dashboard.feed.compact import COMPACT
-from core.web.dashboard.views.stage import context_of
+from core.web.dashboard.views.dashboard import context_of
 
 ANY_CHANGE = "*"
 
@@ -132,20 +132,20 @@ def step(request: HttpRequest, name: str) -> HttpResponse:
 
 def _cluster(request: HttpRequest, name: str) -> Cluster:
     """Return the cluster, awake. The permission check has just read that of a student."""
-    student = visitor_of(request).student
-    if student is None or student.cluster is None or student.cluster.name != name:
+    work = visitor_of(request).work
+    if work is None or work.cluster is None or work.cluster.name != name:
         return cluster_named(name)
-    suspension.touch(student.cluster)
-    return student.cluster
+    suspension.touch(work.cluster)
+    return work.cluster
 
 
 def _etag(request: HttpRequest, digest: str) -> str:
     """The tag is the same in every web process."""
-    student = visitor_of(request).student
+    work = visitor_of(request).work
     reader = (
         language(),
         request.META.get("CSRF_COOKIE"),
-        student and (student.word, student.override, student.is_excused),
+        work and (work.word, work.override, work.is_excused),
     )
     return f'"{sha256(repr((digest, reader, _templates_modified())).encode()).hexdigest()}"'
 
@@ -210,13 +210,13 @@ def column(
 
 def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
     """Where the visitor can go from here."""
-    student = visitor_of(request).student
-    if student is None and (reviewed := staff.student_with(session.run.cluster.name)):
+    work = visitor_of(request).work
+    if work is None and (reviewed := staff.work_with(session.run.cluster.name)):
         return {"reviewed": reviewed}
     following = NextItem(request, session.lab.name)
-    if student is None and session.lab.drill is None and session.step is session.lab.steps[-1]:
+    if work is None and session.lab.drill is None and session.step is session.lab.steps[-1]:
         following.prepare()
-    return {"student": student, "following": following}
+    return {"work": work, "following": following}
 
 
 def lock_predictions(name: str) -> None:
@@ -284,7 +284,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "first_try": first_try_of(session.run, session.lab),
         "study": study_links(session.lab.name) if _has_missed_objective(session, state) else None,
         "is_finished": is_finished(session.run, session.lab),
-        "parts": sorted(session.moment.parts) if isinstance(session.step, Diagnose) else (),
+        "parts": sorted(session.cluster_view.parts) if isinstance(session.step, Diagnose) else (),
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],

@@ -78,7 +78,7 @@ class Activity(ABC):
         return next((choice for choice in self.choices() if choice.name == name), None)
 
     @abstractmethod
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Start a run of the choice `name`, and call `assign_cluster` last. Raises BadCluster or Http404.
 
         The caller holds no transaction, and never starts two runs of one student at once. `cluster_name` is free. The name
@@ -86,21 +86,21 @@ class Activity(ABC):
         """
 
     @abstractmethod
-    def url(self, student: AssignmentWork) -> str | None:
+    def url(self, work: AssignmentWork) -> str | None:
         """Return the page of the student's run, or None if there is no run. Instructors open it too."""
 
     @abstractmethod
-    def score(self, student: AssignmentWork) -> Score | None:
+    def score(self, work: AssignmentWork) -> Score | None:
         """Return the score from stored records, without reading the cluster, or None if there is no run."""
 
-    def finish(self, student: AssignmentWork) -> None:  # noqa: B027 (most kinds have nothing to end)
+    def finish(self, work: AssignmentWork) -> None:  # noqa: B027 (most kinds have nothing to end)
         """End the run, if this kind can be ended early. It is called when the student hands in, before `score`."""
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab that every student of the assignment works through, for the console's steps and polls."""
         return None
 
-    def is_busy(self, student: AssignmentWork) -> bool:
+    def is_busy(self, work: AssignmentWork) -> bool:
         """Return whether a new attempt must wait, because the result of this one is still to come."""
         return False
 
@@ -140,28 +140,28 @@ class LabActivity(Activity):
             return None
         return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
 
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
-        edition = student.classroom.edition
+        edition = work.classroom.edition
         lab = lab_named(name, edition=edition)
         check_installed(lab.requires)
-        beginning = with_class_images(lab, student).beginning
+        beginning = with_class_images(lab, work).beginning
         with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
             cluster = gallery.begin(beginning, cluster_name, seed, is_prepared=True)
             LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
-            assign_cluster(student, cluster)
+            assign_cluster(work, cluster)
 
-    def url(self, student: AssignmentWork) -> str | None:
+    def url(self, work: AssignmentWork) -> str | None:
         """Return the lab page of the student's cluster."""
-        return reverse("lab", args=[student.cluster.name]) if student.cluster else None
+        return reverse("lab", args=[work.cluster.name]) if work.cluster else None
 
-    def score(self, student: AssignmentWork) -> Score | None:
+    def score(self, work: AssignmentWork) -> Score | None:
         """Return the points of the steps."""
-        run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
+        run = LabRun.objects.filter(cluster__student=work).select_related("cluster").first()
         if run is None:
             return None
         lab = lab_named(run.lab, edition=run.edition)
-        return Score(*assigned_points(run, lab, student.classroom), is_finished=is_finished(run, lab))
+        return Score(*assigned_points(run, lab, work.classroom), is_finished=is_finished(run, lab))
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab. Raises UnknownLab."""
@@ -203,8 +203,8 @@ def starts_at_once(lab: Lab) -> bool:
     return lab.beginning.layout == Cluster.Layout.MANAGED and not lab.steps[0].setup and not has_webhooks
 
 
-def assign_cluster(student: AssignmentWork, cluster: Cluster) -> None:
-    """Give the student a cluster, with a student's limits. It becomes `student.cluster`, which the console shows.
+def assign_cluster(work: AssignmentWork, cluster: Cluster) -> None:
+    """Give the student a cluster, with a student's limits. It becomes `work.cluster`, which the console shows.
 
     A run can have several clusters. The student keeps access to the earlier ones, and they are deleted with the student.
     Call this again to return to one of them.
@@ -212,8 +212,8 @@ def assign_cluster(student: AssignmentWork, cluster: Cluster) -> None:
     with turn(), transaction.atomic():
         cluster.guest, cluster.owner = True, None
         cluster.save(update_fields=["guest", "owner"])
-        previous = [OtherCluster(student=student, cluster=each) for each in Cluster.objects.filter(student=student)]
+        previous = [OtherCluster(student=work, cluster=each) for each in Cluster.objects.filter(student=work)]
         OtherCluster.objects.bulk_create(previous, ignore_conflicts=True)  # another request may add the same row
-        student.other_clusters.remove(cluster)
-        student.cluster = cluster
-        student.save(update_fields=["cluster"])
+        work.other_clusters.remove(cluster)
+        work.cluster = cluster
+        work.save(update_fields=["cluster"])

@@ -47,8 +47,8 @@ def attempts_of(visitor: Visitor) -> Iterator[Attempt]:
     clusters = _in_own_cluster(visitor)
     for run in LabRun.objects.filter(clusters, exam_task=None).select_related("cluster").order_by("pk"):
         yield Attempt(run, run.cluster.name, run.moved or run.cluster.started)
-    for showing in DemoRun.objects.filter(clusters).select_related("cluster").order_by("pk"):
-        yield Attempt(showing.as_run(), showing.cluster.name)
+    for demo in DemoRun.objects.filter(clusters).select_related("cluster").order_by("pk"):
+        yield Attempt(demo.as_run(), demo.cluster.name)
 
 
 def exam_results_of(visitor: Visitor) -> Iterator[tuple[str, Status]]:

@@ -16,10 +16,10 @@ def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
     return [*images, *kit_configmaps(course.kit_id, is_exercise=is_exercise)]
 
 
-def with_class_images(lab: Lab, student: AssignmentWork | None) -> Lab:
+def with_class_images(lab: Lab, work: AssignmentWork | None) -> Lab:
     """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
-    if student is None:
+    if work is None:
         return lab
-    images = class_configmaps(student.classroom.course, is_exercise=True)
-    lab = as_assigned(lab, student.classroom.release)
+    images = class_configmaps(work.classroom.course, is_exercise=True)
+    lab = as_assigned(lab, work.classroom.release)
     return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))

@@ -10,15 +10,15 @@ from core.teaching.labs.steps import Diagnose
 
 def holds_download(cluster: Cluster) -> bool:
     """Return whether the file could still help the student to earn points. A drill closes its own routes."""
-    student, run = AssignmentWork.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
-    if student is None or run is None:
+    work, run = AssignmentWork.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
+    if work is None or run is None:
         return False
     try:
         lab = lab_of(run)
     except UnknownLab:
         return False
-    policy = policy_of(student)
+    policy = policy_of(work)
     if lab.drill or is_finished(run, lab) or policy.is_closed(WallClock().wall()):
         return False
     has_secrets = any(step.fog or isinstance(step, Diagnose) for step in lab.steps)
-    return policy.is_graded or (has_secrets and student.classroom.closed is None)
+    return policy.is_graded or (has_secrets and work.classroom.closed is None)

@@ -17,8 +17,8 @@ from core.teaching.labs.loading.releases import (
 def select_missing_leniencies() -> None:
     """Call it before the workers start, because they read a cluster's leniencies only once."""
     for cluster_id in list(Cluster.objects.filter(leniencies=None).values_list("pk", flat=True)):
-        student = AssignmentWork.owning(cluster_id)
-        release = student.classroom.release if student else ""
+        work = AssignmentWork.owning(cluster_id)
+        release = work.classroom.release if work else ""
         names = grading_leniencies(release)
         with suppress(UnknownLab, LabRun.DoesNotExist):
             run = LabRun.objects.get(cluster_id=cluster_id)

@@ -31,18 +31,18 @@ class EmptyClusterActivity(Activity):
         """Return the choice with the maximum that an instructor has set."""
         return Choice(assignment.lab, tr(TITLES[assignment.lab]), assignment.manual_maximum)
 
-    def start(self, name: str, student: AssignmentWork, seed: int, cluster_name: str) -> None:
+    def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create a cluster with one etcd member and three workers."""
-        configmaps = class_configmaps(student.classroom.course)
+        configmaps = class_configmaps(work.classroom.course)
         cluster = clusters.create(
             cluster_name, members=1, seed=seed, layout=name, configmaps=configmaps, is_prepared=True
         )
-        assign_cluster(student, cluster)
+        assign_cluster(work, cluster)
 
-    def url(self, student: AssignmentWork) -> str | None:
+    def url(self, work: AssignmentWork) -> str | None:
         """Return the dashboard of the student's cluster."""
-        return reverse("stage", args=[student.cluster.name]) if student.cluster else None
+        return reverse("stage", args=[work.cluster.name]) if work.cluster else None
 
-    def score(self, student: AssignmentWork) -> Score | None:
+    def score(self, work: AssignmentWork) -> Score | None:
         """Only a manual grade gives points."""
-        return Score(0, student.classroom.manual_maximum) if student.cluster else None
+        return Score(0, work.classroom.manual_maximum) if work.cluster else None

@@ -127,14 +127,14 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
         return replace(row, passed=submission.origin != Origin.CHANGED, note=NOT_KEPT.format(title=step.title))
     if is_confirmed:
         return row
-    view = _view(session, place, record, submission.checkpoint.time)
-    if view is None:  # then there is the page's word alone, and of a file that was changed not even that
+    context = _view(session, place, record, submission.checkpoint.time)
+    if context is None:  # then there is the page's word alone, and of a file that was changed not even that
         is_trusted = submission.origin != Origin.CHANGED
         right = _is_right(step, record, None) if is_trusted else None
         return replace(row, passed=is_trusted, right=right, note=NOT_KEPT.format(title=step.title))
-    if not _is_passed(step, record, view):
+    if not _is_passed(step, record, context):
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
-    return replace(row, right=_is_right(step, record, view))
+    return replace(row, right=_is_right(step, record, context))
 
 
 def _view(session: LabSession, place: int, record: Record, end: float) -> CelContext | None:
@@ -145,8 +145,8 @@ def _view(session: LabSession, place: int, record: Record, end: float) -> CelCon
         return None
     if judged.time < earliest(session.run.cluster) or _was_undone(session.run.cluster, judged):
         return None
-    moment = ClusterView.then(session.run.cluster, Then(judged.time, judged.revision, judged.seq))
-    return replace(session.view(place, moment), sent=record.sent)
+    view = ClusterView.then(session.run.cluster, Then(judged.time, judged.revision, judged.seq))
+    return replace(session.cel_context(place, view), sent=record.sent)
 
 
 def _was_undone(cluster: Cluster, judged: Mark) -> bool:
@@ -157,17 +157,17 @@ def _was_undone(cluster: Cluster, judged: Mark) -> bool:
     return was_reset and not (entries.filter(seq=judged.seq).exists() and writes.exists())
 
 
-def _is_passed(step: Step, record: Record, view: CelContext) -> bool:
+def _is_passed(step: Step, record: Record, context: CelContext) -> bool:
     given = record.given if record.passing_answer is None else record.passing_answer
     try:
-        return step.judge(view, given).standing == StepStatus.PASSED
+        return step.judge(context, given).standing == StepStatus.PASSED
     except BadExpression:
         return False
 
 
-def _is_right(step: Step, record: Record, view: CelContext | None) -> bool | None:
+def _is_right(step: Step, record: Record, context: CelContext | None) -> bool | None:
     """Compare a guess with the history, or, where that is gone, with the answer that locked the guess."""
     if not isinstance(step, Predict):
         return None
-    truth = step.question.known(view) if view else record.truth
+    truth = step.question.known(context) if context else record.truth
     return step.question.answer.is_met(record.given, truth.value) if truth else None

@@ -85,7 +85,7 @@ class LabSession:
         return self.lab.steps[self.run.step]
 
     @cached_property
-    def moment(self) -> ClusterView:
+    def cluster_view(self) -> ClusterView:
         """A view of the cluster, cached until `refresh`."""
         return self._look(self.run.cluster)
 
@@ -97,7 +97,7 @@ class LabSession:
     def refresh(self) -> None:
         """Discard the cached view of the cluster."""
         self.run.cluster.reread()
-        self.__dict__.pop("moment", None)
+        self.__dict__.pop("cluster_view", None)
 
     def record(self, step: Step) -> Record | None:
         """Return the stored record of a step, or None if the step has not started."""
@@ -113,16 +113,16 @@ class LabSession:
         if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
             self._veil()
             return self.step.blocked(self.lab.title_of(self.step.after))
-        view = self.view(self.run.step, self.moment)
+        context = self.cel_context(self.run.step, self.cluster_view)
         try:
-            verdict = self.step.judge(view, record.given)
+            verdict = self.step.judge(context, record.given)
         except BadExpression as error:
             return broken_result(str(error))
         if verdict.standing == StepStatus.PASSED and record.passed is None:
             if self.policy.is_closed(WallClock().wall()):
                 self.inputs.is_volatile = True  # an extension can reopen it
                 return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
-            self._keep(self.step, replace(record, passed=self.moment.now, judged=self._here(), sent=view.sent))
+            self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self._here(), sent=context.sent))
             self.lock_predictions()
         self._veil()
         return verdict
@@ -143,7 +143,7 @@ class LabSession:
         if why := self._step_refusal() or self._policy_refusal():
             raise BadAnswer(why)
         record, given = self._own(), self._taken(text)
-        if isinstance(self.step, Diagnose) and given not in self.moment.parts and given not in self.step.targets:
+        if isinstance(self.step, Diagnose) and given not in self.cluster_view.parts and given not in self.step.targets:
             raise BadAnswer(NO_PART)
         first = record.first if record.tries else given
         if isinstance(self.step, Write) and given != record.given:
@@ -223,7 +223,9 @@ class LabSession:
         self.refresh()
         if is_locked and record.truth:
             return
-        fresh = Record(mark(self.moment), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first)
+        fresh = Record(
+            mark(self.cluster_view), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first
+        )
         fresh = replace(fresh, has_earlier_pass=has_passed(asdict(record)), setup=record.setup)
         if isinstance(self.step, Write):
             fresh = replace(fresh, given=record.given, answered=record.answered, awarded=record.awarded)
@@ -256,12 +258,14 @@ class LabSession:
         if record is None or record.truth or (record.given is None and not self._has_gone_on(place, record)):
             return
         with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
-            if step.question.known(self.view(place, self.moment)):
+            if step.question.known(self.cel_context(place, self.cluster_view)):
                 # Objects and journal are read one after the other while the cluster goes on, so one of them may
                 # have been from before it happened. What is kept for good is read once more: all of it afterwards.
                 self.refresh()
-                view = self.view(place, self.moment)
-                self._keep(step, replace(record, truth=step.question.known(view), judged=self._here(), sent=view.sent))
+                context = self.cel_context(place, self.cluster_view)
+                self._keep(
+                    step, replace(record, truth=step.question.known(context), judged=self._here(), sent=context.sent)
+                )
 
     def _has_gone_on(self, place: int, record: Record) -> bool:
         """Whether the student left a prediction or changed the cluster. Until then, it does not lock unanswered."""
@@ -270,13 +274,13 @@ class LabSession:
         self.inputs.has_actions = True
         return attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
 
-    def teacher_faults(self, moment: ClusterView) -> attribution.Attribution:
-        """Return the instructor's actions in this cluster up to `moment`."""
+    def teacher_faults(self, view: ClusterView) -> attribution.Attribution:
+        """Return the instructor's actions in this cluster up to `view`."""
         if not self.run.has_teacher_faults:
             return attribution.Attribution()
         self.inputs.has_actions = self.inputs.has_instructor = True
         self.inputs.kinds.update(attribution.FAULT_KINDS)
-        return attribution.teacher_faults(moment)
+        return attribution.teacher_faults(view)
 
     def _is_pending(self, step_id: str) -> bool:
         """Whether the student has opened this step and has not passed it."""
@@ -290,24 +294,24 @@ class LabSession:
     def _here(self) -> Mark:
         """Return the current position in the history, which includes everything that was just read."""
         row = Cluster.read(self.run.cluster.pk)
-        return Mark(self.moment.now, row.revision, row.journal_seq)
+        return Mark(self.cluster_view.now, row.revision, row.journal_seq)
 
-    def view(self, place: int, moment: ClusterView) -> CelContext:
-        """Return the CEL context in which the step with the index `place` is judged at `moment`."""
+    def cel_context(self, place: int, view: ClusterView) -> CelContext:
+        """Return the CEL context in which the step with the index `place` is judged at `view`."""
         answers = {}
         for step in self.lab.steps:
             kept, question = self.record(step), getattr(step, "question", None)
             if kept and question:
                 answers[question.name] = kept.given
         first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
-        teacher = self.teacher_faults(moment)
-        return CelContext(moment, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
+        teacher = self.teacher_faults(view)
+        return CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
         if self.is_read_only:
             if self.record(self.step) is None:
-                self.run.steps[self.step.id] = asdict(Record(mark(self.moment)))
+                self.run.steps[self.step.id] = asdict(Record(mark(self.cluster_view)))
         elif setup_runner.is_due(self.run, self.step):
             is_applied = setup_runner.run_setup(self.run, self.lab, self.step)
             self.refresh()
@@ -316,7 +320,7 @@ class LabSession:
         elif self.record(self.step) is None:
             self.refresh()
             kept = checkpoints.keep(self.run.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
-            self._open(Record(mark(self.moment), kept=kept.pk))
+            self._open(Record(mark(self.cluster_view), kept=kept.pk))
 
     def _open(self, record: Record) -> None:
         self._keep(self.step, record)
@@ -324,13 +328,13 @@ class LabSession:
         if isinstance(self.step, Diagnose):
             target = self.step.target(self.run.cluster.seed, record.draw)
             with suppress(NothingToDo):  # it is broken already
-                act(self.run.cluster, self.step.verb, target, self.step.peer, now=lambda _: self.moment.now)
+                act(self.run.cluster, self.step.verb, target, self.step.peer, now=lambda _: self.cluster_view.now)
             self.refresh()
-            self._keep(self.step, replace(record, began=mark(self.moment)))
+            self._keep(self.step, replace(record, began=mark(self.cluster_view)))
 
     def _veil(self) -> None:
         can_hide = any(step.fog or isinstance(step, Diagnose) for step in self.lab.steps)
-        veiled = hidden_parts(self.run, self.lab, list(self.moment.parts) if can_hide else [])
+        veiled = hidden_parts(self.run, self.lab, list(self.cluster_view.parts) if can_hide else [])
         if veiled != self.run.fog and not self.is_read_only:
             self.run.fog = veiled
             self.run.save(update_fields=["fog"])

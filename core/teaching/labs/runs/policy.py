@@ -103,9 +103,9 @@ def holds_debriefs(assignment: Assignment, now: float) -> bool:
     return policy_in(assignment, AssignmentWork()).holds_debrief(now)
 
 
-def policy_of(student: AssignmentWork | None) -> Policy:
+def policy_of(work: AssignmentWork | None) -> Policy:
     """Return the policy of a student's run, or that of private practice."""
-    return policy_in(student.classroom, student) if student else Policy()
+    return policy_in(work.classroom, work) if work else Policy()
 
 
 def policy_of_cluster(cluster: Cluster) -> Policy:

@@ -58,13 +58,13 @@ def create_submission(session: LabSession) -> bytes:
     session.judge()
     session.lock_predictions()
     cluster, lab = session.run.cluster, session.lab
-    student = AssignmentWork.owning(cluster.pk)
+    work = AssignmentWork.owning(cluster.pk)
     checkpoint = without_credentials(take(cluster))
     rest = b"".join(parts(checkpoint))
     run = {
         "lab": lab.name,
         "edition": lab.edition,
-        "student": student.name if student else "",
+        "student": work.name if work else "",
         "steps": redacted(session.run.steps),
         "machine": _machine(),
     }

@@ -47,7 +47,7 @@ class VirtualSession(LabSession):
         self._cluster.play(self.step.setup.script)
         self._cluster.run(SETTLE)
         self.refresh()
-        self._open(Record(mark(self.moment)))
+        self._open(Record(mark(self.cluster_view)))
 
 
 def create_cluster(lab: Lab, name: str = "") -> VirtualCluster:

@@ -10,7 +10,7 @@ from core.teaching.labs.steps import ActStep
 
 def reasons(session: LabSession, place: int) -> Iterator[str]:
     """Yield a line for each goal of the step at `place` that is false or has an error, and for the correct answer."""
-    step, view = session.lab.steps[place], session.view(place, session.moment)
+    step, context = session.lab.steps[place], session.cel_context(place, session.cluster_view)
     question = getattr(step, "question", None)
     expressions: list[Expression] = []
     if isinstance(step, ActStep):
@@ -20,7 +20,7 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     for expression in expressions:
         subject = f"{expression.place}: `{' '.join(expression.text.split())}`"
         try:
-            value = view.ask(expression)
+            value = context.ask(expression)
         except (NotYet, BadExpression) as error:
             yield f"{subject} cannot be evaluated: {error}"
             continue

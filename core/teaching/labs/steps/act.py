@@ -31,9 +31,9 @@ class ActStep(Step):
         """The clauses, and the step that must come first."""
         return _goals(fields)
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Clause by clause. An unbroken `never` stays open until the goals are reached, because it can still break."""
-        checked = [(isinstance(clause, Must), clause.check(view)) for clause in self.wants]
+        checked = [(isinstance(clause, Must), clause.check(context)) for clause in self.wants]
         if self.setup and self.setup.is_hidden:  # the student has to find out what it has changed
             checked = [(is_goal, replace(finding, mismatch=None)) for is_goal, finding in checked]
         is_reached = all(finding.standing == StepStatus.PASSED for is_goal, finding in checked if is_goal)

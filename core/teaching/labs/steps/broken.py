@@ -32,7 +32,7 @@ class Broken(Step):
         """In our words, not in the lab's."""
         return TITLE.format(number=self.number)
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Never passed, never wrong."""
         return broken_result(self.problem)
 

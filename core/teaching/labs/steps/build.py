@@ -59,7 +59,7 @@ class Build(Step):
             raise BadAnswer(TOO_LONG)
         return text.replace("\r\n", "\n")
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """World by world, or what is wrong with the text itself."""
         return StepResult(StepStatus.OPEN) if given is None else judged(self.table, given)
 

@@ -56,29 +56,29 @@ class Diagnose(Step):
         """The name of a part, however it is meant."""
         return text.strip()
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Named first, then mended."""
-        spent = (Finding(SPENT, StepStatus.WRONG),) if view.draw >= ATTEMPTS else ()
-        findings = (*(() if given is None else self._findings(view, given)), *spent)
+        spent = (Finding(SPENT, StepStatus.WRONG),) if context.draw >= ATTEMPTS else ()
+        findings = (*(() if given is None else self._findings(context, given)), *spent)
         return StepResult.over(findings) if findings else StepResult(StepStatus.OPEN)
 
-    def _findings(self, view: CelContext, given: str) -> tuple[Finding, ...]:
-        target = self.target(view.moment.cluster.seed, view.draw)
+    def _findings(self, context: CelContext, given: str) -> tuple[Finding, ...]:
+        target = self.target(context.view.cluster.seed, context.draw)
         if given != target:
             return (Finding(NOT_IT.format(target=given), StepStatus.WRONG),)
-        part = view.moment.parts.get(target)
-        runs = part is not None and part.state == State.RUNNING and not view.teacher.faults.has_repaired(target)
+        part = context.view.parts.get(target)
+        runs = part is not None and part.state == State.RUNNING and not context.teacher.faults.has_repaired(target)
         said = MENDED if runs else BROKEN
         if self.peer:
-            runs = runs and not self._lasts(view, target)
+            runs = runs and not self._lasts(context, target)
             said = CLEARED if runs else LASTS
         return (
             Finding(FOUND.format(target=target), StepStatus.PASSED),
             Finding(said, StepStatus.PASSED if runs else StepStatus.OPEN),
         )
 
-    def _lasts(self, view: CelContext, target: str) -> bool:
+    def _lasts(self, context: CelContext, target: str) -> bool:
         """Whether the partition or shortage is still there."""
         kind = PARTITION if self.verb == "partition" else SHORTAGE
-        faults = {(row["kind"], row["target"], row["peer"]) for row in view.moment.status["faults"]}
+        faults = {(row["kind"], row["target"], row["peer"]) for row in context.view.status["faults"]}
         return (kind, target, self.peer) in faults

@@ -14,6 +14,6 @@ class Explain(Step):
     word: ClassVar[str] = phrase("explanation")
     worth: ClassVar[float] = 0
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Nobody asks whether it was read."""
         return StepResult(StepStatus.PASSED)

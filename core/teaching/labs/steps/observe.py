@@ -29,11 +29,11 @@ class Observe(Step):
         """A question."""
         return {"question": read_question(fields)}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Compared with the run, whose moment is told."""
         if given is None:
             return StepResult(StepStatus.OPEN)
-        truth = self.question.known(view)
+        truth = self.question.known(context)
         if truth is None:
             return StepResult.over((Finding(EARLY, StepStatus.OPEN),))
         if self.question.answer.is_met(given, truth.value):

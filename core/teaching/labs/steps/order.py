@@ -36,7 +36,7 @@ class Arrange(Step):
         """Return whether an answer passes."""
         return self.question.answer.is_met(given, None)
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Against the pairs."""
         if given is None:
             return StepResult(StepStatus.OPEN)

@@ -27,6 +27,6 @@ class Predict(Step):
         """A question."""
         return {"question": read_question(fields)}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Passed by answering."""
         return StepResult(StepStatus.OPEN if given is None else StepStatus.PASSED)

@@ -55,7 +55,7 @@ class Write(Step):
         """Return whether an answer passes."""
         return not self.accepted or comparable(given) in map(comparable, self.accepted)
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Open until it is answered."""
         if given is None:
             return StepResult(StepStatus.OPEN)

@@ -53,15 +53,15 @@ def is_closed_fork(cluster: str, user: User) -> bool:
     return bool(instructors) and user not in instructors
 
 
-def student_with(cluster: str) -> AssignmentWork | None:
+def work_with(cluster: str) -> AssignmentWork | None:
     """Return the student who works in the cluster with this name."""
     return next(iter(_with_current(cluster) or _with_earlier(cluster)), None)
 
 
 def course_of(cluster: str) -> Course | None:
     """Return the class of a student's cluster, or of a fork of one."""
-    student = student_with(cluster)
-    return student.classroom.course if student else next(iter(_with_fork(cluster)), None)
+    work = work_with(cluster)
+    return work.classroom.course if work else next(iter(_with_fork(cluster)), None)
 
 
 @prepared

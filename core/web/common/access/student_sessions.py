@@ -52,30 +52,30 @@ def is_unproven(session: SessionBase, enrollment: Enrollment) -> bool:
     return bool(session.get(UNPROVEN, {}).get(str(enrollment.pk)))
 
 
-def students_of(session: SessionBase) -> list[AssignmentWork]:
+def works_of(session: SessionBase) -> list[AssignmentWork]:
     """Return the session's rows in all assignments: by class, newest first, and then the one used last first."""
-    return [student for enrollment in enrollments_of(session) for student in enrollment.students.order_by("-seen")]
+    return [work for enrollment in enrollments_of(session) for work in enrollment.students.order_by("-seen")]
 
 
 def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, AssignmentWork | None]:
     """Return the session's person and student who own `cluster`; otherwise, those who were active last."""
     enrollments = enrollments_of(session)
     for enrollment in enrollments if cluster else ():
-        for student in _working_in(enrollment.pk, cluster) or enrollment.students.filter(other_clusters__name=cluster):
-            return enrollment, _complete(student, enrollment)
+        for work in _working_in(enrollment.pk, cluster) or enrollment.students.filter(other_clusters__name=cluster):
+            return enrollment, _complete(work, enrollment)
     for enrollment in enrollments:
-        return enrollment, next((_complete(student, enrollment) for student in _used_last(enrollment.pk)), None)
+        return enrollment, next((_complete(work, enrollment) for work in _used_last(enrollment.pk)), None)
     return None, None
 
 
-def _complete(student: AssignmentWork, enrollment: Enrollment) -> AssignmentWork:
-    student.enrollment = enrollment
-    if student.cluster_id is not None:
+def _complete(work: AssignmentWork, enrollment: Enrollment) -> AssignmentWork:
+    work.enrollment = enrollment
+    if work.cluster_id is not None:
         try:
-            student.cluster = Cluster.read(student.cluster_id)
+            work.cluster = Cluster.read(work.cluster_id)
         except Cluster.DoesNotExist:
-            student.cluster = None
-    return student
+            work.cluster = None
+    return work
 
 
 @prepared
@@ -98,20 +98,20 @@ def _used_last(enrollment_id: int) -> QuerySet[AssignmentWork]:
     return AssignmentWork.objects.filter(enrollment_id=enrollment_id).order_by("-seen")[:1]
 
 
-def record_seen(enrollment: Enrollment, student: AssignmentWork | None) -> None:
-    """Record a request, which is for the run of `student` if one is given.
+def record_seen(enrollment: Enrollment, work: AssignmentWork | None) -> None:
+    """Record a request, which is for the run of `work` if one is given.
 
     The time since the last request counts as time spent only while the cluster is in use, so a forgotten tab adds none.
     """
     now = WallClock().wall()
-    if now - (student or enrollment).seen <= SEEN:
+    if now - (work or enrollment).seen <= SEEN:
         return
     with suppress(NotWritable), turn():
         Enrollment.objects.filter(pk=enrollment.pk).update(seen=now)
-        if student is not None:
-            is_active = student.cluster is not None and now - min(student.seen, student.cluster.touched) < PAUSE
-            seconds = F("active_seconds") + (now - student.seen if is_active else 0)
-            AssignmentWork.objects.filter(pk=student.pk, seen=student.seen).update(seen=now, active_seconds=seconds)
+        if work is not None:
+            is_active = work.cluster is not None and now - min(work.seen, work.cluster.touched) < PAUSE
+            seconds = F("active_seconds") + (now - work.seen if is_active else 0)
+            AssignmentWork.objects.filter(pk=work.pk, seen=work.seen).update(seen=now, active_seconds=seconds)
 
 
 def sign_in(

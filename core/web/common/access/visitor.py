@@ -27,12 +27,12 @@ IN_STUDENT_CLUSTER = {staff.StaffRole.NONE: Role.MEMBER, staff.StaffRole.ASSISTA
 class Visitor:
     """At most one of `user`, `enrollment` and `link` is set.
 
-    `student` is the enrolled person's row in the assignment that the request is about, or else in the one used last.
-    `editing` is the ID of the student in whose clusters an instructor has selected *Allow changes*.
+    `work` is the enrolled student's work on the assignment that the request is about, or else on the one used last.
+    `editing` is the ID of the work in whose clusters an instructor has selected *Allow changes*.
     """
 
     user: User | None = None
-    student: AssignmentWork | None = None
+    work: AssignmentWork | None = None
     link: ViewLink | None = None
     enrollment: Enrollment | None = None
     editing: int | None = field(default=None, compare=False)
@@ -48,7 +48,7 @@ class Visitor:
     @property
     def is_host(self) -> bool:
         """Whether the visitor may teach, and open every cluster outside classes (see `Role.HOST`)."""
-        if self.enrollment or self.student or self.link:
+        if self.enrollment or self.work or self.link:
             return False
         return self.user.is_staff if self.user is not None else not settings.IS_SHARED
 
@@ -66,9 +66,9 @@ class Visitor:
             return Role.HOST
         if self.link is not None:
             return Role.VIEWER if self.link.cluster.name == name else Role.STRANGER
-        if self.student is not None and name:
-            own = self.student.cluster
-            is_own = (own is not None and own.name == name) or self.student.other_clusters.filter(name=name).exists()
+        if self.work is not None and name:
+            own = self.work.cluster
+            is_own = (own is not None and own.name == name) or self.work.other_clusters.filter(name=name).exists()
             return Role.STUDENT if is_own else Role.STRANGER
         return Role.STRANGER if self.user is None else self._as_member(self.user, name)
 
@@ -85,12 +85,12 @@ class Visitor:
 
     def reviewed(self, name: str) -> AssignmentWork | None:
         """Return the student who works in the cluster `name`, unless that is the visitor."""
-        return None if self.enrollment or self.student or self.link else staff.student_with(name)
+        return None if self.enrollment or self.work or self.link else staff.work_with(name)
 
     def is_read_only(self, name: str) -> bool:
         """Return whether the cluster is a student's, and the visitor has not chosen to change it."""
-        student = self.reviewed(name)
-        return student is not None and student.pk != self.editing
+        work = self.reviewed(name)
+        return work is not None and work.pk != self.editing
 
     def offered(self, name: str) -> str:
         """Return the permissions for a page's `data-may`, which hides unavailable controls (static/css/side.css)."""
@@ -111,7 +111,7 @@ class Visitor:
     def whose(self, cluster: Cluster) -> str:
         """Return the name of the cluster's owner. Empty if it has none, or if the visitor owns it."""
         if getattr(cluster, "student", None) is not None:
-            return "" if self.student is not None else trc("whose a cluster is", "a student")
+            return "" if self.work is not None else trc("whose a cluster is", "a student")
         return cluster.owner.get_username() if cluster.owner is not None and cluster.owner != self.user else ""
 
 

@@ -19,11 +19,11 @@ from core.web.common.security import HtmxHttpRequest
 FROZEN = marked("your instructor has paused all clusters; wait until the class resumes")
 
 
-def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: AssignmentWork) -> HttpResponse | None:
+def refusal(request: HtmxHttpRequest, found: ResolverMatch, work: AssignmentWork) -> HttpResponse | None:
     """Return a 409 in the route's own format, or None if the request may go on. Ending the class ends the pause."""
     policy = route_policy(found)
     is_post = request.method == "POST"
-    if is_post and moves_clock(found) and student.classroom.frozen and student.classroom.closed is None:
+    if is_post and moves_clock(found) and work.classroom.frozen and work.classroom.closed is None:
         return conflict(request, tr(FROZEN))
     if policy.pause_redirect and Exam.objects.filter(pk=found.kwargs["exam_id"], is_paused=True, ended=None):
         messages.error(request, tr(FROZEN))

@@ -15,8 +15,8 @@ HELD = marked(
 )
 
 
-def refusal(request: HtmxHttpRequest, found: ResolverMatch, student: AssignmentWork) -> HttpResponse | None:
+def refusal(request: HtmxHttpRequest, found: ResolverMatch, work: AssignmentWork) -> HttpResponse | None:
     """Return a 409, or None if the request may go on."""
-    if route_policy(found).reveals_seed and student.cluster and hooks.holds_download(student.cluster):
+    if route_policy(found).reveals_seed and work.cluster and hooks.holds_download(work.cluster):
         return conflict(request, tr(HELD))
     return None

@@ -69,7 +69,7 @@ def _exams_of(visitor: Visitor, found: ResolverMatch) -> list[ExamColumns]:
     if "exam_id" in found.kwargs:
         return list(Exam.objects.filter(pk=found.kwargs["exam_id"]).values_list(*COLUMNS))
     is_task = any(TASK_INFIX in found.kwargs.get(name, "") for name in CLUSTERS)
-    return _attempts(visitor.student.pk) if is_task and visitor.student else []
+    return _attempts(visitor.work.pk) if is_task and visitor.work else []
 
 
 @prepared

@@ -48,9 +48,9 @@ def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> b
 
 def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, cluster: str = "") -> Visitor:
     """Return the session's visitor. A browser that is in several classes acts as the student who owns `cluster`."""
-    enrollment, student = identify(session, cluster)
+    enrollment, work = identify(session, cluster)
     if enrollment is not None:
-        return Visitor(student=student, enrollment=enrollment)
+        return Visitor(work=work, enrollment=enrollment)
     return Visitor(user if isinstance(user, User) else None, editing=session.get(EDITING))
 
 
@@ -73,8 +73,8 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
         if visitor.enrollment is not None and not was_postponed:
             if not route_policy(found).is_polled:
                 is_working = Permission.WORK in visitor.rights(cluster_in(found))
-                record_seen(visitor.enrollment, visitor.student if is_working else None)
-            if visitor.student and (too_many := rate_limits.refusal(visitor.student)):
+                record_seen(visitor.enrollment, visitor.work if is_working else None)
+            if visitor.work and (too_many := rate_limits.refusal(visitor.work)):
                 return too_many
         if refused := _refused(request, visitor, found):
             return refused
@@ -99,7 +99,7 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
         return said(HttpResponse(why, "text/plain", 403), why, "wait")
     if is_stranger:
         return redirect(f"{reverse(settings.LOGIN_URL)}?next={quote(request.get_full_path())}")
-    own = visitor.student.cluster if visitor.student else None
+    own = visitor.work.cluster if visitor.work else None
     if request.path == "/" and visitor.enrollment and (home := hooks.student_home(visitor.enrollment, own)):
         return redirect(home)
     context = {"own": own, "is_student": visitor.enrollment is not None, "looks_on": visitor.link is not None}
@@ -114,9 +114,9 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         return refusal(request, visitor)
     if not exam_access.admit(request.session, visitor, found):
         return exam_access.refusal(request)
-    if visitor.student and (frozen := class_pause.refusal(request, found, visitor.student)):
+    if visitor.work and (frozen := class_pause.refusal(request, found, visitor.work)):
         return frozen
-    if visitor.student and (held := downloads.refusal(request, found, visitor.student)):
+    if visitor.work and (held := downloads.refusal(request, found, visitor.work)):
         return held
     if staff_routes.needs_changes_allowed(visitor, found, request.method or ""):
         return conflict(request, tr(staff_routes.READ_ONLY))

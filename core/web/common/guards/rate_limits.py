@@ -47,9 +47,9 @@ class Allowances:
 rates, allowances = Rates(), Allowances()
 
 
-def refusal(student: AssignmentWork) -> HttpResponse | None:
+def refusal(work: AssignmentWork) -> HttpResponse | None:
     """Return a 429 if the student has exceeded the cluster's request rate, or None."""
-    if student.cluster is None or rates.allow(student.cluster):
+    if work.cluster is None or rates.allow(work.cluster):
         return None
     return HttpResponse(tr(TOO_MANY), "text/plain", TooManyRequests.code, headers={"Retry-After": RETRY_AFTER})
 

@@ -9,7 +9,7 @@ from core.lib.language import marked
 from core.models import Course, Exam, Upload
 from core.models.staff import Staffed
 from core.web.common.access.rights import Permission
-from core.web.common.access.staff import role_in, student_with
+from core.web.common.access.staff import role_in, work_with
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards.permissions import required
 from core.web.common.policies import route_policy
@@ -53,4 +53,4 @@ def _belongs_to_student(found: ResolverMatch) -> bool:
     """Return whether the exam or the cluster in the path is a student's."""
     if "exam_id" in found.kwargs:
         return Exam.objects.filter(pk=found.kwargs["exam_id"]).exclude(student=None).exists()
-    return student_with(found.kwargs["name"]) is not None
+    return work_with(found.kwargs["name"]) is not None

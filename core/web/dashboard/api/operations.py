@@ -24,13 +24,13 @@ from core.web.dashboard.api.paths import (
     CLOCK,
     CLUSTER,
     CLUSTERS,
-    COST,
+    EXPERIMENTS,
     FAULTS,
     FILE,
     FOLLOW,
     FORK,
+    IMPACT,
     PREDICTIONS,
-    PROGRAMMES,
     RESET,
     STATUS,
     WHY,
@@ -116,7 +116,7 @@ FAULT = fields(
     ),
     value=text(marked("The amount of a fault such as delay or lose, with its unit. For split, the groups")),
 )
-PROGRAMME = fields(
+EXPERIMENT = fields(
     target=text(marked("The name of a built-in experiment"), enum=list(SHIPPED)),
     text=text(
         marked("The source of your own experiment, in the format of docs/reference/scripts.md"), maxLength=TEXT_MAX
@@ -192,9 +192,9 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
             '{"verb": "kill", "target": "etcd-0"}',
         ),
     },
-    COST: {
+    IMPACT: {
         "get": Operation(
-            trials.cost,
+            trials.impact,
             marked("Get a fault's impact report: detection, recovery, replaced Pods and failed requests"),
             {
                 200: marked("The impact report; times are in virtual seconds after the fault"),
@@ -214,7 +214,7 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
             '{"verb": "kill", "target": "node/worker-1"}',
         ),
     },
-    PROGRAMMES: {
+    EXPERIMENTS: {
         "get": Operation(
             trials.every,
             marked("List the running and the built-in chaos experiments"),
@@ -228,7 +228,7 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
                 400: marked("The experiment is invalid; the response lists the errors by line"),
                 409: marked("Another chaos experiment is running"),
             },
-            PROGRAMME,
+            EXPERIMENT,
             '{"target": "rolling-members"}',
         ),
         "delete": Operation(

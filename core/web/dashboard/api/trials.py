@@ -10,11 +10,11 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import chaos
 from core.simulator.faults.experiments import shipped
 from core.web.common.found import cluster_named
-from core.web.dashboard.actions import fault_in, person, turn_programme
+from core.web.dashboard.actions import control_experiment, fault_in, person
 from core.web.dashboard.api.answers import body_of
 
 
-def cost(request: HttpRequest, name: str, seq: int) -> JsonResponse:
+def impact(request: HttpRequest, name: str, seq: int) -> JsonResponse:
     """What the fault of this number in the journal cost up to now."""
     cluster = cluster_named(name)
     return JsonResponse(visible_report(cluster, seq, WallClock().now(cluster)))
@@ -34,11 +34,11 @@ def every(request: HttpRequest, name: str) -> JsonResponse:
 
 def start(request: HttpRequest, name: str) -> JsonResponse:
     """One that ships, by its name, or one's own, by its text."""
-    message = turn_programme(cluster_named(name), body_of(request) | {"verb": "start"}, by=person(request))
+    message = control_experiment(cluster_named(name), body_of(request) | {"verb": "start"}, by=person(request))
     return JsonResponse({"message": message, "changed": True}, status=201)
 
 
 def stop(request: HttpRequest, name: str) -> JsonResponse:
     """The one that runs."""
-    message = turn_programme(cluster_named(name), {"verb": "stop"}, by=person(request))
+    message = control_experiment(cluster_named(name), {"verb": "stop"}, by=person(request))
     return JsonResponse({"message": message, "changed": True})

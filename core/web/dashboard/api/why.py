@@ -12,19 +12,19 @@ from core.web.common.found import cluster_named
 
 def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
     """`subject` as to kubectl, or by the address of a panel. Of what neither waits nor fails the question is null."""
-    moment, address = ClusterView.of(cluster_named(name)), named(subject)
-    return JsonResponse({"subject": address, **told(moment, address, reverse("stage", args=[name]))})
+    view, address = ClusterView.of(cluster_named(name)), named(subject)
+    return JsonResponse({"subject": address, **told(view, address, reverse("stage", args=[name]))})
 
 
-def told(moment: ClusterView, address: str, stage: str) -> dict[str, Any]:
-    """Raises UnknownSubject and NothingThere. `stage`: where links begin."""
+def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
+    """Raises UnknownSubject and NothingThere. `dashboard_url`: where links begin."""
     from core.analysis.incidents.explanations import explain
     from core.web.dashboard.inspect.explaining import linked  # on first use, like the panels
 
-    chain = explain(moment, address)
+    chain = explain(view, address)
     if chain is None:
         return {"question": None, "clauses": [], "next": []}
-    reasons, steps = linked(moment, chain, address)
+    reasons, steps = linked(view, chain, address)
     return {
         "question": chain.question,
         "clauses": [
@@ -32,12 +32,12 @@ def told(moment: ClusterView, address: str, stage: str) -> dict[str, Any]:
                 "text": clause.text,
                 "verdict": clause.verdict,
                 "proof": clause.proof._asdict(),
-                "link": stage + reason.link,
+                "link": dashboard_url + reason.link,
             }
             for clause, reason in zip(chain.clauses, reasons, strict=True)
         ],
         "next": [
-            {"text": step.text, "after": step.after, "subject": step.subject, "link": stage + reason.link}
+            {"text": step.text, "after": step.after, "subject": step.subject, "link": dashboard_url + reason.link}
             for step, reason in zip(chain.next, steps, strict=True)
         ],
     }

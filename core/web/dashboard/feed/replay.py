@@ -23,7 +23,7 @@ from core.simulator.engine.history.past import (
     cluster_then,
     entry_at,
     etcd_then,
-    moment_at,
+    position_at,
     status_then,
 )
 from core.web.dashboard.feed.batches import Batch, Position, batch
@@ -41,7 +41,7 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
     """What happened after `time`, in batches of `step` virtual seconds, and `until` when that is all. Raises
     core.simulator.engine.history.past.Forgotten."""
     present = Cluster.objects.get(pk=server.cluster_id)
-    now, then = WallClock().now(present), moment_at(present, time)
+    now, then = WallClock().now(present), position_at(present, time)
     hidden = hidden_in(present.pk)
     slices, known = _next_slices(server, present, then, now, step)
     told = slices[:BATCHES]
@@ -52,7 +52,7 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
 def batches_between(server: ApiServer, start: float, end: float, step: float) -> Iterator[Batch]:
     """Yield all batches between two virtual times. Raises core.simulator.engine.history.past.Forgotten."""
     present = Cluster.objects.get(pk=server.cluster_id)
-    then = moment_at(present, start)
+    then = position_at(present, start)
     while True:
         slices, reached = _next_slices(server, present, then, end, step)
         yield from _batches(present, then, slices, hidden_in(present.pk), server.cache.registry)

@@ -34,7 +34,7 @@ from core.lib.kube.resources import CHATTER
 from core.lib.kube.times import parse_timestamp
 from core.models import Cluster, Revision
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.history.past import cluster_then, earliest, moment_at, status_then
+from core.simulator.engine.history.past import cluster_then, earliest, position_at, status_then
 from core.web.dashboard.feed.compact import COMPACT, Compact, columns, compact
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.web.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, parts_of, status_at, status_of
@@ -66,7 +66,7 @@ def snapshot_then(server: ApiServer, time: float) -> Picture:
     """The picture that was at the virtual `time`, and the `steps` from there. Raises
     core.simulator.engine.history.past.Forgotten."""
     present = Cluster.objects.get(pk=server.cluster_id)
-    then = moment_at(present, time)
+    then = position_at(present, time)
     cluster, objects = cluster_then(present, then), RetainedObjects(server.cache, then.revision)
     hidden = hidden_in(cluster.pk)
     made = picture(

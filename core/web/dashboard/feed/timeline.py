@@ -24,7 +24,7 @@ from core.simulator.engine.history.past import earliest
 from core.web.dashboard.feed.clock import clock_of
 from core.web.dashboard.feed.lineage import OF_NO_PERSON, is_person
 from core.web.dashboard.feed.traffic import series, series_on_wire
-from core.web.dashboard.moments import seconds_on_clock
+from core.web.dashboard.time_links import seconds_on_clock
 
 MARKED = (RoleChanged, QuorumChanged, Intervened, ComponentChanged)
 MARKS_MAX = 5000

@@ -17,7 +17,7 @@ from core.lib.kube.resources import LEASES
 from core.lib.kube.wellknown import NODE_LEASES
 from core.lib.language import marked
 from core.models import DROP, LOAD, Revision, State
-from core.simulator.engine.history.past import moment_at, status_then
+from core.simulator.engine.history.past import position_at, status_then
 from core.web.dashboard.lanes import Change, Label, Lane, Period
 
 ROLE = marked("{role}, term {term}")
@@ -38,7 +38,7 @@ LEASES_MAX = 20
 def component_lanes(period: Period, entries: Sequence[Entry[Any]], hidden: Mapping[str, str]) -> list[Lane]:
     """Return the lanes of etcd, and of each component that failed. `entries` are oldest first, without hidden ones."""
     builder = _LaneBuilder(period.seconds(period.start))
-    builder.begin(as_shown(status_then(period.cluster, moment_at(period.cluster, period.start)), hidden))
+    builder.begin(as_shown(status_then(period.cluster, position_at(period.cluster, period.start)), hidden))
     for entry in entries:
         if period.start < entry.time <= period.end:
             builder.apply(period.seconds(entry.time), entry.event)

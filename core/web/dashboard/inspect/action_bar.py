@@ -63,7 +63,7 @@ def action_bar(panel: Panel) -> ActionBar:
         to_break=to_break,
         to_manage=to_manage,
         predictable=[act for act in panel.acts if act.foreseen],
-        reported=list({act.cost: act for act in panel.acts if act.cost}.values()),
+        reported=list({act.impact_panel: act for act in panel.acts if act.impact_panel}.values()),
     )
 
 

@@ -28,21 +28,21 @@ class Drift:
     fields: tuple[Difference, ...] = ()
 
 
-def drift_of(moment: ClusterView, target: str) -> Drift | None:
+def drift_of(view: ClusterView, target: str) -> Drift | None:
     """What `target` missed or is to miss, as long as it does not know better."""
-    kinds = {row["kind"] for row in moment.status["faults"] if row["target"] == target}
-    lost = moment.journal(EventLost, most=1, target=target) if DRIFT in kinds else []
+    kinds = {row["kind"] for row in view.status["faults"] if row["target"] == target}
+    lost = view.journal(EventLost, most=1, target=target) if DRIFT in kinds else []
     if not lost:
         return Drift(is_lost=False) if DROP in kinds else None
     event = lost[0].event
     namespace, _, name = event.key.rpartition("/")
-    believed, true = version(moment, event.known), moment.objects.get(event.resource, namespace, name)
-    fields = differences(believed and veiled(moment.served(believed)), true and veiled(moment.served(true)))
+    believed, true = version(view, event.known), view.objects.get(event.resource, namespace, name)
+    fields = differences(believed and veiled(view.served(believed)), true and veiled(view.served(true)))
     return Drift(True, f"{event.resource} {event.key}", tuple(islice(fields, SHOWN)))
 
 
-def version(moment: ClusterView, revision: int) -> Obj | None:
+def version(view: ClusterView, revision: int) -> Obj | None:
     """An object as it was written at a revision; None for none, and for what is forgotten."""
-    written = moment.watching().written(revision) if revision else None
+    written = view.watching().written(revision) if revision else None
     found: Obj | None = orjson.loads(written[-1]) if written and written[-1] else None
     return found

@@ -42,22 +42,22 @@ COMPONENTS = frozenset({"apiserver", "scheduler", "controllers", "component", "e
 """Panels that open after the diagnosis, with the state and the buttons that a repair needs."""
 
 
-def drill_panel(moment: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | None:
+def drill_panel(view: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | None:
     """Return the name of the template and the panel, or None if the drill hides it. Raises NothingThere."""
     if kind in TOOLS:
-        return kind, PANELS[kind](moment, subject)
+        return kind, PANELS[kind](view, subject)
     if kind in OBJECTS:
-        return "drill_object", _object(moment, kind, subject)
+        return "drill_object", _object(view, kind, subject)
     if kind in LISTS:
-        return kind, replace(PANELS[kind](moment, subject), why=well(tr(ONLY_API)), notes=())
-    if kind in COMPONENTS and INTERNALS not in moment.hidden:
-        return "panel", replace(PANELS[kind](moment, subject), why=well(tr(ONLY_STATE)), notes=(), commands=())
+        return kind, replace(PANELS[kind](view, subject), why=well(tr(ONLY_API)), notes=())
+    if kind in COMPONENTS and INTERNALS not in view.hidden:
+        return "panel", replace(PANELS[kind](view, subject), why=well(tr(ONLY_STATE)), notes=(), commands=())
     return None
 
 
-def _object(moment: ClusterView, kind: str, subject: str) -> Panel:
-    panel = replace(thing(moment, OBJECTS[kind] + subject), why=well(tr(ONLY_API)), notes=())
-    if BUTTONS in moment.hidden:
+def _object(view: ClusterView, kind: str, subject: str) -> Panel:
+    panel = replace(thing(view, OBJECTS[kind] + subject), why=well(tr(ONLY_API)), notes=())
+    if BUTTONS in view.hidden:
         panel = replace(panel, hands=None)
     if kind == "pod":
         pod = brief(panel.facts.obj)
@@ -65,7 +65,7 @@ def _object(moment: ClusterView, kind: str, subject: str) -> Panel:
         statuses = panel.facts.obj.get("status", {}).get("containerStatuses", ())
         running = [each["name"] for each in statuses if "running" in (each.get("state") or {})]
         return replace(panel, figures=(*figures, *panel.figures), rows={"pod": pod.key, "running": running})
-    if kind == "node" and INTERNALS not in moment.hidden:
-        own = PANELS[kind](moment, subject)
+    if kind == "node" and INTERNALS not in view.hidden:
+        own = PANELS[kind](view, subject)
         return replace(panel, figures=own.figures, acts=own.acts, rows={"node": subject, "parts": own.rows["parts"]})
     return replace(panel, rows={"node": subject}) if kind == "node" else panel

@@ -19,7 +19,7 @@ class Event:
     age: float
 
 
-def events_of(moment: ClusterView, kind: str, namespace: str, name: str) -> tuple[Event, ...]:
+def events_of(view: ClusterView, kind: str, namespace: str, name: str) -> tuple[Event, ...]:
     """The newest first."""
     return tuple(
         Event(
@@ -27,7 +27,7 @@ def events_of(moment: ClusterView, kind: str, namespace: str, name: str) -> tupl
             event.get("message", ""),
             event.get("type") == "Warning",
             times_seen(event),
-            moment.now - happened_at(event),
+            view.now - happened_at(event),
         )
-        for event in newest_about(moment.objects.all("events", namespace), kind, name)[:EVENTS_SHOWN]
+        for event in newest_about(view.objects.all("events", namespace), kind, name)[:EVENTS_SHOWN]
     )

@@ -14,18 +14,18 @@ from core.analysis.why.answer import Chain, Proof
 from core.analysis.why.subjects import UnknownSubject
 from core.lib.language import tr
 from core.web.dashboard.inspect.panel import Panel, Reason, Reasons, Why
-from core.web.dashboard.moments import moment_address
+from core.web.dashboard.time_links import time_link
 
 
-def explained(moment: ClusterView, address: str, panel: Panel) -> Panel:
+def explained(view: ClusterView, address: str, panel: Panel) -> Panel:
     """The panel with its reasons, if there is something to explain."""
     try:
-        chain = explain(moment, address)
+        chain = explain(view, address)
     except UnknownSubject:
         return panel  # a list, or something that neither waits nor fails
     if chain is None:
         return panel
-    reasons, steps = linked(moment, chain, address)
+    reasons, steps = linked(view, chain, address)
     if panel.why.is_wrong:
         return replace(panel, reasons=Reasons(None, reasons, steps))
     first, *others = reasons
@@ -33,10 +33,10 @@ def explained(moment: ClusterView, address: str, panel: Panel) -> Panel:
     return replace(panel, why=why, reasons=Reasons(first, tuple(others), steps))
 
 
-def linked(moment: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
+def linked(view: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
     """Its clauses and what comes next, each with its link. A link names its thing only where that is another than before:
     the first is `here`."""
-    started = moment.cluster.started
+    started = view.cluster.started
     before = [here, *(one.proof.subject for one in chain.clauses)]
     clauses = (
         Reason(one.text, one.verdict, label(one.proof, last), link(one.proof, started), one.proof.what)
@@ -48,7 +48,7 @@ def linked(moment: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, 
 
 def link(proof: Proof, started: float) -> str:
     """Within the stage: a panel of the moment that is shown, or of the one at which it was so."""
-    return f"#{proof.subject}" if proof.at is None else moment_address(proof.at, started, proof.subject)
+    return f"#{proof.subject}" if proof.at is None else time_link(proof.at, started, proof.subject)
 
 
 def label(proof: Proof, before: str = "") -> str:
@@ -73,8 +73,8 @@ class Trouble(NamedTuple):
     reasons: Reasons
 
 
-def troubles(moment: ClusterView) -> Iterator[Trouble]:
+def troubles(view: ClusterView) -> Iterator[Trouble]:
     """For the page, with links."""
-    for subject, chain in problems(moment):
+    for subject, chain in problems(view):
         name = subject.rstrip("/").rpartition("/")[2]
-        yield Trouble(subject, name, chain.question, Reasons(None, *linked(moment, chain, subject)))
+        yield Trouble(subject, name, chain.question, Reasons(None, *linked(view, chain, subject)))

@@ -27,15 +27,15 @@ class Failure:
     next_try: float
 
 
-def failures_of(moment: ClusterView, component: str, node: str = "", loop: str = "") -> tuple[Failure, ...]:
+def failures_of(view: ClusterView, component: str, node: str = "", loop: str = "") -> tuple[Failure, ...]:
     """Return the failures of a component or of one of its loops, including a failure of the whole cluster."""
     found = (
         Failure(
             **{name: row[name] for name in ("component", "node", "loop", "key", "keys", "error", "tries")},
-            age=moment.now - row["since"],
-            next_try=row["next_try"] - moment.now,
+            age=view.now - row["since"],
+            next_try=row["next_try"] - view.now,
         )
-        for row in moment.status["failures"]
+        for row in view.status["failures"]
     )
     return tuple(failure for failure in found if concerns(failure, component, node, loop))
 

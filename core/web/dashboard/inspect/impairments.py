@@ -31,16 +31,16 @@ class FaultForm(NamedTuple):
     value: str
 
 
-def degradable(moment: ClusterView, target: str) -> Degradable:
+def degradable(view: ClusterView, target: str) -> Degradable:
     """Return the part of a panel that lists and offers the impairments of `target`."""
-    return Degradable(target, tuple(active_faults(moment, target)))
+    return Degradable(target, tuple(active_faults(view, target)))
 
 
-def impair(moment: ClusterView, target: str) -> Panel:
+def impair(view: ClusterView, target: str) -> Panel:
     """Return the panel that injects impairments into `target`. Raises NothingThere."""
-    members = [member["name"] for member in moment.status["etcd"]["members"]]
-    nodes = [part.target for part in moment.parts.values() if part.kind == NODE]
-    kind = _kind(moment, target, members, nodes)
+    members = [member["name"] for member in view.status["etcd"]["members"]]
+    nodes = [part.target for part in view.parts.values() if part.kind == NODE]
+    kind = _kind(view, target, members, nodes)
     ends = {MEMBER: members, NODE: [APISERVER, *nodes]}.get(kind, [])
     peers = [end for end in ends if end != target][:PEERS_MAX]
     forms = [_form(each, target, peers) for each in IMPAIRMENTS.values() if kind in each.targets]
@@ -52,15 +52,15 @@ def impair(moment: ClusterView, target: str) -> Panel:
         title=target,
         tone=TONES[kind],
         why=well(tr(INTRODUCTION)),
-        degradable=Degradable("", degradable(moment, target).active),
+        degradable=Degradable("", degradable(view, target).active),
         rows={"forms": [form for form in forms if form is not None]},
     )
 
 
-def _kind(moment: ClusterView, target: str, members: list[str], nodes: list[str]) -> str:
+def _kind(view: ClusterView, target: str, members: list[str], nodes: list[str]) -> str:
     kind, _, name = target.partition("/")
     if kind in RESOURCES and name.count("/") == 1:
-        moment.find(RESOURCES[kind], *name.split("/"))
+        view.find(RESOURCES[kind], *name.split("/"))
         return kind
     if target not in (ETCD, *members, *nodes):
         raise NothingThere(tr("{target!r} is not an etcd member, a node, a Pod or a Service", target=target))
@@ -77,9 +77,9 @@ def _form(impairment: Impairment, target: str, peers: list[str]) -> FaultForm | 
     return FaultForm(impairment.verb, target, tr(impairment.label), tr(impairment.help), tuple(choices), example)
 
 
-def active_faults(moment: ClusterView, target: str = "") -> Iterator[ActiveFault]:
+def active_faults(view: ClusterView, target: str = "") -> Iterator[ActiveFault]:
     """Yield the active impairments that have `target` at either end, or all of them."""
-    for row in moment.status["faults"]:
+    for row in view.status["faults"]:
         is_affected = target in ("", row["target"], row["peer"]) or (target == ETCD and row["target"].startswith(ETCD))
         if is_affected and (impairment := IMPAIRMENTS.get(row["kind"])):
             text = tr(

@@ -19,21 +19,21 @@ class Owner(NamedTuple):
     subject: str
 
 
-def owners(moment: ClusterView, obj: Obj) -> tuple[Owner, ...]:
+def owners(view: ClusterView, obj: Obj) -> tuple[Owner, ...]:
     """The nearest first: of a pod its ReplicaSet, then the Deployment."""
     chain: list[Owner] = []
     namespace = key_of(obj).namespace
     current: Obj | None = obj
     while current is not None and (reference := controller_of(current)) and len(chain) < GENERATIONS_MAX:
         kind, name = reference["kind"], reference["name"]
-        row = moment.registry.find_by_group_kind(reference["apiVersion"].rpartition("/")[0], kind)
+        row = view.registry.find_by_group_kind(reference["apiVersion"].rpartition("/")[0], kind)
         resource = row.name if row else ""
         namespace = namespace if row is None or row.namespaced else ""
         chain.append(Owner(kind, name, f"object/{resource}/{Key(namespace, name)}"))
-        current = moment.objects.get(resource, namespace, name)
+        current = view.objects.get(resource, namespace, name)
     return tuple(chain)
 
 
-def children(moment: ClusterView, obj: Obj) -> list[tuple[str, Obj]]:
+def children(view: ClusterView, obj: Obj) -> list[tuple[str, Obj]]:
     """What was made of it directly, each with its resource."""
-    return [(resource, child) for resource in MADE for child in made_by(moment, resource, obj)]
+    return [(resource, child) for resource in MADE for child in made_by(view, resource, obj)]

@@ -10,9 +10,9 @@ FIRST = 20  # requests a second that the first click makes
 FACTOR = 5  # by which the next ones turn them up
 
 
-def load_of(moment: ClusterView, service: Key) -> int:
+def load_of(view: ClusterView, service: Key) -> int:
     """Requests a second."""
-    return injected_rate(moment, _target(service))
+    return injected_rate(view, _target(service))
 
 
 def load_acts(service: Key, requests: int) -> tuple[Act, ...]:

@@ -96,7 +96,7 @@ class Act:
         return f"predict/{self.verb}/{self.target}" if self.verb in ("kill", "fill") else ""
 
     @property
-    def cost(self) -> str:
+    def impact_panel(self) -> str:
         """The panel that tells what came of that which it mends; nothing if it mends nothing."""
         return f"fault/{self.target}" if self.tone == HEALS and self.verb not in STRENGTHENS else ""
 

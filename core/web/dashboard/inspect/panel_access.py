@@ -31,6 +31,6 @@ def why_not(kind: str, rights: frozenset[Permission]) -> str:
     return "" if needed in rights else tr(words)
 
 
-def as_seen(moment: ClusterView, rights: frozenset[Permission]) -> ClusterView:
+def as_seen(view: ClusterView, rights: frozenset[Permission]) -> ClusterView:
     """The moment as far as its reader may know it."""
-    return moment if Permission.WORK in rights else replace(moment, objects=Veiled(moment.objects))
+    return view if Permission.WORK in rights else replace(view, objects=Veiled(view.objects))

@@ -64,7 +64,7 @@ PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
     "workloads": _lazy("core.web.dashboard.inspect.workload.panel.workloads"),
     "services": _lazy("core.web.dashboard.inspect.service.panel.services"),
     "workers": _lazy("core.web.dashboard.inspect.workers.panel.workers"),
-    "moments": _lazy("core.web.dashboard.inspect.moments.panel.moments"),
+    "moments": _lazy("core.web.dashboard.inspect.checkpoints.panel.checkpoints"),
     "apply": _lazy("core.web.dashboard.inspect.editor.panel.apply"),
     "edit": _lazy("core.web.dashboard.inspect.editor.panel.edit"),
     "delete": _lazy("core.web.dashboard.inspect.deletion.panel.delete"),

@@ -64,10 +64,10 @@ class Replicas:
 ALONE = Replicas(())
 
 
-def replicas(moment: ClusterView, kind: str) -> Replicas:
+def replicas(view: ClusterView, kind: str) -> Replicas:
     """The processes of a kind, in the order in which they were started."""
-    lease = moment.objects.get(LEASES, NAMESPACE, f"kube-{kind}")
-    renewed = moment.age((lease or {}).get("spec", {}).get("renewTime"))
-    processes = tuple(part for part in moment.parts.values() if part.kind == kind)
-    notes = static_pod_notes(moment, *(process.target for process in processes)) if processes else ()
+    lease = view.objects.get(LEASES, NAMESPACE, f"kube-{kind}")
+    renewed = view.age((lease or {}).get("spec", {}).get("renewTime"))
+    processes = tuple(part for part in view.parts.values() if part.kind == kind)
+    notes = static_pod_notes(view, *(process.target for process in processes)) if processes else ()
     return Replicas(processes, leader_of(kind, lease), renewed, notes)

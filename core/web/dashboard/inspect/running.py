@@ -44,16 +44,18 @@ class PortRow(NamedTuple):
     pid: int
 
 
-def observed(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Observed:
+def observed(view: ClusterView, namespace: str, pod_name: str, name: str) -> Observed:
     """Return the newest container with this name that was started, even if it has ended. Raises NothingThere."""
-    key, pod = f"{namespace}/{pod_name}", moment.find("pods", namespace, pod_name)
+    key, pod = f"{namespace}/{pod_name}", view.find("pods", namespace, pod_name)
     node = pod["spec"].get("nodeName", "")
-    for part in moment.parts.values():
-        if part.node == node and part.kind == "node" and part.fog:  # the processes would tell whether it has power
-            raise NothingThere(tr("this component is {hidden}", hidden=retold(part.fog)))
+    for part in view.parts.values():
+        if (
+            part.node == node and part.kind == "node" and part.hidden_reason
+        ):  # the processes would tell whether it has power
+            raise NothingThere(tr("this component is {hidden}", hidden=retold(part.hidden_reason)))
     if node:
-        disk = moment.disk(node)
-        tasks, copy = observe(disk, moment.volumes(disk), key, moment.now)
+        disk = view.disk(node)
+        tasks, copy = observe(disk, view.volumes(disk), key, view.now)
         started = (each for each in copy.containers.of_pod(key) if each.name == name and each.task is not None)
         if (record := max(started, key=lambda each: (each.started_at or 0, each.attempt), default=None)) is not None:
             task = tasks.task_of(copy, record)
@@ -63,16 +65,16 @@ def observed(moment: ClusterView, namespace: str, pod_name: str, name: str) -> O
     raise NothingThere(tr("container {name!r} of Pod {pod} has not started, or does not exist", name=name, pod=key))
 
 
-def activity(moment: ClusterView, namespace: str, pod_name: str, name: str) -> dict[str, object]:
+def activity(view: ClusterView, namespace: str, pod_name: str, name: str) -> dict[str, object]:
     """Return the rows of a container's processes and listening ports, or nothing if they cannot be shown.
 
     A reader who may not see Secrets gets only the names of the programs, because arguments can contain them.
     """
     try:
-        found = observed(moment, namespace, pod_name, name)
+        found = observed(view, namespace, pod_name, name)
     except NothingThere:
         return {}
-    state, words = found.task.state, 1 if isinstance(moment.objects, Veiled) else None
+    state, words = found.task.state, 1 if isinstance(view.objects, Veiled) else None
     processes = [each for each in state.processes if not each.hidden and each.status is None]
     return {
         "processes": [

@@ -5,21 +5,21 @@ from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, INTER
 from core.lib.language import retold, tr
 from core.web.dashboard.inspect.drill_panels import COMPONENTS, EDITORS, drill_panel
 from core.web.dashboard.inspect.explaining import explained
-from core.web.dashboard.inspect.fog import fog_over
+from core.web.dashboard.inspect.hidden_components import hidden_reason
 from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.registry import PANELS
 
 
-def select_panel(moment: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | str:
+def select_panel(view: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | str:
     """Return the name of the template and the panel, or why an exercise hides it. Raises NothingThere."""
-    if EXPLANATIONS in moment.hidden:
-        if kind in EDITORS and BUTTONS in moment.hidden:
-            return retold(moment.hidden[BUTTONS])
-        if found := drill_panel(moment, kind, subject):
+    if EXPLANATIONS in view.hidden:
+        if kind in EDITORS and BUTTONS in view.hidden:
+            return retold(view.hidden[BUTTONS])
+        if found := drill_panel(view, kind, subject):
             return found
         if kind not in COMPONENTS:
             return CLOSED
-        return tr("this component is {hidden}", hidden=retold(moment.hidden[INTERNALS]))
-    if why := fog_over(moment, kind, subject):
+        return tr("this component is {hidden}", hidden=retold(view.hidden[INTERNALS]))
+    if why := hidden_reason(view, kind, subject):
         return tr("this component is {hidden}", hidden=retold(why))
-    return kind, explained(moment, f"{kind}/{subject}", PANELS[kind](moment, subject))
+    return kind, explained(view, f"{kind}/{subject}", PANELS[kind](view, subject))

@@ -11,9 +11,9 @@ __all__ = [
 """All that panels ask about silence, wherever it is found out."""
 
 
-def stale(moment: ClusterView) -> tuple[str, ...]:
+def stale(view: ClusterView) -> tuple[str, ...]:
     """A note for panels of objects: what they show may be old."""
-    found = outage(moment)
+    found = outage(view)
     return (tr("This is the last stored state, because {silence}.", silence=found),) if found else ()
 
 

@@ -6,9 +6,9 @@ from core.lib.language import tr
 from core.simulator.faults.static_pods import moved_manifest
 
 
-def static_pod_notes(moment: ClusterView, *targets: str) -> tuple[str, ...]:
+def static_pod_notes(view: ClusterView, *targets: str) -> tuple[str, ...]:
     """Return where components of one kind run, and what their buttons do. Return nothing in the `managed` layout."""
-    if not moment.cluster.is_kubeadm or (kind := kind_of(targets[0])) not in STATIC_PODS:
+    if not view.cluster.is_kubeadm or (kind := kind_of(targets[0])) not in STATIC_PODS:
         return ()
     places = ", ".join(tr("{component} on {node}", component=target, node=node_of(target)) for target in targets)
     return (
@@ -21,6 +21,6 @@ def static_pod_notes(moment: ClusterView, *targets: str) -> tuple[str, ...]:
     )
 
 
-def host_of(moment: ClusterView, member: str) -> str:
+def host_of(view: ClusterView, member: str) -> str:
     """Return the host in the URLs of an etcd member: its node's address, or its name in the `managed` layout."""
-    return address_of(node_of(member)) if moment.cluster.is_kubeadm else member
+    return address_of(node_of(member)) if view.cluster.is_kubeadm else member

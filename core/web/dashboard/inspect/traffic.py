@@ -60,39 +60,39 @@ class ServiceRequests(NamedTuple):
     seconds: float
 
 
-def of_service(moment: ClusterView, service: str) -> ServiceRequests | None:
+def of_service(view: ClusterView, service: str) -> ServiceRequests | None:
     """Return what was counted for a Service, or None if it got no request lately."""
-    since = max(moment.now - HISTORY, moment.cluster.started)
-    counts = [count for count in counts_in(moment.traffic(since), since, moment.now) if count.service == service]
+    since = max(view.now - HISTORY, view.cluster.started)
+    counts = [count for count in counts_in(view.traffic(since), since, view.now) if count.service == service]
     if not counts:
         return None
-    recent = [count for count in counts if count.second >= int(moment.now - RECENT)]
+    recent = [count for count in counts if count.second >= int(view.now - RECENT)]
     outcomes = (_figures(tr(word), [one for one in recent if one.outcome == key]) for key, word in OUTCOMES.items())
-    pieces = (Piece(one.start, one.end, *period_text(*one)) for one in periods(counts, since, moment.now))
+    pieces = (Piece(one.start, one.end, *period_text(*one)) for one in periods(counts, since, view.now))
     return ServiceRequests(
         _figures(service, recent),
         [row for row in outcomes if row.requests],
-        strip(service, pieces, since, moment.now),
-        moment.now - since,
+        strip(service, pieces, since, view.now),
+        view.now - since,
     )
 
 
-def of_cluster(moment: ClusterView) -> tuple[list[Figures], list[Path]]:
+def of_cluster(view: ClusterView) -> tuple[list[Figures], list[Path]]:
     """Return the figures of each Service in the last minute, and the paths with failures or the most requests."""
-    since = moment.now - RECENT
-    entries = moment.traffic(since)
+    since = view.now - RECENT
+    entries = view.traffic(since)
     paths: Counter[tuple[str, str, str, str]] = Counter()
     for entry in entries:
         for path in entry.paths:
             paths[path.client, path.service, path.pod, path.outcome] += path.requests
     shown = sorted(paths, key=lambda key: (key[3] == Outcome.SUCCESS, -paths[key], key))[:PATHS_SHOWN]
     return (
-        [_figures(service, counts) for service, counts in by_service(counts_in(entries, since, moment.now)).items()],
+        [_figures(service, counts) for service, counts in by_service(counts_in(entries, since, view.now)).items()],
         [Path(*key[:3], tr(OUTCOMES.get(key[3], "")), key[3] != Outcome.SUCCESS, paths[key]) for key in sorted(shown)],
     )
 
 
-def connections(moment: ClusterView) -> list[Connection]:
+def connections(view: ClusterView) -> list[Connection]:
     """Return the edges of the traffic map, added up over the last minute."""
     return [
         Connection(
@@ -100,10 +100,10 @@ def connections(moment: ClusterView) -> list[Connection]:
             edge.via.replace("/", " ", 1),
             edge.target.replace("/", " ", 1),
             _formatted("", Totals(edge.requests, edge.failed, edge.millis)),
-            None if EXPLANATIONS in moment.hidden else edge.retries,
-            "" if EXPLANATIONS in moment.hidden else edge.policy.replace(",", ", "),
+            None if EXPLANATIONS in view.hidden else edge.retries,
+            "" if EXPLANATIONS in view.hidden else edge.policy.replace(",", ", "),
         )
-        for edge in sorted(edges_in(moment.traffic(moment.now - RECENT))[:CONNECTIONS_SHOWN])
+        for edge in sorted(edges_in(view.traffic(view.now - RECENT))[:CONNECTIONS_SHOWN])
     ]
 
 

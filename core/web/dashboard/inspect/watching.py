@@ -99,76 +99,76 @@ class Watchers:
         return len(self.shown) + self.more
 
 
-def watchers(moment: ClusterView) -> Watchers:
+def watchers(view: ClusterView) -> Watchers:
     """Clients first, then the control plane; of what is on nodes first who hears of nothing."""
-    parts = [part for part in moment.parts.values() if is_watching(moment, part)]
-    parts.sort(key=lambda part: (bool(part.node), silence_of(moment, part.target) is None))
-    clients = [of_client(watch, moment) for watch in moment.watching().clients]
-    shown = (*clients, *of_components(moment, parts[: max(0, SHOWN - len(clients))]))[:SHOWN]
+    parts = [part for part in view.parts.values() if is_watching(view, part)]
+    parts.sort(key=lambda part: (bool(part.node), silence_of(view, part.target) is None))
+    clients = [of_client(watch, view) for watch in view.watching().clients]
+    shown = (*clients, *of_components(view, parts[: max(0, SHOWN - len(clients))]))[:SHOWN]
     return Watchers(shown, len(clients) + len(parts) - len(shown))
 
 
-def watcher(moment: ClusterView, target: str) -> Watcher | None:
+def watcher(view: ClusterView, target: str) -> Watcher | None:
     """One component; None for what watches nothing or does not run."""
-    part = moment.part(target)
-    return next(of_components(moment, [part])) if is_watching(moment, part) else None
+    part = view.part(target)
+    return next(of_components(view, [part])) if is_watching(view, part) else None
 
 
-def is_watching(moment: ClusterView, part: Part) -> bool:
+def is_watching(view: ClusterView, part: Part) -> bool:
     """Whether it is a process that watches, and there is one. One that is paused still has its watches; one that waits to
     lead has none; of the past nobody knows."""
-    machine = moment.parts.get(f"node/{part.node}")
+    machine = view.parts.get(f"node/{part.node}")
     if (
-        moment.is_past
+        view.is_past
         or part.kind not in CONTROL_LOOPS
         or State.STOPPED in (part.state, machine.state if machine else "")
     ):
         return False
-    rivals = ALONE if part.node else replicas(moment, part.kind)
+    rivals = ALONE if part.node else replicas(view, part.kind)
     return len(rivals.processes) < 2 or rivals.leader == part.target
 
 
-def of_components(moment: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]:
+def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]:
     """Each as a watcher."""
-    watching = moment.watching()
+    watching = view.watching()
     told: dict[str, int] = {}
-    for past in moment.journal(WatchDelivered, most=TOLD):
+    for past in view.journal(WatchDelivered, most=TOLD):
         for name in past.event.watchers:
             told.setdefault(name, past.event.revision)
     for part in parts:
         role, informers, silence = (
             role_of(part.node),
             watches_of(part.kind, part.node),
-            silence_of(moment, part.target),
+            silence_of(view, part.target),
         )
         newest = told.get(part.target, 0)
         heard, is_known = max(watching.seen.get(role, 0), newest), True
         if silence is not None and silence.age is not None:
-            heard = watching.revision_at(moment.now - silence.age)
+            heard = watching.revision_at(view.now - silence.age)
             is_known = heard >= watching.start
         yield Watcher(
             name=part.target,
             program="",
             watches=tuple(", ".join(filter(None, (name, *only))) for name, only in informers.watched().items()),
-            since=listed(moment, part, role, silence),
+            since=listed(view, part, role, silence),
             heard=heard,
             behind=sum(map(informers.concerns, after(heard, watching.changes))) if is_known else None,
-            woken=woken(moment, newest),
+            woken=woken(view, newest),
             silence=silence,
-            lists_in=next_multiple(moment.now, RELIST_EVERY) - moment.now,
-            drift=drift_of(moment, part.target),
+            lists_in=next_multiple(view.now, RELIST_EVERY) - view.now,
+            drift=drift_of(view, part.target),
         )
 
 
-def listed(moment: ClusterView, part: Part, role: str, silence: Silence | None) -> int:
+def listed(view: ClusterView, part: Part, role: str, silence: Silence | None) -> int:
     """When it listed last: by the clock, or when it started; who hears of nothing has not listed since."""
     quiet = (silence.age if silence else 0.0) or 0.0
-    lists = (past.event.revision for past in moment.journal(Relisted, most=TOLD, role=role) if past.age >= quiet)
-    started = moment.watching().revision_at(moment.now - part.age) if part.runs else 0
+    lists = (past.event.revision for past in view.journal(Relisted, most=TOLD, role=role) if past.age >= quiet)
+    started = view.watching().revision_at(view.now - part.age) if part.runs else 0
     return max(next(lists, 0), started)
 
 
-def of_client(watch: Watch, moment: ClusterView) -> Watcher:
+def of_client(watch: Watch, view: ClusterView) -> Watcher:
     """A watch that somebody holds open at the API server's door."""
     request = watch.request
     chosen = (request.options.get(name) for name in ("labelSelector", "fieldSelector"))
@@ -181,8 +181,8 @@ def of_client(watch: Watch, moment: ClusterView) -> Watcher:
         watches=(", ".join(filter(None, (where, *chosen))),),
         since=watch.since,
         heard=watch.revision,
-        behind=sum(map(watch.hears, after(watch.revision, moment.watching().changes))),
-        woken=woken(moment, watch.woken.revision) if watch.woken else None,
+        behind=sum(map(watch.hears, after(watch.revision, view.watching().changes))),
+        woken=woken(view, watch.woken.revision) if watch.woken else None,
     )
 
 
@@ -191,13 +191,13 @@ def after(revision: int, changes: Sequence[Event]) -> Iterator[Event]:
     return takewhile(lambda event: event.revision > revision, reversed(changes))
 
 
-def woken(moment: ClusterView, revision: int) -> Woken | None:
+def woken(view: ClusterView, revision: int) -> Woken | None:
     """By the change that made `revision`; None when there is none, or it is forgotten."""
-    written = moment.watching().written(revision) if revision else None
+    written = view.watching().written(revision) if revision else None
     if written is None:
         return None
     resource, path, actor, time, _ = written
-    return Woken(resource, name_of(path, resource), actor, moment.now - time)
+    return Woken(resource, name_of(path, resource), actor, view.now - time)
 
 
 def why_drifting(watcher: Watcher | None) -> Why | None:

@@ -10,7 +10,7 @@ from django.template.loader import render_to_string
 from django.templatetags.static import static
 
 from core.lib.language import ENGLISH, language
-from core.simulator.engine.history.past import cluster_then, moment_at
+from core.simulator.engine.history.past import cluster_then, position_at
 from core.simulator.engine.lifecycle.servers import server_of
 from core.web.dashboard.feed.replay import batches_between
 from core.web.dashboard.feed.snapshot import snapshot_then
@@ -33,7 +33,7 @@ def content_of(period: Period) -> Any:
     content = {
         "snapshot": snapshot_then(server, start),
         "batches": list(batches_between(server, start, end, STEP)),
-        "timeline": timeline_between(cluster_then(cluster, moment_at(cluster, end)), start, end),
+        "timeline": timeline_between(cluster_then(cluster, position_at(cluster, end)), start, end),
         "history": history,
         "explanations": list(explanations_of(period, history)),
         "parts": list(parts_of(period, history)),

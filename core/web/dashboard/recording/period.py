@@ -5,7 +5,7 @@ import re
 from core.lib.language import tr
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.history.past import earliest, moment_at
+from core.simulator.engine.history.past import earliest, position_at
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.templatetags.formatting import clock
 
@@ -47,7 +47,7 @@ def period_of(cluster: Cluster, start: str, end: str) -> Period:
         raise BadPeriod(
             tr("a recording can last up to {minutes} minutes; choose a shorter period", minutes=SECONDS_MAX // 60)
         )
-    before, after = moment_at(cluster, first), moment_at(cluster, last)
+    before, after = position_at(cluster, first), position_at(cluster, last)
     revisions = cluster.revisions.filter(revision__gt=before.revision, revision__lte=after.revision).count()
     if revisions > REVISIONS_MAX or after.seq - before.seq > EVENTS_MAX:
         raise BadPeriod(tr("this period has too many changes for one recording; choose a shorter one"))

@@ -10,10 +10,10 @@ from core.simulator.engine.lifecycle import kubeconfigs
 from core.web.common.access.visitor import STUDENT, visitor_of
 from core.web.common.origins import absolute_url, remote_host
 from core.web.common.static_versions import scan
-from core.web.dashboard.moments import moment_address
+from core.web.dashboard.time_links import time_link
 
 register = template.Library()
-register.filter(moment_address)
+register.filter(time_link)
 register.simple_tag(absolute_url)
 
 

@@ -3,5 +3,5 @@
 Each module serves one page or one group of commands. A command validates its data with `core.web.common.forms`, performs
 the action, and returns the fragment that changed.
 
-Start with: `stage.py`.
+Start with: `dashboard.py`.
 """

@@ -39,9 +39,9 @@ from core.web.dashboard.actions import (
 from core.web.dashboard.gallery import free_name
 from core.web.dashboard.views.home import cards
 from core.web.dashboard.views.inspector import panel_of
-from core.web.dashboard.views.text import twin
+from core.web.dashboard.views.text import text_tables
 
-TWIN = "twin"
+TEXT_VIEW = "twin"
 STEP, SKIP = "step", "skip"
 NO_CONTENT = 204
 
@@ -139,7 +139,7 @@ def changed(request: HtmxHttpRequest, cluster: Cluster) -> HttpResponse:
     """Render the fragment that `here` names. Without one, respond with 204."""
     cluster.refresh_from_db()
     here = request.POST.get("here", "")
-    if here == TWIN:
-        return twin(request, cluster)
+    if here == TEXT_VIEW:
+        return text_tables(request, cluster)
     kind, _, subject = here.partition("/")
     return panel_of(request, cluster, kind, subject) if kind else HttpResponse(status=NO_CONTENT)

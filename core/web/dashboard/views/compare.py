@@ -18,14 +18,14 @@ from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.language import tr
 from core.models import Cluster, State
-from core.simulator.engine.history.past import Forgotten, moment_at, status_then
+from core.simulator.engine.history.past import Forgotten, position_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status
 from core.web.common.found import cluster_named
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.dashboard.comparing import Objects, Odd, odd_objects, odd_parts
-from core.web.dashboard.moments import moment_address
 from core.web.dashboard.templatetags.formatting import clock
+from core.web.dashboard.time_links import time_link
 
 SHOWN = 100  # things that differ; more are counted
 
@@ -52,7 +52,7 @@ class Side:
     @property
     def address(self) -> str:
         """Its stage, without what is beside the picture."""
-        when = moment_address(self.at, 0).removeprefix("?") + "&" if self.at is not None else ""
+        when = time_link(self.at, 0).removeprefix("?") + "&" if self.at is not None else ""
         return f"{reverse('stage', args=[self.cluster.name])}?{when}beside=1"
 
 
@@ -92,9 +92,9 @@ def state(side: Side) -> tuple[Mapping[str, str], Objects]:
     if side.at is None:
         return states(status_shown(cluster, nodes=False)), objects_in(cache)
     try:
-        then = moment_at(cluster, cluster.started + side.at)
+        then = position_at(cluster, cluster.started + side.at)
     except Forgotten as error:
-        then = moment_at(cluster, error.earliest)
+        then = position_at(cluster, error.earliest)
     return states(as_shown(status_then(cluster, then), hidden_in(cluster.pk))), objects_in(
         RetainedObjects(cache, then.revision)
     )

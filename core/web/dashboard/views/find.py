@@ -8,7 +8,7 @@ from django.views.decorators.http import require_GET
 from core.lib.language import retold
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
-from core.web.dashboard.views.inspector import moment_asked
+from core.web.dashboard.views.inspector import requested_view
 
 
 @never_cache
@@ -18,7 +18,7 @@ def find(request: HttpRequest, name: str) -> HttpResponse:
     from core.web.dashboard.search import Results, search  # on first use, like the panels
 
     try:
-        results = search(moment_asked(request, cluster_named(name)), request.GET.get("q", ""))
+        results = search(requested_view(request, cluster_named(name)), request.GET.get("q", ""))
     except Forgotten as error:
         results = Results(error=retold(str(error)))
     return render(request, "dashboard/find_results.html", {"results": results})

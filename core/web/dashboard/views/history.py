@@ -10,8 +10,8 @@ from core.web.common.found import cluster_named
 from core.web.common.pages import in_a_lane
 from core.web.dashboard.history.diffs import diffs_of
 from core.web.dashboard.history.document import history_of, translated
-from core.web.dashboard.moments import number_in
-from core.web.dashboard.views.stage import told
+from core.web.dashboard.time_links import number_in
+from core.web.dashboard.views.dashboard import told
 
 PARAMETERS = ("from", "to", "revision")
 

@@ -17,7 +17,7 @@ from core.web.dashboard.inspect.action_bar import action_bar
 from core.web.dashboard.inspect.panel_access import as_seen, why_not
 from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
-from core.web.dashboard.moments import time_asked
+from core.web.dashboard.time_links import time_asked
 
 TEMPLATES = "dashboard/inspect"
 
@@ -44,15 +44,15 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     if reason := why_not(kind, rights):
         return gone(request, reason, subject or kind)
     try:
-        moment = moment_asked(request, cluster)
-        if moment.is_past and kind in ONLY_NOW:
+        view = requested_view(request, cluster)
+        if view.is_past and kind in ONLY_NOW:
             return gone(request, tr(ONLY_NOW[kind]), subject or kind)
-        if isinstance(found := select_panel(moment, kind, subject), str):
+        if isinstance(found := select_panel(view, kind, subject), str):
             return gone(request, found, subject or kind, kick=tr(HIDDEN))
     except (Forgotten, NothingThere) as error:
         return gone(request, str(error), subject or kind)
     template, panel = found
-    was = moment.now - cluster.started if moment.is_past else None
+    was = view.now - cluster.started if view.is_past else None
     templates = [
         f"{TEMPLATES}/{template}.html",
         f"{TEMPLATES}/panel.html",
@@ -60,18 +60,18 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
     context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
     context["buttons"] = action_bar(panel)
-    context["part"] = part_about(moment, kind, subject)
-    context["is_drill"] = EXPLANATIONS in moment.hidden
+    context["part"] = part_about(view, kind, subject)
+    context["is_drill"] = EXPLANATIONS in view.hidden
     response = render(request, templates, context)
     response.headers["Cache-Control"] = "no-store"
     return response
 
 
-def moment_asked(request: HttpRequest, cluster: Cluster) -> ClusterView:
+def requested_view(request: HttpRequest, cluster: Cluster) -> ClusterView:
     """The moment that a page is at, as far as its reader may know it: now, or with `?at=` a past one. Raises Forgotten."""
     time = time_asked(request, cluster)
-    moment = ClusterView.of(cluster) if time is None else ClusterView.at(cluster, time)
-    return as_seen(moment, visitor_of(request).rights(cluster.name))
+    view = ClusterView.of(cluster) if time is None else ClusterView.at(cluster, time)
+    return as_seen(view, visitor_of(request).rights(cluster.name))
 
 
 @require_GET

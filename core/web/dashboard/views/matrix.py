@@ -8,7 +8,7 @@ from django.views.decorators.http import require_GET
 from core.lib.language import retold
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
-from core.web.dashboard.views.inspector import moment_asked
+from core.web.dashboard.views.inspector import requested_view
 
 
 @require_GET
@@ -22,7 +22,7 @@ def matrix(request: HttpRequest, name: str) -> HttpResponse:
         return JsonResponse({"error": f"unknown matrix; choose from: {', '.join(MATRICES)}"}, status=400)
     filters = Filters(query.get("rows", ""), query.get("columns", ""), "built-in" in query)
     try:
-        view = moment_asked(request, cluster)
+        view = requested_view(request, cluster)
     except Forgotten as error:
         return _json(Matrix(note=retold(str(error))))
     version = version_of(view, selected)

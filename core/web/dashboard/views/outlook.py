@@ -20,8 +20,8 @@ from core.web.common.pages import in_a_lane
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import break_or_heal, person
 from core.web.dashboard.views.commands import changed, command
-from core.web.dashboard.views.inspector import moment_asked
-from core.web.dashboard.views.stage import told
+from core.web.dashboard.views.dashboard import told
+from core.web.dashboard.views.inspector import requested_view
 
 SECONDS = re.compile(r"[0-9]{1,10}(?:\.[0-9]+)?")
 
@@ -37,7 +37,7 @@ def outlook(request: HttpRequest, name: str) -> HttpResponse:
     cluster = cluster_named(name)
     may_work = Permission.WORK in visitor_of(request).rights(name)
     seen = [cluster.started + float(each) for each in SECONDS.findall(request.GET.get("seen", ""))]
-    return told(lambda: report_of(moment_asked(request, cluster), may_work=may_work, seen=seen), cluster)
+    return told(lambda: report_of(requested_view(request, cluster), may_work=may_work, seen=seen), cluster)
 
 
 @partial(in_a_lane, threads=SLOTS + QUEUE_MAX + 1)  # a class that waits for its tests must not block other pages

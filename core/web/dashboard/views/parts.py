@@ -7,7 +7,7 @@ from core.lib.language import retold
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.found import cluster_named
 from core.web.dashboard.parts.model import Detail
-from core.web.dashboard.views.inspector import moment_asked
+from core.web.dashboard.views.inspector import requested_view
 
 
 @require_GET
@@ -17,7 +17,7 @@ def part(request: HttpRequest, name: str) -> HttpResponse:
 
     cluster = cluster_named(name)
     try:
-        detail = detail_of(moment_asked(request, cluster), request.GET.get("name", ""))
+        detail = detail_of(requested_view(request, cluster), request.GET.get("name", ""))
     except Forgotten as error:
         detail = Detail([], [], note=retold(str(error)))
     return HttpResponse(html_of(detail), headers={"Cache-Control": "no-store"})

@@ -10,7 +10,7 @@ from core.web.common.found import cluster_named
 from core.web.common.notifications import said
 from core.web.common.security import HtmxHttpRequest, embeddable
 from core.web.dashboard.views.commands import changed, command
-from core.web.dashboard.views.stage import context_of
+from core.web.dashboard.views.dashboard import context_of
 
 SAID = {"begin": marked("anyone with the link can view this cluster"), "end": marked("the link was revoked")}
 
@@ -23,7 +23,7 @@ def share(request: HtmxHttpRequest, name: str) -> HttpResponse:
     return said(changed(request, cluster), tr(SAID[verb]))
 
 
-def embedded_stage(request: HttpRequest, name: str) -> HttpResponse:
+def embedded_dashboard(request: HttpRequest, name: str) -> HttpResponse:
     """The compact dashboard for an iframe. It has no route of its own, so it is served only to the viewer of a link."""
     context = context_of(request, cluster_named(name)) | {"beside": False, "tries": []}
     return embeddable(render(request, "dashboard/embed.html", context))

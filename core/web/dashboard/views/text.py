@@ -15,8 +15,8 @@ from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.feed.scribe import mark_watched
-from core.web.dashboard.inspect.twin import log
-from core.web.dashboard.views.inspector import moment_asked
+from core.web.dashboard.inspect.text_view import log
+from core.web.dashboard.views.inspector import requested_view
 
 PARTS_LISTED = 100  # of each kind
 ENDED_SECONDS = 900  # of cluster time, in which the page looks for incidents that have ended
@@ -29,45 +29,47 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
     cluster = cluster_named(name)
     mark_watched(cluster)
     if request.htmx:
-        return twin(request, cluster)
+        return text_tables(request, cluster)
     try:
-        moment = moment_asked(request, cluster)
+        view = requested_view(request, cluster)
     except Forgotten as gone:
-        moment = ClusterView.at(cluster, gone.earliest)
-    return render(request, "dashboard/text.html", told(request, cluster, moment) | parts_in(request, moment))
+        view = ClusterView.at(cluster, gone.earliest)
+    return render(request, "dashboard/text.html", told(request, cluster, view) | parts_in(request, view))
 
 
-def parts_in(request: HttpRequest, moment: ClusterView) -> dict[str, Any]:
+def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
     """Return the parts of the diagram that the page offers, and the one that `?parts=` opens."""
     from core.web.dashboard.parts.rendering import detail_of, part_names
 
     name = request.GET.get("parts", "")
-    names = part_names(moment, PARTS_LISTED)
-    return {"part_names": names, "detail": detail_of(moment, name) if name else None}
+    names = part_names(view, PARTS_LISTED)
+    return {"part_names": names, "detail": detail_of(view, name) if name else None}
 
 
-def twin(request: HttpRequest, cluster: Cluster) -> HttpResponse:
+def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:
     """The tables alone, as htmx puts them into the page: those of now, for the past stays as it was."""
     return render(request, "dashboard/text_tables.html", told(request, cluster, ClusterView.of(cluster)))
 
 
-def told(request: HttpRequest, cluster: Cluster, moment: ClusterView) -> dict[str, Any]:
+def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
     from core.analysis.incidents.detection import failing
     from core.analysis.incidents.ended import likely_times
     from core.analysis.incidents.grouping import incidents
     from core.web.dashboard.incident_reports import pane_context
-    from core.web.dashboard.inspect.twin.tables import tables  # it imports most panels, which would delay the start
+    from core.web.dashboard.inspect.text_view.tables import (
+        tables,  # it imports most panels, which would delay the start
+    )
     from core.web.dashboard.outlook import outlook_fields
     from core.web.dashboard.search import search
 
-    visitor, age = visitor_of(request), log.age(moment)
-    results = search(moment, request.GET.get("q") or request.POST.get("q", ""))
+    visitor, age = visitor_of(request), log.age(view)
+    results = search(view, request.GET.get("q") or request.POST.get("q", ""))
     only = frozenset(results.subjects) if results and not results.error else None
-    found = tables(moment, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
-    more = {"age": age, "was": moment.is_past, "log": log.lines(moment, age), "may": visitor.offered(cluster.name)}
-    problems = failing(moment)
-    current, seen = incidents(moment, problems), likely_times(moment, moment.now - ENDED_SECONDS)
-    found |= pane_context(moment, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
-    found["cluster"] = moment.cluster
-    return {"results": results, "warnings": problems, "outlook": outlook_fields(moment, current), **more, **found}
+    found = tables(view, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
+    more = {"age": age, "was": view.is_past, "log": log.lines(view, age), "may": visitor.offered(cluster.name)}
+    problems = failing(view)
+    current, seen = incidents(view, problems), likely_times(view, view.now - ENDED_SECONDS)
+    found |= pane_context(view, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
+    found["cluster"] = view.cluster
+    return {"results": results, "warnings": problems, "outlook": outlook_fields(view, current), **more, **found}

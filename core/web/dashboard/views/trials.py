@@ -12,7 +12,7 @@ from core.web.common.forms import PredictionForm
 from core.web.common.found import cluster_named
 from core.web.common.notifications import said
 from core.web.common.security import HtmxHttpRequest
-from core.web.dashboard.actions import fault_in, person, turn_programme
+from core.web.dashboard.actions import control_experiment, fault_in, person
 from core.web.dashboard.inspect.fault.panel import fault
 from core.web.dashboard.views.commands import changed, command
 
@@ -36,10 +36,10 @@ def look(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 
 @command
-def programme(request: HtmxHttpRequest, name: str) -> HttpResponse:
+def experiment(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Start or stop a chaos programme, or guess what a blind drill broke."""
     cluster = cluster_named(name)
-    message = turn_programme(cluster, request.POST, by=person(request))
+    message = control_experiment(cluster, request.POST, by=person(request))
     return said(changed(request, cluster), message)
 
 

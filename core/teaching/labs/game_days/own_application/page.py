@@ -39,8 +39,8 @@ def panel_of(session: LabSession, step: Resilience) -> dict[str, Any]:
         "problems": sentences(session.lab, game_day.obstacles()),
         "budget": step.budget,
         "memory_budget": write_size(step.budget.memory),
-        "cpu": requested(session.moment.objects, "cpu"),
-        "memory": write_size(requested(session.moment.objects, "memory")),
+        "cpu": requested(session.cluster_view.objects, "cpu"),
+        "memory": write_size(requested(session.cluster_view.objects, "memory")),
     }
 
 

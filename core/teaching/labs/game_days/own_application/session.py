@@ -36,7 +36,7 @@ class ApplicationSession:
 
     def obstacles(self) -> list[str]:
         """Return why a run cannot start."""
-        return guard_rails.before(self.session.moment, self.session.lab.beginning, self.step)
+        return guard_rails.before(self.session.cluster_view, self.session.lab.beginning, self.step)
 
     def start(self) -> None:
         """Queue a run, unless there is one. Raises BadAnswer."""
@@ -49,7 +49,7 @@ class ApplicationSession:
         except JobRefused as error:
             raise BadAnswer(retold(str(error))) from None
         saved = checkpoints.keep(self.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
-        began = self.session.moment.now
+        began = self.session.cluster_view.now
         self._queue(add_run(self.session.run, self.runs, began=began, checkpoint=saved.pk, is_over=True))
 
     def settle(self) -> None:

@@ -45,7 +45,7 @@ class Resilience(Step):
         rules = tuple(map(read_condition, fields.inner("rules", [])))
         return {"max_outage": max_outage, "budget": _budget(fields), "zones": zones, "rules": rules}
 
-    def judge(self, view: CelContext, given: Any) -> StepResult:
+    def judge(self, context: CelContext, given: Any) -> StepResult:
         """Only `session.py` stores an answer, because this step takes none from the learner."""
         return StepResult(StepStatus.PASSED if isinstance(given, int) else StepStatus.OPEN)
 

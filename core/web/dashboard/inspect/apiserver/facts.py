@@ -24,14 +24,14 @@ class ApiServer:
     watchers: Watchers | None = None
 
 
-def read(moment: ClusterView) -> ApiServer:
+def read(view: ClusterView) -> ApiServer:
     """Of all API servers together."""
-    has_leader = moment.status["etcd"]["leader"] is not None
+    has_leader = view.status["etcd"]["leader"] is not None
     return ApiServer(
-        acting(moment, moment.part(APISERVER)).state,
-        outage(moment),
+        acting(view, view.part(APISERVER)).state,
+        outage(view),
         has_leader,
-        tuple(newest(moment, REQUESTS_SHOWN)),
-        plugins.read(moment),
-        watchers(moment),
+        tuple(newest(view, REQUESTS_SHOWN)),
+        plugins.read(view),
+        watchers(view),
     )

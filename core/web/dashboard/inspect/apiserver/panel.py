@@ -14,20 +14,20 @@ from core.web.dashboard.inspect.request.facts import Request, Stage, stages
 from core.web.dashboard.inspect.silence import APISERVER
 
 
-def apiserver(moment: ClusterView, subject: str) -> Panel:
+def apiserver(view: ClusterView, subject: str) -> Panel:
     """`subject` is empty: all API servers are behind one address."""
-    found, servers = facts.read(moment), replicas(moment, APISERVER)
+    found, servers = facts.read(view), replicas(view, APISERVER)
     return Panel(
         kick=tr("API server"),
         title="kube-apiserver",
         tone="api",
         why=words.why(found),
-        figures=((tr("state"), term(found.state)), (tr("revision"), moment.cluster.revision)),
+        figures=((tr("state"), term(found.state)), (tr("revision"), view.cluster.revision)),
         notes=servers.notes,
         acts=servers.acts,
         commands=("kubectl get --raw /readyz?verbose", "kubectl get --raw /metrics"),
         facts=found,
-        rows={"requests": [row(one, moment.status["clock"]) for one in found.requests]},
+        rows={"requests": [row(one, view.status["clock"]) for one in found.requests]},
     )
 
 

@@ -31,19 +31,18 @@ class Plugin:
     last: PluginDecision | None
 
 
-def read(moment: ClusterView) -> tuple[Plugin, ...]:
+def read(view: ClusterView) -> tuple[Plugin, ...]:
     """In the order in which they are asked."""
-    last = deeds(moment)
+    last = deeds(view)
     return tuple(
-        Plugin(one.name, purpose(one), is_on(moment.cluster, one), one.is_built_in, last.get(one.name))
-        for one in PLUGINS
+        Plugin(one.name, purpose(one), is_on(view.cluster, one), one.is_built_in, last.get(one.name)) for one in PLUGINS
     )
 
 
-def deeds(moment: ClusterView) -> dict[str, PluginDecision]:
+def deeds(view: ClusterView) -> dict[str, PluginDecision]:
     """The newest of each that did more than let a request pass."""
     found: dict[str, PluginDecision] = {}
-    for past in moment.journal(RequestAnswered, most=LOOKED_AT):
+    for past in view.journal(RequestAnswered, most=LOOKED_AT):
         request = past.event
         subject = " ".join(filter(None, (request.verb, request.resource, request.name)))
         for line in request.stages:

@@ -30,12 +30,12 @@ class Attempt:
     problem: str = ""
 
 
-def read(moment: ClusterView, subject: str) -> Attempt:
+def read(view: ClusterView, subject: str) -> Attempt:
     """`subject`: NAMESPACE/POD of its newest, NAMESPACE/POD@SEQ of a certain one; then, after commas, node, change and text
     of a thought. Raises NothingThere."""
     address, *thought = subject.split(",", 3)
     pod, _, seq = address.partition("@")
-    tries = tuple(moment.journal(Decided, most=TRIES_KEPT, pod=pod))
+    tries = tuple(view.journal(Decided, most=TRIES_KEPT, pod=pod))
     past = next((past for past in tries if seq in ("", str(past.seq))), None)
     if past is None:
         name = pod or tr("an unnamed Pod")
@@ -44,7 +44,7 @@ def read(moment: ClusterView, subject: str) -> Attempt:
         return Attempt(past, tries)
     wish = Thought(*thought)
     try:
-        other = decided(moment, past, wish)
+        other = decided(view, past, wish)
     except (NotSo, Forgotten) as error:
         return Attempt(past, tries, wish, problem=retold(str(error)))
     return Attempt(
@@ -52,11 +52,11 @@ def read(moment: ClusterView, subject: str) -> Attempt:
     )
 
 
-def decided(moment: ClusterView, past: Past[Decided], thought: Thought) -> Decided | None:
+def decided(view: ClusterView, past: Past[Decided], thought: Thought) -> Decided | None:
     """What the scheduler decides on the objects as it had heard of them then, but for the `thought`. Raises NotSo,
     Forgotten."""
     heard = past.event.heard
-    together = moment.journal(Decided, most=TOGETHER, heard=heard)
+    together = view.journal(Decided, most=TOGETHER, heard=heard)
     before = [one.event for one in reversed(together) if one.seq < past.seq]
-    objects = think(moment.history.objects(heard), past.event.pod, thought)
-    return decide_again(objects, past.event, moment.now - past.age, before)
+    objects = think(view.history.objects(heard), past.event.pod, thought)
+    return decide_again(objects, past.event, view.now - past.age, before)

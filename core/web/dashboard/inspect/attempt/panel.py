@@ -9,9 +9,9 @@ from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.templatetags.formatting import ago
 
 
-def attempt(moment: ClusterView, subject: str) -> Panel:
+def attempt(view: ClusterView, subject: str) -> Panel:
     """`subject`: see `facts.read`."""
-    found = facts.read(moment, subject)
+    found = facts.read(view, subject)
     real = found.past.event
     drawn = board(found.other, real) if found.other else board(real)
     pod = real.pod
@@ -20,7 +20,7 @@ def attempt(moment: ClusterView, subject: str) -> Panel:
         title=pod.rpartition("/")[2],
         tone="sch",
         why=words.why(found, drawn),
-        notes=words.notes(found, len(moment.objects.all("nodes"))),
+        notes=words.notes(found, len(view.objects.all("nodes"))),
         figures=(
             (tr("decided"), ago(found.past.age)),
             (tr("selected node"), real.winner or "–"),

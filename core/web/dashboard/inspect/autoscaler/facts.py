@@ -48,12 +48,12 @@ class Autoscaler:
     events: tuple[Event, ...]
 
 
-def read(moment: ClusterView, subject: str) -> Autoscaler:
+def read(view: ClusterView, subject: str) -> Autoscaler:
     """`subject`: NAMESPACE/NAME. Raises NothingThere."""
     namespace, _, name = subject.partition("/")
-    obj = moment.find(AUTOSCALERS, namespace, name)
+    obj = view.find(AUTOSCALERS, namespace, name)
     spec, status = obj["spec"], obj.get("status") or {}
-    reference, resource = spec["scaleTargetRef"], resource_of(moment, obj)
+    reference, resource = spec["scaleTargetRef"], resource_of(view, obj)
     return Autoscaler(
         key=key_of(obj),
         target=f"{reference['kind']} {reference['name']}",
@@ -63,23 +63,23 @@ def read(moment: ClusterView, subject: str) -> Autoscaler:
         current=status.get("currentReplicas", 0),
         desired=status.get("desiredReplicas", 0),
         metrics=tuple(metrics(obj)),
-        age=moment.age(status.get("lastScaleTime")),
-        services=tuple(services(moment, moment.objects.get(resource, namespace, reference["name"]))),
-        events=events_of(moment, "HorizontalPodAutoscaler", namespace, name),
+        age=view.age(status.get("lastScaleTime")),
+        services=tuple(services(view, view.objects.get(resource, namespace, reference["name"]))),
+        events=events_of(view, "HorizontalPodAutoscaler", namespace, name),
     )
 
 
-def resource_of(moment: ClusterView, autoscaler: Obj) -> str:
+def resource_of(view: ClusterView, autoscaler: Obj) -> str:
     """What it scales, as the registry names it; empty for a kind that nobody knows."""
     reference = autoscaler["spec"]["scaleTargetRef"]
-    row = moment.registry.find_by_group_kind(reference.get("apiVersion", "").rpartition("/")[0], reference["kind"])
+    row = view.registry.find_by_group_kind(reference.get("apiVersion", "").rpartition("/")[0], reference["kind"])
     return row.name if row else ""
 
 
-def scalers_of(moment: ClusterView, resource: str, obj: Obj) -> tuple[str, ...]:
+def scalers_of(view: ClusterView, resource: str, obj: Obj) -> tuple[str, ...]:
     """The keys of the autoscalers that set the replicas of a workload."""
     key = key_of(obj)
-    found = (one for one in moment.objects.all(AUTOSCALERS, key.namespace) if resource_of(moment, one) == resource)
+    found = (one for one in view.objects.all(AUTOSCALERS, key.namespace) if resource_of(view, one) == resource)
     return tuple(str(key_of(one)) for one in found if one["spec"]["scaleTargetRef"]["name"] == key.name)
 
 
@@ -103,12 +103,12 @@ def metrics(obj: Obj) -> Iterator[Metric]:
             yield Metric(name, seen or "", value, milli(seen) / milli(value) if seen else None)
 
 
-def services(moment: ClusterView, workload: Obj | None) -> Iterator[tuple[Key, int]]:
+def services(view: ClusterView, workload: Obj | None) -> Iterator[tuple[Key, int]]:
     """Those whose selector finds the pods of the workload's template."""
     template = ((workload or {}).get("spec") or {}).get("template")
     if workload is None or template is None:
         return
-    for service in moment.objects.all("services", key_of(workload).namespace):
+    for service in view.objects.all("services", key_of(workload).namespace):
         selector = (service.get("spec") or {}).get("selector")
         if selector and set_selector(selector)(labels_of(template)):
-            yield key_of(service), load_of(moment, key_of(service))
+            yield key_of(service), load_of(view, key_of(service))

@@ -12,16 +12,16 @@ from core.web.dashboard.inspect.widgets.yaml import highlighted
 from core.web.dashboard.templatetags.formatting import ago
 
 
-def autoscaler(moment: ClusterView, subject: str) -> Panel:
+def autoscaler(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/NAME."""
-    found = facts.read(moment, subject)
+    found = facts.read(view, subject)
     namespace, name = found.key
     return Panel(
         kick=tr("horizontal pod autoscaler"),
         title=name,
         tone="ctl",
         why=words.why(found),
-        notes=stale(moment),
+        notes=stale(view),
         figures=(
             (tr("Pods"), found.current),
             (tr("desired replicas"), found.desired),
@@ -36,6 +36,6 @@ def autoscaler(moment: ClusterView, subject: str) -> Panel:
         commands=(f"kubectl -n {namespace} describe hpa {name}", f"kubectl -n {namespace} top pods"),
         facts=found,
         rows={"sums": [(metric.name, words.reckoned(metric, found.current)) for metric in found.metrics]},
-        yaml=highlighted(moment.served(moment.find(AUTOSCALERS, namespace, name))),
-        hands=hands(moment.find(AUTOSCALERS, namespace, name)),
+        yaml=highlighted(view.served(view.find(AUTOSCALERS, namespace, name))),
+        hands=hands(view.find(AUTOSCALERS, namespace, name)),
     )

@@ -16,40 +16,40 @@ BLIND = marked(
 )
 
 
-def chaos(moment: ClusterView, subject: str) -> Panel:
+def chaos(view: ClusterView, subject: str) -> Panel:
     """There is one; its address needs no subject."""
-    programme = moment.trials().programme
-    is_blind = programme is not None and parse(programme.text).is_blind
+    experiment = view.trials().experiment
+    is_blind = experiment is not None and parse(experiment.text).is_blind
     return Panel(
         kick=tr("fault injection"),
-        title=retold(programme.title) if programme else tr("Chaos experiments"),
+        title=retold(experiment.title) if experiment else tr("Chaos experiments"),
         tone="api",
-        why=why(programme),
-        facts=programme,
+        why=why(experiment),
+        facts=experiment,
         rows={
-            "steps": [] if programme is None or is_blind else steps(programme, moment.now),
-            "parts": sorted(moment.parts) if is_blind else [],
-            "offers": [] if programme else [(slug, plan, text_of(slug)) for slug, plan in shipped().items()],
+            "steps": [] if experiment is None or is_blind else steps(experiment, view.now),
+            "parts": sorted(view.parts) if is_blind else [],
+            "offers": [] if experiment else [(slug, plan, text_of(slug)) for slug, plan in shipped().items()],
             "example": text_of(EXAMPLE),
         },
     )
 
 
-def why(programme: ChaosExperiment | None) -> Why:
+def why(experiment: ChaosExperiment | None) -> Why:
     """The sentence on top."""
-    if programme is None:
+    if experiment is None:
         return well(
             tr(
                 "What is a chaos experiment? A script that defines which faults to inject, when, for how long and "
                 "with what probability. It runs on the cluster clock, so it stops while the cluster is paused."
             )
         )
-    plan = parse(programme.text)
+    plan = parse(experiment.text)
     if plan.is_blind:
-        return wrong(tr(BLIND, guesses=programme.guesses))
+        return wrong(tr(BLIND, guesses=experiment.guesses))
     return well(tr("What does this experiment do? {about}", about=retold(plan.about)))
 
 
-def steps(programme: ChaosExperiment, now: float) -> list[tuple[str, str]]:
+def steps(experiment: ChaosExperiment, now: float) -> list[tuple[str, str]]:
     """What it does next, and in how many seconds."""
-    return [(retold(str(step)), span(step.at - now)) for step in steps_of(programme.agenda)]
+    return [(retold(str(step)), span(step.at - now)) for step in steps_of(experiment.agenda)]

@@ -54,19 +54,19 @@ class Component:
     watcher: Watcher | None = None
 
 
-def read(moment: ClusterView, target: str) -> Component:
+def read(view: ClusterView, target: str) -> Component:
     """`target` as a fault names it: kubelet/worker-1. Raises NothingThere."""
-    part = moment.part(target)
+    part = view.part(target)
     is_runtime, is_proxy, asks = part.kind == "runtime", part.kind == "kube-proxy", part.kind in ("runtime", "kubelet")
     return Component(
         part,
-        silence_of(moment, target),
-        failures_of(moment, part.kind, part.node) if not is_runtime else (),
-        tuple(moment.journal(RuntimeCalled, most=CALLS_SHOWN, node=part.node)) if asks else None,
-        store(moment.disk(part.node), moment.now) if is_runtime else None,
-        rules(moment.disk(part.node)) if is_proxy else (),
-        portals(moment.disk(part.node)) if is_proxy and part.state != State.STOPPED else (),
-        watcher(moment, target),
+        silence_of(view, target),
+        failures_of(view, part.kind, part.node) if not is_runtime else (),
+        tuple(view.journal(RuntimeCalled, most=CALLS_SHOWN, node=part.node)) if asks else None,
+        store(view.disk(part.node), view.now) if is_runtime else None,
+        rules(view.disk(part.node)) if is_proxy else (),
+        portals(view.disk(part.node)) if is_proxy and part.state != State.STOPPED else (),
+        watcher(view, target),
     )
 
 

@@ -12,9 +12,9 @@ from core.web.dashboard.inspect.watching import acts as watch_acts
 from core.web.dashboard.templatetags.formatting import ago
 
 
-def component(moment: ClusterView, target: str) -> Panel:
+def component(view: ClusterView, target: str) -> Panel:
     """`target`: kubelet/worker-1, runtime/worker-1, kube-proxy/worker-1."""
-    found = facts.read(moment, target)
+    found = facts.read(view, target)
     part, silence = found.part, found.silence
     about = words.ABOUT.get(part.kind)
     if about is None:

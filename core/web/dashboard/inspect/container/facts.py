@@ -61,20 +61,20 @@ class Container:
     inside: Inspection | None = None
 
 
-def read(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Container:
+def read(view: ClusterView, namespace: str, pod_name: str, name: str) -> Container:
     """Raises NothingThere."""
     key = f"{namespace}/{pod_name}"
-    pod = moment.find("pods", namespace, pod_name)
+    pod = view.find("pods", namespace, pod_name)
     node = pod["spec"].get("nodeName", "")
     if not node:
         raise NothingThere(tr("Pod {pod} is not scheduled yet, so it has no containers", pod=key))
-    disk = moment.disk(node)
+    disk = view.disk(node)
 
     def find(kind: str, wanted: str) -> Obj | None:
-        return moment.objects.get(kind, namespace, wanted)
+        return view.objects.get(kind, namespace, wanted)
 
-    hides_secrets = isinstance(moment.objects, Veiled)
-    found = inspect(pod, name, disk, moment.volumes(disk), moment.now, find, hides_secrets=hides_secrets)
+    hides_secrets = isinstance(view.objects, Veiled)
+    found = inspect(pod, name, disk, view.volumes(disk), view.now, find, hides_secrets=hides_secrets)
     if found is None:
         raise NothingThere(
             tr(
@@ -86,15 +86,15 @@ def read(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Conta
             )
         )
     made = found.made
-    age, ended = past(made, moment.now)
-    silence = silence_of(moment, f"kubelet/{node}")
+    age, ended = past(made, view.now)
+    silence = silence_of(view, f"kubelet/{node}")
     is_off = silence is not None and silence.barrier == Barrier.MACHINE
     return Container(
         name=name,
         pod=key,
         node=node,
         id=made.id,
-        state=made.state(moment.now),
+        state=made.state(view.now),
         attempt=made.attempt,
         image=made.image,
         command=" ".join(found.config["process"]["args"]),
@@ -104,7 +104,7 @@ def read(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Conta
         usage=(0.0, 0) if is_off else (found.usage.cpu_millis, found.usage.memory_bytes),
         layers=_layers(found),
         namespaces=tuple(Namespace(row["type"], row.get("path", "")) for row in found.config["linux"]["namespaces"]),
-        log=last_lines(disk, made, moment.now, LINES_SHOWN),
+        log=last_lines(disk, made, view.now, LINES_SHOWN),
         inside=found,
     )
 

@@ -27,10 +27,10 @@ def bars(limits: Limits, cpu: float, memory: int, node: Mapping[str, int]) -> li
     ]
 
 
-def container(moment: ClusterView, subject: str) -> Panel:
+def container(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/POD/CONTAINER."""
     namespace, pod, name = (*subject.split("/", 2), "", "")[:3]
-    found = facts.read(moment, namespace, pod, name)
+    found = facts.read(view, namespace, pod, name)
     inside, (cpu, memory) = found.inside, found.usage
     assert inside is not None
     return Panel(
@@ -52,7 +52,7 @@ def container(moment: ClusterView, subject: str) -> Panel:
         ),
         facts=found,
         rows={
-            **activity(moment, namespace, pod, name),
+            **activity(view, namespace, pod, name),
             "bars": bars(inside.asked, cpu, memory, counts(capacity(found.node))),
             "mounts": [(one.path, one.name, words.lying(one)) for one in inside.mounts],
             "namespaces": [(one.kind, words.whose(one)) for one in found.namespaces],

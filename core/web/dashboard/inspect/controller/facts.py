@@ -81,54 +81,54 @@ class Manager:
     watcher: Watcher | None = None
 
 
-def read(moment: ClusterView, name: str) -> Controller:
+def read(view: ClusterView, name: str) -> Controller:
     """Raises NothingThere."""
     if name not in LOOPS:
         raise NothingThere(tr("unknown controller {name!r}; choose from: {known}", name=name, known=", ".join(LOOPS)))
     home = next(manager for manager, loops in MANAGERS.items() if name in loops)
-    deeds = deeds_of(moment, home, LOOKED_AT, loop=name)
-    failures, queue = failures_of(moment, home, loop=name), queue_of(noted(moment, home), name)
-    cause = woken(moment, deeds[0].event.cause) if deeds else None
-    return Controller(name, home, silence_of(moment, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
+    deeds = deeds_of(view, home, LOOKED_AT, loop=name)
+    failures, queue = failures_of(view, home, loop=name), queue_of(noted(view, home), name)
+    cause = woken(view, deeds[0].event.cause) if deeds else None
+    return Controller(name, home, silence_of(view, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
 
 
-def manager(moment: ClusterView, name: str) -> Manager:
+def manager(view: ClusterView, name: str) -> Manager:
     """One of `MANAGERS`. Raises NothingThere."""
     if name not in MANAGERS:
         raise NothingThere(
             tr("unknown controller manager {name!r}; choose from: {known}", name=name, known=", ".join(MANAGERS))
         )
-    silence, failures = silence_of(moment, name), failures_of(moment, name)
-    state, all_ = acting(moment, moment.part(name)).state, replicas(moment, name)
-    return Manager(name, state, silence, failures, loops(moment, name), all_, watcher(moment, all_.leader or name))
+    silence, failures = silence_of(view, name), failures_of(view, name)
+    state, all_ = acting(view, view.part(name)).state, replicas(view, name)
+    return Manager(name, state, silence, failures, loops(view, name), all_, watcher(view, all_.leader or name))
 
 
-def loops(moment: ClusterView, manager: str) -> tuple[Loop, ...]:
+def loops(view: ClusterView, manager: str) -> tuple[Loop, ...]:
     """Each control loop of a process, with what it did last."""
     latest: dict[str, Deed] = {}
-    for deed in deeds_of(moment, manager, LOOKED_AT_OF_ALL):
+    for deed in deeds_of(view, manager, LOOKED_AT_OF_ALL):
         latest.setdefault(deed.event.loop, deed)
-    errors = {name: next(iter(failures_of(moment, manager, loop=name)), None) for name in _installed(moment, manager)}
-    queues = noted(moment, manager)
+    errors = {name: next(iter(failures_of(view, manager, loop=name)), None) for name in _installed(view, manager)}
+    queues = noted(view, manager)
     return tuple(
         Loop(name, latest.get(name), error.error if error else "", queue_of(queues, name))
         for name, error in errors.items()
     )
 
 
-def _installed(moment: ClusterView, manager: str) -> list[str]:
-    without = moment.cluster.missing_addons
+def _installed(view: ClusterView, manager: str) -> list[str]:
+    without = view.cluster.missing_addons
     return [
         name for name, loop in MANAGERS[manager].items() if loop not in CLOUD.values() or is_installed(loop, without)
     ]
 
 
-def deeds_of(moment: ClusterView, manager: str, most: int, **fields: str) -> list[Deed]:
+def deeds_of(view: ClusterView, manager: str, most: int, **fields: str) -> list[Deed]:
     """What its loops did, whichever of its processes led then; newest first."""
     found = [
         deed
-        for process in replicas(moment, manager).processes
-        for deed in moment.journal(Reconciled, most=most, target=process.target, **fields)
+        for process in replicas(view, manager).processes
+        for deed in view.journal(Reconciled, most=most, target=process.target, **fields)
     ]
     return sorted(found, key=lambda deed: deed.age)[:most]
 

@@ -9,9 +9,9 @@ from core.web.dashboard.inspect.panel import Panel
 from core.web.dashboard.inspect.watching import acts
 
 
-def controller(moment: ClusterView, name: str) -> Panel:
+def controller(view: ClusterView, name: str) -> Panel:
     """`name`: replicaset, deployment …"""
-    found = facts.read(moment, name)
+    found = facts.read(view, name)
     last = found.runs[0].deed if found.runs else None
     return Panel(
         kick=tr("controller"),
@@ -22,20 +22,20 @@ def controller(moment: ClusterView, name: str) -> Panel:
         commands=("kubectl get events -A --sort-by=.metadata.creationTimestamp",),
         facts=found,
         rows={
-            "queue": found.queue and queue.rows(found.queue, moment.now),
+            "queue": found.queue and queue.rows(found.queue, view.now),
             "last": last,
             "did": last and words.did(last),
-            "then": last and words.then(last, found.queue, moment.now),
+            "then": last and words.then(last, found.queue, view.now),
             "counted": [words.counted_of(one) for one in last.event.found] if last else [],
             "runs": [(run.deed, words.did(run.deed), words.times(run)) for run in found.runs],
         },
     )
 
 
-def controllers(moment: ClusterView, subject: str) -> Panel:
+def controllers(view: ClusterView, subject: str) -> Panel:
     """`subject`: cloud-controller-manager, or nothing for Kubernetes' own."""
-    found = facts.manager(moment, subject or "controller-manager")
-    lacks_cloud = found.name == "cloud-controller-manager" and CLOUD in moment.cluster.missing_addons
+    found = facts.manager(view, subject or "controller-manager")
+    lacks_cloud = found.name == "cloud-controller-manager" and CLOUD in view.cluster.missing_addons
     about = words.ADDONS_ONLY if lacks_cloud else words.ABOUT[found.name]
     return Panel(
         kick=tr("controller manager"),

@@ -38,11 +38,11 @@ class Queue:
         return next((one.due for one in self.keys if (one.key, one.place) == (key, RESTING)), None)
 
 
-def noted(moment: ClusterView, manager: str) -> Past[QueuesChanged] | None:
+def noted(view: ClusterView, manager: str) -> Past[QueuesChanged] | None:
     """How the queues of a controller manager stood last. None when nobody looked yet, and when it does not run: its queues
     were in its memory."""
-    processes = [process for process in replicas(moment, manager).processes if process.state != State.STOPPED]
-    found = [past for one in processes for past in moment.journal(QueuesChanged, most=1, target=one.target)]
+    processes = [process for process in replicas(view, manager).processes if process.state != State.STOPPED]
+    found = [past for one in processes for past in view.journal(QueuesChanged, most=1, target=one.target)]
     return min(found, key=lambda past: past.age, default=None)
 
 

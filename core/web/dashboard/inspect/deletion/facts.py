@@ -23,20 +23,20 @@ class Deletion(NamedTuple):
     others: tuple[Target, ...]
 
 
-def read(moment: ClusterView, target: Target) -> Deletion:
+def read(view: ClusterView, target: Target) -> Deletion:
     """Raises NothingThere."""
-    obj = moment.find(target.row.name, target.namespace, target.name)
+    obj = view.find(target.row.name, target.namespace, target.name)
     if target.row.name == NAMESPACES:
-        return Deletion((), tuple(each for each, _ in every(moment, target.name)))
+        return Deletion((), tuple(each for each, _ in every(view, target.name)))
     others = OTHERS.get(target.row.name, nothing)
-    return Deletion(tuple(owned(obj, every(moment, target.namespace))), tuple(others(moment, obj)))
+    return Deletion(tuple(owned(obj, every(view, target.namespace))), tuple(others(view, obj)))
 
 
-def every(moment: ClusterView, namespace: str) -> Iterator[Found]:
+def every(view: ClusterView, namespace: str) -> Iterator[Found]:
     """All objects of a namespace; for '' those of the whole cluster. What components write all the time is left out."""
-    for name, row in moment.registry.by_name.items():
+    for name, row in view.registry.by_name.items():
         if row.is_stored and not row.stored_as and name not in CHATTER and (row.namespaced or not namespace):
-            for obj in moment.objects.all(name, namespace):
+            for obj in view.objects.all(name, namespace):
                 yield Target.of(row, obj), obj
 
 
@@ -54,34 +54,34 @@ def owned(obj: Obj, among: Iterable[Found]) -> Iterator[Target]:
             waiting.append(each["metadata"]["uid"])
 
 
-def nothing(moment: ClusterView, obj: Obj) -> Iterable[Target]:
+def nothing(view: ClusterView, obj: Obj) -> Iterable[Target]:
     """Most objects take along only what they own."""
     return ()
 
 
-def volume_of(moment: ClusterView, obj: Obj) -> Iterator[Target]:
+def volume_of(view: ClusterView, obj: Obj) -> Iterator[Target]:
     """A claim takes its volume along, unless that is to be kept."""
     name = (obj.get("spec") or {}).get("volumeName", "")
-    volume = moment.objects.get(VOLUMES, "", name) if name else None
+    volume = view.objects.get(VOLUMES, "", name) if name else None
     if volume is not None and volume["spec"].get("persistentVolumeReclaimPolicy") == "Delete":
         yield Target(resource(VOLUMES), "", name)
 
 
-def pods_on(moment: ClusterView, obj: Obj) -> Iterator[Target]:
+def pods_on(view: ClusterView, obj: Obj) -> Iterator[Target]:
     """The pod garbage collector removes those of a node that is gone and stays away: one whose kubelet runs is registered
     anew."""
     name = obj["metadata"]["name"]
-    parts = [moment.parts.get(f"{kind}/{name}") for kind in ("node", "kubelet")]
+    parts = [view.parts.get(f"{kind}/{name}") for kind in ("node", "kubelet")]
     if all(part is not None and part.runs for part in parts):
         return
-    for pod in moment.objects.all("pods"):
+    for pod in view.objects.all("pods"):
         if node_of(pod) == name:
             yield Target.of(resource("pods"), pod)
 
 
-def endpoints_of(moment: ClusterView, obj: Obj) -> Iterator[Target]:
+def endpoints_of(view: ClusterView, obj: Obj) -> Iterator[Target]:
     """They bear the Service's name, and no owner."""
-    found = moment.objects.get("endpoints", *key_of(obj))
+    found = view.objects.get("endpoints", *key_of(obj))
     if found is not None:
         yield Target.of(resource("endpoints"), found)
 

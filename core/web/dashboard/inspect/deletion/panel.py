@@ -9,10 +9,10 @@ from core.web.dashboard.inspect.panel import Panel
 SHOWN = 60
 
 
-def delete(moment: ClusterView, subject: str) -> Panel:
+def delete(view: ClusterView, subject: str) -> Panel:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME."""
-    target = target_of(moment, subject)
-    found = facts.read(moment, target)
+    target = target_of(view, subject)
+    found = facts.read(view, target)
     option = f"-n {target.namespace} " if target.namespace else ""
     gone = (*found.owned, *found.others)
     return Panel(

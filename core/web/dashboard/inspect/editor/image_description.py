@@ -28,11 +28,11 @@ SERVER = """\
 SCRIPT = '    script = "echo started; sleep 5; echo done"'
 
 
-def manifest_for(moment: ClusterView, subject: str) -> str:
+def manifest_for(view: ClusterView, subject: str) -> str:
     """`subject`: image/NAMESPACE/POD/CONTAINER. Raises NothingThere."""
     namespace, _, rest = subject.removeprefix(SUBJECT).partition("/")
     pod_name, _, name = rest.partition("/")
-    pod = moment.find("pods", namespace, pod_name)
+    pod = view.find("pods", namespace, pod_name)
     container = next((each.spec for each in reported(pod) if each.name == name), {})
     try:
         repository = parse_reference(container.get("image", "")).repository

@@ -19,11 +19,11 @@ SAVED_IF = marked(
 )
 
 
-def apply(moment: ClusterView, subject: str) -> Panel:
+def apply(view: ClusterView, subject: str) -> Panel:
     """There is one; `subject` is the example it begins with, a container whose image is to be described, or empty."""
     found = examples()
     if subject.startswith(image_description.SUBJECT):
-        begin = image_description.manifest_for(moment, subject)
+        begin = image_description.manifest_for(view, subject)
     else:
         begin = next((one.text for one in found if one.slug == subject), "")
     return Panel(
@@ -36,10 +36,10 @@ def apply(moment: ClusterView, subject: str) -> Panel:
     )
 
 
-def edit(moment: ClusterView, subject: str) -> Panel:
+def edit(view: ClusterView, subject: str) -> Panel:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME."""
-    target = target_of(moment, subject)
-    obj = moment.find(target.row.name, target.namespace, target.name)
+    target = target_of(view, subject)
+    obj = view.find(target.row.name, target.namespace, target.name)
     option = f"-n {target.namespace} " if target.namespace else ""
     return Panel(
         kick=tr("edit {kind}", kind=target.row.kind),
@@ -47,13 +47,13 @@ def edit(moment: ClusterView, subject: str) -> Panel:
         tone="api",
         why=well(tr(SAVED_IF)),
         commands=(f"kubectl {option}edit {target.kind} {target.name}",),
-        rows={"text": text_of(target, moment.served(obj)), "target": target},
+        rows={"text": text_of(target, view.served(obj)), "target": target},
     )
 
 
-def target_of(moment: ClusterView, subject: str) -> Target:
+def target_of(view: ClusterView, subject: str) -> Target:
     """Raises NothingThere for an address that names no object."""
     try:
-        return Target.at(subject, moment.registry)
+        return Target.at(subject, view.registry)
     except BadRequest as error:
         raise NothingThere(error.message) from None

@@ -35,9 +35,9 @@ class Group:
     newcomer: str
 
 
-def read(moment: ClusterView) -> Group:
+def read(view: ClusterView) -> Group:
     """There is one."""
-    etcd = moment.status["etcd"]
+    etcd = view.status["etcd"]
     members = tuple(
         Member(row["name"], row["role"] or row["state"], row["votes"], row["state"] == "running")
         for row in etcd["members"]
@@ -49,13 +49,13 @@ def read(moment: ClusterView) -> Group:
         leader=etcd["leader"],
         say=retold(etcd["say"]),
         members=members,
-        newcomer=vacancy(moment, members) if moment.cluster.is_kubeadm else next_name(members),
+        newcomer=vacancy(view, members) if view.cluster.is_kubeadm else next_name(members),
     )
 
 
-def vacancy(moment: ClusterView, members: tuple[Member, ...]) -> str:
+def vacancy(view: ClusterView, members: tuple[Member, ...]) -> str:
     """Return the name for a member on a control plane node that has none, or an empty string."""
-    nodes = (part.node for part in moment.parts.values() if part.kind == "node" and is_control_plane(part.node))
+    nodes = (part.node for part in view.parts.values() if part.kind == "node" and is_control_plane(part.node))
     names = {target_on(ETCD, node) for node in nodes} - {member.name for member in members}
     return min(names, default="")
 

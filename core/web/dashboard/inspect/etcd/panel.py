@@ -20,10 +20,10 @@ NO_SPACE = marked(
 )
 
 
-def etcd(moment: ClusterView, subject: str) -> Panel:
+def etcd(view: ClusterView, subject: str) -> Panel:
     """There is one group; `subject` is empty."""
-    found = facts.read(moment)
-    is_full = any(fault["kind"] == NOSPACE for fault in moment.status["faults"])
+    found = facts.read(view)
+    is_full = any(fault["kind"] == NOSPACE for fault in view.status["faults"])
     add = (Act("add", found.newcomer, label=tr("Add {target}", target=found.newcomer)),)
     return Panel(
         kick="etcd",
@@ -34,24 +34,24 @@ def etcd(moment: ClusterView, subject: str) -> Panel:
             (trc("how many", "voting members"), found.total),
             (tr("quorum"), found.needed),
             (tr("leader"), found.leader or trc("no leader", "none")),
-            (tr("revision"), moment.cluster.revision),
-            (tr("compacted up to"), moment.cluster.compacted),
+            (tr("revision"), view.cluster.revision),
+            (tr("compacted up to"), view.cluster.compacted),
         ),
         acts=(*(add if len(found.members) < len(SIZES) else ()), *_space_acts(is_full=is_full)),
         commands=(
             "etcdctl member list -w table",
             *(
-                [f"etcdctl member add {new} --learner --peer-urls=https://{host_of(moment, new)}:2380"]
+                [f"etcdctl member add {new} --learner --peer-urls=https://{host_of(view, new)}:2380"]
                 if (new := found.newcomer)
                 else []
             ),
-            f"etcdctl watch --prefix /registry/ --rev={moment.cluster.revision + 1}",
+            f"etcdctl watch --prefix /registry/ --rev={view.cluster.revision + 1}",
         ),
         facts=found,
-        degradable=degradable(moment, ETCD),
+        degradable=degradable(view, ETCD),
         rows={
             "sizes": SIZES,
-            "readers": () if moment.is_past else readers_of(moment.cluster),
+            "readers": () if view.is_past else readers_of(view.cluster),
             "about_readers": tr(READERS),
         },
     )

@@ -29,17 +29,17 @@ class Named:
     subject: str
 
 
-def kinds(moment: ClusterView) -> tuple[Kind, ...]:
+def kinds(view: ClusterView) -> tuple[Kind, ...]:
     """Those of which there is something, by the name of the kind."""
-    rows = ClusterObject.objects.filter(cluster=moment.cluster).values_list("resource").annotate(Count("pk"))
-    found = (Kind(row, count) for name, count in rows.order_by() if (row := moment.registry.find(name)))
+    rows = ClusterObject.objects.filter(cluster=view.cluster).values_list("resource").annotate(Count("pk"))
+    found = (Kind(row, count) for name, count in rows.order_by() if (row := view.registry.find(name)))
     return tuple(sorted(found, key=lambda kind: kind.resource.kind))
 
 
-def objects(moment: ClusterView, name: str) -> tuple[Resource, tuple[Named, ...]]:
+def objects(view: ClusterView, name: str) -> tuple[Resource, tuple[Named, ...]]:
     """Those of one resource, by namespace and name. Raises NothingThere."""
-    resource = resource_named(name, moment.registry)
-    rows = ClusterObject.objects.filter(cluster=moment.cluster, resource=name).order_by("namespace", "name")
+    resource = resource_named(name, view.registry)
+    rows = ClusterObject.objects.filter(cluster=view.cluster, resource=name).order_by("namespace", "name")
     return resource, tuple(
         Named(own, namespace, subject(name, namespace, own)) for namespace, own in rows.values_list("namespace", "name")
     )

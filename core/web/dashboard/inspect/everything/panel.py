@@ -10,9 +10,9 @@ from core.web.dashboard.inspect.panel import Panel, well
 SHOWN = 300
 
 
-def everything(moment: ClusterView, subject: str) -> Panel:
+def everything(view: ClusterView, subject: str) -> Panel:
     """`subject`: a resource (`configmaps`, `storageclasses.storage.k8s.io`), or nothing for all kinds."""
-    return of_kind(moment, subject) if subject else all_kinds(moment)
+    return of_kind(view, subject) if subject else all_kinds(view)
 
 
 def objects(count: int) -> str:
@@ -20,9 +20,9 @@ def objects(count: int) -> str:
     return trn("{count} object", "{count} objects", count)
 
 
-def all_kinds(moment: ClusterView) -> Panel:
+def all_kinds(view: ClusterView) -> Panel:
     """How many there are of each."""
-    found = facts.kinds(moment)
+    found = facts.kinds(view)
     total = sum(kind.count for kind in found)
     kinds = trn("{count} kind", "{count} kinds", len(found))
     return Panel(
@@ -42,9 +42,9 @@ def all_kinds(moment: ClusterView) -> Panel:
     )
 
 
-def of_kind(moment: ClusterView, name: str) -> Panel:
+def of_kind(view: ClusterView, name: str) -> Panel:
     """Where each of them is opened."""
-    resource, found = facts.objects(moment, name)
+    resource, found = facts.objects(view, name)
     everywhere = " -A" if resource.namespaced else ""
     return Panel(
         kick=tr("objects by kind"),
@@ -57,7 +57,7 @@ def of_kind(moment: ClusterView, name: str) -> Panel:
                 kind=resource.kind,
             )
         ),
-        acts=(another(newcomer(moment)),) if name == "nodes" else (),
+        acts=(another(newcomer(view)),) if name == "nodes" else (),
         commands=(f"kubectl get {resource.name}{everywhere}", f"kubectl explain {resource.name}"),
         rows={"objects": found[:SHOWN], "more": max(0, len(found) - SHOWN)},
     )

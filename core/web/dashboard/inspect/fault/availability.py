@@ -5,7 +5,7 @@ from typing import Any
 
 from core.analysis.incidents.impact.serialization import ImpactReport
 from core.web.dashboard.lanes import LEAD, Change, Lane, as_document
-from core.web.dashboard.moments import seconds_on_clock
+from core.web.dashboard.time_links import seconds_on_clock
 
 
 def history_rows(

@@ -42,30 +42,30 @@ class Case:
         return f"{self.wish.verb}/{self.wish.target}" + (f",{self.wish.peer}" if self.wish.peer else "")
 
 
-def done(moment: ClusterView, subject: str) -> Case:
+def done(view: ClusterView, subject: str) -> Case:
     """`subject`: its number in the journal, or a target, of which the last fault is meant. Raises NothingThere."""
-    number = int(subject) if subject.isdecimal() and len(subject) < 19 else last_on(moment, subject)
-    bill = moment.trials().bill(number)
-    if bill is None:
+    number = int(subject) if subject.isdecimal() and len(subject) < 19 else last_on(view, subject)
+    report = view.trials().report(number)
+    if report is None:
         raise NothingThere(tr("this fault was not found: it does not exist, or it is older than the recorded history"))
-    fault = bill["fault"]
-    return case(moment, PlannedFault(fault["verb"], fault["target"], fault["peer"]), bill)
+    fault = report["fault"]
+    return case(view, PlannedFault(fault["verb"], fault["target"], fault["peer"]), report)
 
 
-def last_on(moment: ClusterView, target: str) -> int:
+def last_on(view: ClusterView, target: str) -> int:
     """The number of the newest fault on `target`. Raises NothingThere."""
-    for past in moment.journal(Intervened, most=LOOKED_THROUGH, target=target):
+    for past in view.journal(Intervened, most=LOOKED_THROUGH, target=target):
         if FAULT_VERBS[past.event.verb].effect != HEALS:
             return past.seq
     group = ETCD if target.startswith(f"{ETCD}-") else NODES if target.startswith("node/") else ""
-    if group and (splits := moment.journal(Intervened, most=1, target=group, verb="split")):
+    if group and (splits := view.journal(Intervened, most=1, target=group, verb="split")):
         return splits[0].seq
     raise NothingThere(
         tr("no fault is recorded for {target}: none was injected, or the record has expired", target=target)
     )
 
 
-def thought_of(moment: ClusterView, subject: str) -> Case:
+def thought_of(view: ClusterView, subject: str) -> Case:
     """`subject`: `VERB/TARGET`, and for wires `,PEER`. While it is so already, what that cost. Raises NothingThere."""
     verb, _, ends = subject.partition("/")
     target, _, peer = ends.partition(",")
@@ -76,28 +76,28 @@ def thought_of(moment: ClusterView, subject: str) -> Case:
                 subject=subject,
             )
         )
-    deeds = moment.journal(Intervened, most=1, target=target)
+    deeds = view.journal(Intervened, most=1, target=target)
     if deeds and (deeds[0].event.verb, deeds[0].event.peer) == (verb, peer):
-        return done(moment, str(deeds[0].seq))
-    moment.trials().prepare()
-    return case(moment, PlannedFault(verb, target, peer))
+        return done(view, str(deeds[0].seq))
+    view.trials().prepare()
+    return case(view, PlannedFault(verb, target, peer))
 
 
-def case(moment: ClusterView, wish: PlannedFault, happened: ImpactReport | None = None) -> Case:
+def case(view: ClusterView, wish: PlannedFault, happened: ImpactReport | None = None) -> Case:
     """With what was expected of it."""
-    trials = moment.trials()
-    age = moment.now - happened["fault"]["at"] if happened else 0.0
+    trials = view.trials()
+    age = view.now - happened["fault"]["at"] if happened else 0.0
     prediction = trials.expected(wish, happened["fault"]["at"] if happened else None)
     if prediction is None:
-        return Case(wish, happened, age=age, started=moment.cluster.started)
-    bill = prediction.bill or {}
+        return Case(wish, happened, age=age, started=view.cluster.started)
+    report = prediction.bill or {}
     return Case(
         wish=wish,
         happened=happened,
-        foretold=bill if bill and PROBLEM not in bill else None,
-        problem=bill.get(PROBLEM, ""),
+        foretold=report if report and PROBLEM not in report else None,
+        problem=report.get(PROBLEM, ""),
         is_looking=happened is None and trials.is_looking(prediction.pk),
         guess=prediction.guess,
         age=age,
-        started=moment.cluster.started,
+        started=view.cluster.started,
     )

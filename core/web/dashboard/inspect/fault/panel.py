@@ -17,21 +17,21 @@ from core.web.dashboard.inspect.impairments import degradable
 from core.web.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.web.dashboard.inspect.traffic import period_text
 from core.web.dashboard.inspect.widgets.strips import Piece, Strip, strip
-from core.web.dashboard.moments import moment_address
 from core.web.dashboard.templatetags.formatting import clock
+from core.web.dashboard.time_links import time_link
 
 
-def fault(moment: ClusterView, subject: str) -> Panel:
+def fault(view: ClusterView, subject: str) -> Panel:
     """`subject`: its number in the journal, or its target."""
-    return panel(moment, facts.done(moment, subject))
+    return panel(view, facts.done(view, subject))
 
 
-def predict(moment: ClusterView, subject: str) -> Panel:
+def predict(view: ClusterView, subject: str) -> Panel:
     """`subject`: kill/node/worker-1 …"""
-    return panel(moment, facts.thought_of(moment, subject))
+    return panel(view, facts.thought_of(view, subject))
 
 
-def panel(moment: ClusterView, found: Case) -> Panel:
+def panel(view: ClusterView, found: Case) -> Panel:
     """Of both."""
     wish = found.wish
     shown = found.happened or found.foretold
@@ -40,7 +40,7 @@ def panel(moment: ClusterView, found: Case) -> Panel:
         title=words.title(found),
         tone="api",
         why=words.why(found),
-        acts=() if found.happened is None else heals(moment, found),
+        acts=() if found.happened is None else heals(view, found),
         facts=found,
         rows={
             **history_rows(shown, found.started if found.happened else None, share),
@@ -54,17 +54,17 @@ def panel(moment: ClusterView, found: Case) -> Panel:
     )
 
 
-def heals(moment: ClusterView, found: Case) -> tuple[Act, ...]:
+def heals(view: ClusterView, found: Case) -> tuple[Act, ...]:
     """What mends it, while it is broken."""
     target, peer = found.wish.target, found.wish.peer
-    members = {member["name"]: member["state"] for member in moment.status["etcd"]["members"]}
-    state = moment.parts[target].state if target in moment.parts else members.get(target, State.RUNNING)
-    if frozenset((target, peer)) in moment.cuts:
+    members = {member["name"]: member["state"] for member in view.status["etcd"]["members"]}
+    state = view.parts[target].state if target in view.parts else members.get(target, State.RUNNING)
+    if frozenset((target, peer)) in view.cuts:
         return (Act("heal", target, peer, tr("Reconnect to {peer}", peer=peer)),)
     if impairment := BY_VERB.get(found.wish.verb):
-        cures = (fault.cure for fault in degradable(moment, target).active)
+        cures = (fault.cure for fault in degradable(view, target).active)
         return tuple(cure for cure in cures if (cure.target, cure.peer) == (target, impairment.clear_argument(peer)))
-    if found.wish.verb == "split" and moment.cuts:
+    if found.wish.verb == "split" and view.cuts:
         return (Act("heal", target),)
     return () if state == State.RUNNING else lifecycle(target, state)
 
@@ -96,9 +96,9 @@ def row(found: Case, aspect: Aspect) -> Row:
     """What there is to say of it by now."""
     guess = found.guess.get(aspect.key, "")
     is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.foretold is None
-    bill = found.happened
-    at = aspect.at(bill) if bill else None
-    time = 0.0 if bill is None or at is None else bill["fault"]["at"] + at
+    report = found.happened
+    at = aspect.at(report) if report else None
+    time = 0.0 if report is None or at is None else report["fault"]["at"] + at
     return Row(
         key=aspect.key,
         label=tr(aspect.label),
@@ -107,18 +107,18 @@ def row(found: Case, aspect: Aspect) -> Row:
         if is_asked
         else (),
         guessed=tr(aspect.choices.get(guess, "")),
-        was_right=aspect.answer(bill) == guess if bill and guess and is_over(bill, aspect) else None,
+        was_right=aspect.answer(report) == guess if report and guess and is_over(report, aspect) else None,
         foretold=aspect.say(found.foretold) if found.foretold else "",
-        happened=aspect.say(bill) if bill else "",
-        address=moment_address(time, found.started) if time else "",
+        happened=aspect.say(report) if report else "",
+        address=time_link(time, found.started) if time else "",
         at=clock(time - found.started) if time else "",
     )
 
 
-def is_over(bill: ImpactReport, aspect: Aspect) -> bool:
+def is_over(report: ImpactReport, aspect: Aspect) -> bool:
     """Whether the answer is what it will be: before that no guess is judged."""
-    is_pending = aspect.key == "moved" and not is_recovered(bill)  # pods can still move while some are missing
-    return bool(bill["until"] >= (AHEAD_MAX if is_pending else AHEAD)) or aspect.is_known(bill)
+    is_pending = aspect.key == "moved" and not is_recovered(report)  # pods can still move while some are missing
+    return bool(report["until"] >= (AHEAD_MAX if is_pending else AHEAD)) or aspect.is_known(report)
 
 
 def source(service: ImpactReport) -> str:

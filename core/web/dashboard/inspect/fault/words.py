@@ -36,15 +36,15 @@ def title(case: Case) -> str:
 def why(case: Case) -> Why:
     """The sentence on top."""
     if case.happened is not None:
-        return costing(case.happened, case.age)
+        return describe_impact(case.happened, case.age)
     if case.foretold is None:
         return well(tr(GUESS, ahead=duration(AHEAD_MAX)))
     return well(tr("What will happen? {estimate}", estimate=caveat(case.foretold)))
 
 
-def costing(bill: ImpactReport, age: float) -> Why:
+def describe_impact(report: ImpactReport, age: float) -> Why:
     """Of what was done: since when, until when, and whether all is well again."""
-    missing, begun = bill["missing"], done(bill, age)
+    missing, begun = report["missing"], done(report, age)
     if missing and missing["back"] is None:
         return wrong(
             tr("What is the impact? {done}. The cluster has not returned to its desired state yet.", done=begun)
@@ -60,21 +60,21 @@ def costing(bill: ImpactReport, age: float) -> Why:
     return well(tr("What was the impact? {done}. The cluster has stayed in its desired state.", done=begun))
 
 
-def done(bill: ImpactReport, age: float) -> str:
+def done(report: ImpactReport, age: float) -> str:
     """When and by whom, and when it was healed."""
-    if who := bill["fault"].get("by"):
+    if who := report["fault"].get("by"):
         said = tr("The fault was injected {ago} by {who}", ago=ago(age), who=retold(who))
     else:
         said = tr("The fault was injected {ago}", ago=ago(age))
-    if bill["healed"] is None:
+    if report["healed"] is None:
         return said
-    return tr("{done} and fixed after {span}", done=said, span=duration(bill["healed"]))
+    return tr("{done} and fixed after {span}", done=said, span=duration(report["healed"]))
 
 
 def remarks(case: Case) -> tuple[str, ...]:
     """What must be known to read the numbers rightly."""
-    bill = case.happened or case.foretold
-    if bill is None:
+    report = case.happened or case.foretold
+    if report is None:
         return ()
-    others = ", ".join(f"{one['target']} ({tr(FAULT_VERBS[one['verb']].now)})" for one in bill["meanwhile"])
+    others = ", ".join(f"{one['target']} ({tr(FAULT_VERBS[one['verb']].now)})" for one in report["meanwhile"])
     return *([tr(MEANWHILE, others=others)] if others else ()), tr(SIMULATED)

@@ -27,19 +27,19 @@ COVERS = marked("The image has a file with the same path, which this one hides."
 ENDED = marked("The container is not running. These are the files that it left on the node.")
 
 
-def files(moment: ClusterView, subject: str) -> Panel:
+def files(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/POD/CONTAINER/PATH. The content of a Secret's file is hidden."""
-    return _panel(moment, subject, is_open=False)
+    return _panel(view, subject, is_open=False)
 
 
-def secret_file(moment: ClusterView, subject: str) -> Panel:
+def secret_file(view: ClusterView, subject: str) -> Panel:
     """The same with the content of a Secret's file, because the user asked for it."""
-    return _panel(moment, subject, is_open=True)
+    return _panel(view, subject, is_open=True)
 
 
-def _panel(moment: ClusterView, subject: str, *, is_open: bool) -> Panel:
+def _panel(view: ClusterView, subject: str, *, is_open: bool) -> Panel:
     namespace, pod, name, path = (*subject.split("/", 3), "", "", "")[:4]
-    found = observed(moment, namespace, pod, name)
+    found = observed(view, namespace, pod, name)
     place = facts.read(found, decoded(path))
     entry, is_running = place.entry, bool(found.task.state.processes)
     is_directory = entry.kind == DIRECTORY

@@ -49,10 +49,10 @@ class Followed:
     unseen: int = 0
 
 
-def read(moment: ClusterView, subject: str) -> Followed:
+def read(view: ClusterView, subject: str) -> Followed:
     """`subject`: a revision, or a path below /registry/, which stands for the write behind that object. Raises
     NothingThere."""
-    rows = Revision.objects.filter(cluster=moment.cluster, revision__lte=moment.cluster.revision)
+    rows = Revision.objects.filter(cluster=view.cluster, revision__lte=view.cluster.revision)
     revision = int(subject) if is_number(subject) else behind(rows, subject)
     after = rows.filter(revision__gte=revision).order_by("revision").values_list(*COLUMNS)[:LOOKED_AT]
     found = consequences(revision, map(change, after))
@@ -60,11 +60,11 @@ def read(moment: ClusterView, subject: str) -> Followed:
         raise NothingThere(tr("write {subject} was not found: it was compacted or never existed", subject=subject))
     shown = found[:SHOWN]
     last = shown[-1].time
-    entries = since(moment.cluster.pk, shown[0].time, max(last, min(moment.now, last + LATER)), READ, ENTRIES)
+    entries = since(view.cluster.pk, shown[0].time, max(last, min(view.now, last + LATER)), READ, ENTRIES)
     root = tree(shown, entries)
     return Followed(
         root=root,
-        before=before(moment, shown[0]),
+        before=before(view, shown[0]),
         states=states(rows, [one.revision for one in shown]),
         more=len(found) - len(shown),
         unseen=sum(isinstance(span.what, Change) and not span.steps for span in root.every()),
@@ -83,9 +83,9 @@ def change(row: tuple[int, int, float, str, str, str, int, int, int]) -> Change:
     return Change(revision, cause, time, actor, resource, name_of(key, resource), version, index, term)
 
 
-def before(moment: ClusterView, of: Change) -> tuple[Change, ...]:
+def before(view: ClusterView, of: Change) -> tuple[Change, ...]:
     """The chain of causes, as far as it was not compacted."""
-    rows = Revision.objects.filter(cluster=moment.cluster)
+    rows = Revision.objects.filter(cluster=view.cluster)
     chain: list[Change] = []
     cause = of.cause
     while cause and len(chain) < BEFORE_MAX:

@@ -77,9 +77,9 @@ class Row(NamedTuple):
         return range(self.closes)
 
 
-def follow(moment: ClusterView, subject: str) -> Panel:
+def follow(view: ClusterView, subject: str) -> Panel:
     """`subject`: a revision of the store."""
-    found = facts.read(moment, subject)
+    found = facts.read(view, subject)
     root = found.root
     assert isinstance(root.what, Change)
     spans = list(root.every())
@@ -95,7 +95,7 @@ def follow(moment: ClusterView, subject: str) -> Panel:
             "spans": list(rows(found)),
             "before": [(words.sentence(Span("", one, 0, 0, 0)), one.revision) for one in found.before],
             "real": tr(REAL),
-            "is_over": moment.now - max(span.end for span in spans) > OVER,
+            "is_over": view.now - max(span.end for span in spans) > OVER,
             "lasted": lasting(max(span.end for span in spans) - root.begun),
         },
     )

@@ -47,17 +47,17 @@ class Key:
         return self.shown == self.versions[0]
 
 
-def read(moment: ClusterView, subject: str) -> Folder | Key:
+def read(view: ClusterView, subject: str) -> Folder | Key:
     """`subject`: PATH below /registry/, or PATH@REVISION of a key. Raises NothingThere."""
     path, _, revision = subject.partition("@")
-    if path and not path.endswith("/") and (found := versions(moment, path)):
-        return key(moment, path, found, revision)
-    return folder(moment, path and f"{path.rstrip('/')}/")
+    if path and not path.endswith("/") and (found := versions(view, path)):
+        return key(view, path, found, revision)
+    return folder(view, path and f"{path.rstrip('/')}/")
 
 
-def key(moment: ClusterView, path: str, found: tuple[Version, ...], revision: str) -> Key:
+def key(view: ClusterView, path: str, found: tuple[Version, ...], revision: str) -> Key:
     """The version that a read at `revision` finds: the newest that is not newer."""
-    at = int(revision) if revision.isdecimal() else moment.cluster.revision
+    at = int(revision) if revision.isdecimal() else view.cluster.revision
     shown = next((version for version in found if version.revision <= at), None)
     if shown is None:
         raise NothingThere(
@@ -67,12 +67,12 @@ def key(moment: ClusterView, path: str, found: tuple[Version, ...], revision: st
                 revision=at,
             )
         )
-    return Key(path, shown, found[:VERSIONS_SHOWN], moment.cluster.compacted)
+    return Key(path, shown, found[:VERSIONS_SHOWN], view.cluster.compacted)
 
 
-def versions(moment: ClusterView, path: str) -> tuple[Version, ...]:
+def versions(view: ClusterView, path: str) -> tuple[Version, ...]:
     """All that etcd has of a key, newest first."""
-    return tuple(readable(moment.history.versions(path), moment.cluster.compacted))
+    return tuple(readable(view.history.versions(path), view.cluster.compacted))
 
 
 def readable(versions: Iterable[Version], compacted: int) -> Iterator[Version]:
@@ -85,13 +85,13 @@ def readable(versions: Iterable[Version], compacted: int) -> Iterator[Version]:
             return
 
 
-def folder(moment: ClusterView, path: str) -> Folder:
+def folder(view: ClusterView, path: str) -> Folder:
     """What is in it now, by name. Raises NothingThere when that is nothing."""
-    if moment.is_past:
+    if view.is_past:
         raise NotKept(
             tr("key listings are available only in the live view, but you can open a single key at an earlier time")
         )
-    rests = [found[len(ROOT + path) :] for found in live(moment, path).values_list("key", flat=True)]
+    rests = [found[len(ROOT + path) :] for found in live(view, path).values_list("key", flat=True)]
     if not rests and path:
         raise NothingThere(tr("no key starts with {prefix}", prefix=ROOT + path))
     folders = Counter(rest.partition("/")[0] for rest in rests if "/" in rest)
@@ -100,7 +100,7 @@ def folder(moment: ClusterView, path: str) -> Folder:
     return Folder(ROOT + path, len(rests), tuple(sorted(entries, key=lambda entry: entry.name)))
 
 
-def live(moment: ClusterView, path: str) -> QuerySet[ClusterObject]:
+def live(view: ClusterView, path: str) -> QuerySet[ClusterObject]:
     """The keys that are there now. A range, as etcd has it: from the prefix to the first key that does not start with it."""
     prefix = ROOT + path
-    return ClusterObject.objects.filter(cluster=moment.cluster, key__gte=prefix, key__lt=f"{prefix[:-1]}0")
+    return ClusterObject.objects.filter(cluster=view.cluster, key__gte=prefix, key__lt=f"{prefix[:-1]}0")

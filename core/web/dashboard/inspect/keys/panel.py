@@ -16,17 +16,17 @@ PLAIN = marked(
 )
 
 
-def keys(moment: ClusterView, subject: str) -> Panel:
+def keys(view: ClusterView, subject: str) -> Panel:
     """`subject`: PATH below /registry/, or PATH@REVISION of a key. Of Secrets only the keys are told."""
-    return panel(moment, facts.read(moment, subject), is_open=False)
+    return panel(view, facts.read(view, subject), is_open=False)
 
 
-def values(moment: ClusterView, subject: str) -> Panel:
+def values(view: ClusterView, subject: str) -> Panel:
     """The same with the values of a Secret: somebody asked for them."""
-    return panel(moment, facts.read(moment, subject), is_open=True)
+    return panel(view, facts.read(view, subject), is_open=True)
 
 
-def panel(moment: ClusterView, found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
+def panel(view: ClusterView, found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
     """Of a folder its entries; of a key its value and its versions."""
     if isinstance(found, facts.Folder):
         return Panel(
@@ -40,7 +40,7 @@ def panel(moment: ClusterView, found: facts.Folder | facts.Key, *, is_open: bool
         )
     obj = found.shown.obj
     key = encryption_key_of(obj) if obj else ""
-    obj = obj and moment.served(obj)
+    obj = obj and view.served(obj)
     hides = obj is not None and is_veiled(obj) and not is_open
     return Panel(
         kick=tr("etcd key"),

@@ -99,9 +99,9 @@ class Member:
     is_kubeadm: bool = False
 
 
-def read(moment: ClusterView, name: str) -> Member:
+def read(view: ClusterView, name: str) -> Member:
     """Raises NothingThere."""
-    etcd = moment.status["etcd"]
+    etcd = view.status["etcd"]
     members = {row["name"]: row for row in etcd["members"]}
     if name not in members:
         raise NothingThere(tr("unknown etcd member {name}; choose from: {known}", name=name, known=", ".join(members)))
@@ -109,8 +109,8 @@ def read(moment: ClusterView, name: str) -> Member:
     hears = tuple(peer for peer in row["hears"] if peer != name)
     leader = members.get(row["follows"] or "")
     leads = row["role"] == "leader"
-    won = moment.journal(Elected, most=1, member=name, term=row["term"]) if leads else []
-    killed = moment.journal(Intervened, most=1, target=name, verb="kill") if row["state"] == State.STOPPED else []
+    won = view.journal(Elected, most=1, member=name, term=row["term"]) if leads else []
+    killed = view.journal(Intervened, most=1, target=name, verb="kill") if row["state"] == State.STOPPED else []
     return Member(
         name=name,
         state=row["state"],
@@ -134,15 +134,15 @@ def read(moment: ClusterView, name: str) -> Member:
         commit=row["commit"],
         last_index=row["last_index"],
         log=log(row, etcd["members"]),
-        peers=tuple(peer(moment, row, other) for other in others),
-        was_wiped=bool(moment.journal(Intervened, most=1, target=name, verb="wipe")),
-        is_kubeadm=moment.cluster.is_kubeadm,
+        peers=tuple(peer(view, row, other) for other in others),
+        was_wiped=bool(view.journal(Intervened, most=1, target=name, verb="wipe")),
+        is_kubeadm=view.cluster.is_kubeadm,
     )
 
 
-def revision_at(moment: ClusterView, index: int) -> int:
+def revision_at(view: ClusterView, index: int) -> int:
     """The revision a member is at that has applied the log up to `index`, as `etcdctl endpoint status` shows it."""
-    applied = Revision.objects.filter(cluster=moment.cluster, index__lte=index, revision__isnull=False)
+    applied = Revision.objects.filter(cluster=view.cluster, index__lte=index, revision__isnull=False)
     return applied.order_by("-index").values_list("revision", flat=True).first() or 0
 
 
@@ -163,7 +163,7 @@ def log(row: Row, members: list[Row]) -> tuple[Entry, ...]:
     )
 
 
-def peer(moment: ClusterView, row: Row, other: Row) -> Peer:
+def peer(view: ClusterView, row: Row, other: Row) -> Peer:
     """Only a leader knows how far another's log matches its own; of others the log's own end is told."""
     return Peer(
         name=other["name"],
@@ -171,5 +171,5 @@ def peer(moment: ClusterView, row: Row, other: Row) -> Peer:
         state=other["state"],
         term=other["term"],
         match=row["match"].get(other["name"]) if row["match"] else other["last_index"],
-        is_cut=frozenset((row["name"], other["name"])) in moment.cuts,
+        is_cut=frozenset((row["name"], other["name"])) in view.cuts,
     )

@@ -9,15 +9,15 @@ from core.web.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.web.dashboard.inspect.static_pods import host_of, static_pod_notes
 
 
-def member(moment: ClusterView, name: str) -> Panel:
+def member(view: ClusterView, name: str) -> Panel:
     """`name`: etcd-0, etcd-1 …"""
-    found = facts.read(moment, name)
+    found = facts.read(view, name)
     return Panel(
         kick=tr("etcd member"),
         title=f"{name} · {words.standing(found)}",
         tone="etcd",
         why=words.why(found),
-        notes=(*words.notes(found), *static_pod_notes(moment, name)),
+        notes=(*words.notes(found), *static_pod_notes(view, name)),
         figures=(
             (tr("term"), found.term),
             (tr("voted for"), found.voted_for or trc("voted for", "no vote cast")),
@@ -28,15 +28,15 @@ def member(moment: ClusterView, name: str) -> Panel:
             ),
             (tr("commit index"), found.commit),
             (tr("last index"), found.last_index),
-            (tr("revision"), facts.revision_at(moment, found.commit)),
+            (tr("revision"), facts.revision_at(view, found.commit)),
         ),
         acts=acts(found),
         commands=(
-            f"etcdctl --endpoints={host_of(moment, name)}:2379 endpoint status -w table",
+            f"etcdctl --endpoints={host_of(view, name)}:2379 endpoint status -w table",
             "etcdctl member list -w table",
         ),
         facts=found,
-        degradable=degradable(moment, name),
+        degradable=degradable(view, name),
         rows={"log": [(entry, words.payload(entry)) for entry in found.log]},
     )
 

@@ -88,45 +88,45 @@ class Node:
     drain: Drain | None = None
 
 
-def read(moment: ClusterView, name: str) -> Node:
+def read(view: ClusterView, name: str) -> Node:
     """Raises NothingThere when there is neither a machine nor an object of that name."""
-    machine, obj = moment.parts.get(f"node/{name}"), moment.objects.get("nodes", "", name)
+    machine, obj = view.parts.get(f"node/{name}"), view.objects.get("nodes", "", name)
     if machine is None and obj is None:
         raise NothingThere(tr("node {name} was not found", name=name))
-    pods = [pod for pod in moment.objects.all("pods") if pod["spec"].get("nodeName") == name]
-    found, unheard, silence = obj or {"metadata": {}}, unheard_nodes(moment), silence_of(moment, f"kubelet/{name}")
-    disk = moment.disk(name) if machine and machine.runs and not moment.is_past else None
-    use = node_stats(disk, moment.volumes(disk), moment.now) if disk else None
+    pods = [pod for pod in view.objects.all("pods") if pod["spec"].get("nodeName") == name]
+    found, unheard, silence = obj or {"metadata": {}}, unheard_nodes(view), silence_of(view, f"kubelet/{name}")
+    disk = view.disk(name) if machine and machine.runs and not view.is_past else None
+    use = node_stats(disk, view.volumes(disk), view.now) if disk else None
     return Node(
         name=name,
         machine=machine,
         ready=readiness(found),
         status=registered(obj),
         pressures=tuple(pressures(found)),
-        beat=heartbeat(moment, name),
+        beat=heartbeat(view, name),
         silence=silence,
-        cuts=cuts(moment, name),
-        neighbours=tuple(part.target for part in moment.parts.values() if part.kind == "node" and part.node != name),
-        parts=tuple(part for part in moment.parts.values() if part.node == name and part.kind != "node"),
-        conditions=conditions(moment, found),
-        turns=turns(moment.history.versions(path_of("nodes", "", name), VERSIONS)),
-        plans=plans(moment, pods) if silence is None and not moment.is_past else NO_PLANS,
+        cuts=cuts(view, name),
+        neighbours=tuple(part.target for part in view.parts.values() if part.kind == "node" and part.node != name),
+        parts=tuple(part for part in view.parts.values() if part.node == name and part.kind != "node"),
+        conditions=conditions(view, found),
+        turns=turns(view.history.versions(path_of("nodes", "", name), VERSIONS)),
+        plans=plans(view, pods) if silence is None and not view.is_past else NO_PLANS,
         capacities=capacities(found, pods, use) if obj else (),
-        taken=taken(moment, name),
+        taken=taken(view, name),
         taints=tuple(map(written, (found.get("spec") or {}).get("taints") or ())),
         pods=tuple(brief(pod, unheard) for pod in pods),
         pod_range=(found.get("spec") or {}).get("podCIDR", ""),
         version=(found.get("status") or {}).get("nodeInfo", {}).get("kubeletVersion", ""),
-        newcomer=newcomer(moment),
+        newcomer=newcomer(view),
         drain=Drain.of(found),
     )
 
 
-def newcomer(moment: ClusterView) -> str:
+def newcomer(view: ClusterView) -> str:
     """The name of the next node: after the highest number, also of Nodes whose machine is gone."""
     names = [
-        *(part.node for part in moment.parts.values()),
-        *(key_of(node).name for node in moment.objects.all("nodes")),
+        *(part.node for part in view.parts.values()),
+        *(key_of(node).name for node in view.objects.all("nodes")),
     ]
     numbers = [int(found[1]) for name in names if not is_control_plane(name) and (found := re.search(r"-(\d+)$", name))]
     taken = {ordinal(name) for name in names if not is_control_plane(name)}
@@ -138,14 +138,14 @@ def registered(obj: Obj | None) -> str:
     return status_of(obj) if obj else tr(NOT_REGISTERED)
 
 
-def cuts(moment: ClusterView, name: str) -> tuple[str, ...]:
+def cuts(view: ClusterView, name: str) -> tuple[str, ...]:
     """Whom the machine is cut off from: the API server first."""
     target = f"node/{name}"
-    ends = [end for pair in moment.cuts if target in pair for end in pair if end != target]
+    ends = [end for pair in view.cuts if target in pair for end in pair if end != target]
     return tuple(sorted(ends, key=lambda end: (end != APISERVER, end)))
 
 
-def conditions(moment: ClusterView, obj: Obj) -> tuple[Condition, ...]:
+def conditions(view: ClusterView, obj: Obj) -> tuple[Condition, ...]:
     """As the kubelet reported them, or the node controller in its place."""
     return tuple(
         Condition(
@@ -153,15 +153,15 @@ def conditions(moment: ClusterView, obj: Obj) -> tuple[Condition, ...]:
             entry["status"],
             entry.get("reason", ""),
             entry.get("message", ""),
-            moment.age(entry.get("lastTransitionTime")),
+            view.age(entry.get("lastTransitionTime")),
         )
         for entry in (obj.get("status") or {}).get("conditions") or ()
     )
 
 
-def taken(moment: ClusterView, name: str) -> tuple[str, ...]:
+def taken(view: ClusterView, name: str) -> tuple[str, ...]:
     """What somebody wanted the node to run short of."""
-    rows = moment.status["faults"]
+    rows = view.status["faults"]
     return tuple(row["peer"] for row in rows if (row["kind"], row["target"]) == (SHORTAGE, f"node/{name}"))
 
 

@@ -26,11 +26,11 @@ RESOURCES = {
 }
 
 
-def node(moment: ClusterView, name: str) -> Panel:
+def node(view: ClusterView, name: str) -> Panel:
     """`name`: worker-1 …, or whatever a Node object is called."""
-    found = facts.read(moment, name)
+    found = facts.read(view, name)
     return Panel(
-        kick=tr("control plane node") if moment.cluster.is_kubeadm and is_control_plane(name) else tr("worker node"),
+        kick=tr("control plane node") if view.cluster.is_kubeadm and is_control_plane(name) else tr("worker node"),
         title=name,
         tone="node",
         why=words.why(found),
@@ -45,13 +45,13 @@ def node(moment: ClusterView, name: str) -> Panel:
         acts=acts(found),
         commands=(f"kubectl describe node {name}", f"kubectl get pods -A --field-selector spec.nodeName={name}"),
         facts=found,
-        degradable=degradable(moment, f"node/{name}") if found.machine else None,
-        hands=hands(obj) if (obj := moment.objects.get("nodes", "", name)) else None,
+        degradable=degradable(view, f"node/{name}") if found.machine else None,
+        hands=hands(obj) if (obj := view.objects.get("nodes", "", name)) else None,
         rows={
-            "usage_charts": usage_charts(moment, obj),
+            "usage_charts": usage_charts(view, obj),
             "parts": [part(found, one) for one in found.parts],
             "wires": wires(found),
-            "draining": words.draining(found, moment.now),
+            "draining": words.draining(found, view.now),
             "conditions": [(one, found.turns.strips.get(one.type)) for one in found.conditions],
             "plans": [(pod, upcoming(after)) for pod, after in found.plans.shown],
             "bars": [bar(one.name, one.room, asked=one.asked, used=one.used) for one in found.capacities],
@@ -112,4 +112,4 @@ def part(found: facts.Node, one: Part) -> Row:
     name = components.ABOUT[one.kind].title
     if found.machine and not found.machine.runs:
         return Row(one.target, name, tr("machine {state}", state=term(found.machine.state)), False, ())
-    return Row(one.target, name, one.word, one.runs, () if one.fog else lifecycle(one.target, one.state))
+    return Row(one.target, name, one.word, one.runs, () if one.hidden_reason else lifecycle(one.target, one.state))

@@ -24,9 +24,9 @@ class Plans(NamedTuple):
 NO_PLANS = Plans()
 
 
-def plans(moment: ClusterView, pods: Sequence[Obj]) -> Plans:
+def plans(view: ClusterView, pods: Sequence[Obj]) -> Plans:
     """Of the pods of one node, whose disk is read once."""
-    near = replace(moment, disk=cache(moment.disk))
+    near = replace(view, disk=cache(view.disk))
     found = [(str(key_of(pod)), after) for pod in pods if (after := upcoming(near, pod)) is not None]
     found.sort(key=lambda row: 0.0 if row[1].what else inf if row[1].seconds is None else row[1].seconds)
     return Plans(tuple(found[:SHOWN]), max(0, len(found) - SHOWN), len(pods) - len(found))

@@ -25,21 +25,21 @@ def why(row: CustomResource) -> Why:
     )
 
 
-def columns(moment: ClusterView, row: CustomResource, obj: Obj) -> list[tuple[str, str]]:
+def columns(view: ClusterView, row: CustomResource, obj: Obj) -> list[tuple[str, str]]:
     """Return the object's printer columns with their values, without its name and dates."""
-    table = tables.table(row, [obj], moment.now, {})
+    table = tables.table(row, [obj], view.now, {})
     pairs = list(zip(table["columnDefinitions"], table["rows"][0]["cells"], strict=True))[1:]
     shown = [(column["name"], cell) for column, cell in pairs if column["type"] != "date"]
     return [(name, "–" if cell is None else str(cell)[:CELL_MAX]) for name, cell in shown[:COLUMNS_MAX]]
 
 
-def dependents(moment: ClusterView, owner: Obj) -> list[Child]:
+def dependents(view: ClusterView, owner: Obj) -> list[Child]:
     """Return the objects of any kind that have an owner reference to `owner`."""
     uid, namespace = owner["metadata"]["uid"], key_of(owner).namespace
     return [
         Child(Target.of(row, obj).panel, key_of(obj).name, row.kind, "mute")
-        for name, row in moment.registry.by_name.items()
+        for name, row in view.registry.by_name.items()
         if row.is_stored and not row.stored_as and name not in CHATTER
-        for obj in moment.objects.all(name, namespace)
+        for obj in view.objects.all(name, namespace)
         if any(reference["uid"] == uid for reference in obj["metadata"].get("ownerReferences") or ())
     ]

@@ -38,25 +38,25 @@ class Thing:
     events: tuple[Event, ...]
 
 
-def read(moment: ClusterView, subject: str) -> Thing:
+def read(view: ClusterView, subject: str) -> Thing:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME. Raises NothingThere."""
     name, _, rest = subject.partition("/")
-    resource = resource_named(name, moment.registry)
+    resource = resource_named(name, view.registry)
     namespace, _, name = rest.rpartition("/") if resource.namespaced else ("", "", rest)
-    obj, unheard = moment.find(resource.name, namespace, name), unheard_nodes(moment)
+    obj, unheard = view.find(resource.name, namespace, name), unheard_nodes(view)
     return Thing(
         resource=resource,
         namespace=namespace,
         name=name,
         obj=obj,
         revision=revision_of(obj),
-        age=moment.age(obj["metadata"].get("creationTimestamp")),
-        workload=workloads.read(moment, resource.name, obj) if resource.name in WORKLOADS else None,
+        age=view.age(obj["metadata"].get("creationTimestamp")),
+        workload=workloads.read(view, resource.name, obj) if resource.name in WORKLOADS else None,
         made=tuple(
-            brief(child, unheard) if kind == PODS else workloads.read(moment, kind, child)
-            for kind, child in children(moment, obj)
+            brief(child, unheard) if kind == PODS else workloads.read(view, kind, child)
+            for kind, child in children(view, obj)
         ),
-        owners=owners(moment, obj),
-        scalers=scalers_of(moment, resource.name, obj),
-        events=events_of(moment, resource.kind, namespace, name),
+        owners=owners(view, obj),
+        scalers=scalers_of(view, resource.name, obj),
+        events=events_of(view, resource.kind, namespace, name),
     )

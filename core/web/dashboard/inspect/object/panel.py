@@ -16,13 +16,13 @@ from core.web.dashboard.templatetags.formatting import ago
 MADE_SHOWN = 60
 
 
-def thing(moment: ClusterView, subject: str) -> Panel:
+def thing(view: ClusterView, subject: str) -> Panel:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME."""
-    found = facts.read(moment, subject)
+    found = facts.read(view, subject)
     resource, option = found.resource, f"-n {found.namespace} " if found.namespace else ""
     if isinstance(resource, CustomResource):
-        why, figures = custom.why(resource), custom.columns(moment, resource, found.obj)
-        made = custom.dependents(moment, found.obj)
+        why, figures = custom.why(resource), custom.columns(view, resource, found.obj)
+        made = custom.dependents(view, found.obj)
     else:
         why, figures, made = words.why(found), list(words.numbers(found.workload)), list(map(words.child, found.made))
     return Panel(
@@ -30,7 +30,7 @@ def thing(moment: ClusterView, subject: str) -> Panel:
         title=found.name,
         tone="ctl",
         why=why,
-        notes=stale(moment),
+        notes=stale(view),
         figures=(
             (tr("namespace"), found.namespace or "–"),
             (tr("created"), ago(found.age)),
@@ -43,12 +43,12 @@ def thing(moment: ClusterView, subject: str) -> Panel:
         ),
         facts=found,
         rows={
-            "usage_charts": usage_charts(moment, found.obj),
+            "usage_charts": usage_charts(view, found.obj),
             "made": made[:MADE_SHOWN],
             "more": max(0, len(made) - MADE_SHOWN),
             "key": path_of(resource.name, found.namespace, found.name),
             "hides": is_veiled(found.obj),
         },
-        yaml=highlighted(veiled(moment.served(found.obj))),
+        yaml=highlighted(veiled(view.served(found.obj))),
         hands=hands(found.obj, resource),
     )

@@ -26,12 +26,12 @@ class Choice(NamedTuple):
     next: int
 
 
-def packet(moment: ClusterView, subject: str) -> Panel:
+def packet(view: ClusterView, subject: str) -> Panel:
     """`subject`: FROM,TO,PORT,NUMBER. FROM and PORT may be empty; see `core.analysis.readmodel.packet_ends`."""
     sender, receiver, port, number = packets.parts_of(subject)
-    found = packets.read(moment, sender, receiver, port, number)
+    found = packets.read(view, sender, receiver, port, number)
     target = f"{found.receiver.address}:{found.port}"
-    of, to = packet_ends.offered(moment)
+    of, to = packet_ends.offered(view)
     return Panel(
         kick=tr("packet"),
         title=tr("to {receiver}, connection {number}", receiver=receiver.rpartition("/")[2], number=found.number),

@@ -107,59 +107,55 @@ class Pod:
     is_mirror: bool = False
 
 
-def read(moment: ClusterView, namespace: str, name: str) -> Pod:
+def read(view: ClusterView, namespace: str, name: str) -> Pod:
     """Raises NothingThere."""
-    obj = moment.find("pods", namespace, name)
-    moment = replace(moment, disk=cache(moment.disk))
-    sync, events = look_of(moment, obj), newest_about(moment.objects.all("events", namespace), "Pod", name)
+    obj = view.find("pods", namespace, name)
+    view = replace(view, disk=cache(view.disk))
+    sync, events = look_of(view, obj), newest_about(view.objects.all("events", namespace), "Pod", name)
     return Pod(
-        brief=brief(obj, unheard_nodes(moment)),
-        silence=silence_of(moment, f"kubelet/{node_of(obj)}"),
-        age=moment.age(obj["metadata"].get("creationTimestamp")),
-        steps=tuple(step(moment, entry) for kind in STEPS if (entry := condition(obj, kind))),
-        containers=containers(moment, obj, sync),
-        owners=owners(moment, obj),
+        brief=brief(obj, unheard_nodes(view)),
+        silence=silence_of(view, f"kubelet/{node_of(obj)}"),
+        age=view.age(obj["metadata"].get("creationTimestamp")),
+        steps=tuple(step(view, entry) for kind in STEPS if (entry := condition(obj, kind))),
+        containers=containers(view, obj, sync),
+        owners=owners(view, obj),
         claims=tuple(by_claim(obj)),
-        events=events_of(moment, "Pod", namespace, name),
-        next=upcoming(moment, obj),
-        life=life(moment.history.versions(path_of("pods", namespace, name), VERSIONS), events, moment.age),
+        events=events_of(view, "Pod", namespace, name),
+        next=upcoming(view, obj),
+        life=life(view.history.versions(path_of("pods", namespace, name), VERSIONS), events, view.age),
         probes=probes(sync),
         is_mirror=is_mirror(obj),
     )
 
 
-def upcoming(moment: ClusterView, obj: Obj) -> Next | None:
+def upcoming(view: ClusterView, obj: Obj) -> Next | None:
     """The kubelet's plan, made anew."""
-    sync = look_of(moment, obj)
+    sync = look_of(view, obj)
     action = next_action(sync) if sync is not None else None
     if isinstance(action, Wait):
-        return Next("", action.why, None if action.until is None else action.until - moment.now)
+        return Next("", action.why, None if action.until is None else action.until - view.now)
     return Next(action.what, action.why) if action else None
 
 
-def step(moment: ClusterView, entry: Obj) -> Step:
+def step(view: ClusterView, entry: Obj) -> Step:
     """Of one condition."""
     message = entry.get("message") or entry.get("reason") or ""
-    return Step(entry["type"], entry["status"] == "True", message, moment.age(entry.get("lastTransitionTime")))
+    return Step(entry["type"], entry["status"] == "True", message, view.age(entry.get("lastTransitionTime")))
 
 
-def containers(moment: ClusterView, obj: Obj, sync: SyncContext | None = None) -> tuple[Container, ...]:
+def containers(view: ClusterView, obj: Obj, sync: SyncContext | None = None) -> tuple[Container, ...]:
     """Init containers first, in the order in which they start."""
     status = obj.get("status") or {}
     reports = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
     by_name = {report["name"]: report for report in reports}
     records = {info.name: info.record for info in sync.containers if info.record is not None} if sync else {}
     return tuple(
-        container(
-            moment, obj["spec"].get("nodeName", ""), each, by_name.get(each["name"], {}), records.get(each["name"])
-        )
+        container(view, obj["spec"].get("nodeName", ""), each, by_name.get(each["name"], {}), records.get(each["name"]))
         for each in containers_of(obj["spec"])
     )
 
 
-def container(
-    moment: ClusterView, node: str, spec: Obj, report: Obj, record: disk.Container | None = None
-) -> Container:
+def container(view: ClusterView, node: str, spec: Obj, report: Obj, record: disk.Container | None = None) -> Container:
     """One container of the spec, what its kubelet reported of it, which is nothing at first, and what its node has of it."""
     (state, detail), *_ = (report.get("state") or {"waiting": {}}).items()
     ended = (detail if state == "terminated" else None) or (report.get("lastState") or {}).get("terminated")
@@ -169,13 +165,13 @@ def container(
         state=state,
         reason=detail.get("reason", ""),
         message=detail.get("message", ""),
-        age=moment.age(detail.get("startedAt")) if state == "running" else None,
-        ended=End(ended.get("exitCode", 0), ended.get("reason", "Error"), moment.age(ended.get("finishedAt")))
+        age=view.age(detail.get("startedAt")) if state == "running" else None,
+        ended=End(ended.get("exitCode", 0), ended.get("reason", "Error"), view.age(ended.get("finishedAt")))
         if ended
         else None,
         restarts=report.get("restartCount", 0),
         is_ready=bool(report.get("ready")),
         is_made="containerID" in report,
-        log=last_lines(moment.disk(node), record, moment.now, LINES_SHOWN) if record else (),
-        files=tuple(projected_paths(record, moment.volumes(moment.disk(node)))) if record else (),
+        log=last_lines(view.disk(node), record, view.now, LINES_SHOWN) if record else (),
+        files=tuple(projected_paths(record, view.volumes(view.disk(node)))) if record else (),
     )

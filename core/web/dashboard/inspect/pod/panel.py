@@ -12,10 +12,10 @@ from core.web.dashboard.inspect.widgets.yaml import highlighted
 from core.web.dashboard.templatetags.formatting import ago
 
 
-def pod(moment: ClusterView, subject: str) -> Panel:
+def pod(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/NAME."""
     namespace, _, name = subject.partition("/")
-    found = facts.read(moment, namespace, name)
+    found = facts.read(view, namespace, name)
     brief = found.brief
     is_up = any(container.state == "running" for container in found.containers)
     return Panel(
@@ -34,15 +34,15 @@ def pod(moment: ClusterView, subject: str) -> Panel:
         acts=(Act("kill", f"pod/{subject}", label=tr("Kill containers")),) if is_up and not found.silence else (),
         commands=(f"kubectl -n {namespace} describe pod {name}", f"kubectl -n {namespace} logs {name}"),
         facts=found,
-        degradable=degradable(moment, f"pod/{subject}"),
+        degradable=degradable(view, f"pod/{subject}"),
         rows={
-            "usage_charts": usage_charts(moment, moment.objects.get("pods", namespace, name)),
+            "usage_charts": usage_charts(view, view.objects.get("pods", namespace, name)),
             "steps": [
                 (tr(words.STEPS[step.type]), step) for step in found.steps if not (step.is_done and found.life.first)
             ],
-            "unknown_images": unknown_containers(moment.find("pods", namespace, name)),
+            "unknown_images": unknown_containers(view.find("pods", namespace, name)),
             "upcoming": words.upcoming(found.next),
         },
-        yaml=highlighted(moment.served(moment.find("pods", namespace, name))),
-        hands=hands(moment.find("pods", namespace, name)),
+        yaml=highlighted(view.served(view.find("pods", namespace, name))),
+        hands=hands(view.find("pods", namespace, name)),
     )

@@ -30,9 +30,9 @@ class MessageRow(NamedTuple):
     acts: tuple[Act, ...]
 
 
-def raft(moment: ClusterView, subject: str) -> Panel:
+def raft(view: ClusterView, subject: str) -> Panel:
     """Return the panel of the one Raft group. `subject` is empty."""
-    etcd = moment.status["etcd"]
+    etcd = view.status["etcd"]
     members, in_flight = [member for member in etcd["members"] if "fog" not in member], etcd["in_flight"]
     shown = logs.indexes(members)
     return Panel(
@@ -44,7 +44,7 @@ def raft(moment: ClusterView, subject: str) -> Panel:
         rows={
             "switches": tuple(_switches(etcd)),
             "is_held": etcd["held"],
-            "is_paused": moment.status["clock"]["paused"],
+            "is_paused": view.status["clock"]["paused"],
             "indexes": shown,
             "members": [
                 MemberRow(each, logs.cells(each, members, shown), _member_acts(each, etcd)) for each in members

@@ -40,9 +40,9 @@ class Stage:
     policies: tuple[PolicyVerdict, ...] = ()
 
 
-def newest(moment: ClusterView, most: int) -> list[Request]:
+def newest(view: ClusterView, most: int) -> list[Request]:
     """The newest first."""
-    return each_once(moment.journal(RequestAnswered, most=most * LOOKED_AT))[:most]
+    return each_once(view.journal(RequestAnswered, most=most * LOOKED_AT))[:most]
 
 
 def stages(request: RequestAnswered) -> list[Stage]:

@@ -46,29 +46,29 @@ class Scheduler:
     watcher: Watcher | None = None
 
 
-def read(moment: ClusterView) -> Scheduler:
+def read(view: ClusterView) -> Scheduler:
     """Of two, what the leader decided."""
-    pods = [pod for pod in moment.objects.all("pods") if not pod["spec"].get("nodeName")]
-    waiting, schedulers = tuple(str(key_of(pod)) for pod in pods), replicas(moment, SCHEDULER)
-    tried = moment.journal(Decided, most=1, pod=waiting[0]) if waiting else ()
-    found = queues(moment, pods)
+    pods = [pod for pod in view.objects.all("pods") if not pod["spec"].get("nodeName")]
+    waiting, schedulers = tuple(str(key_of(pod)) for pod in pods), replicas(view, SCHEDULER)
+    tried = view.journal(Decided, most=1, pod=waiting[0]) if waiting else ()
+    found = queues(view, pods)
     return Scheduler(
-        state=acting(moment, moment.part(SCHEDULER)).state,
-        silence=silence_of(moment, SCHEDULER),
-        failures=failures_of(moment, SCHEDULER),
+        state=acting(view, view.part(SCHEDULER)).state,
+        silence=silence_of(view, SCHEDULER),
+        failures=failures_of(view, SCHEDULER),
         waiting=waiting,
         depths=Counter(one.queue for one in found),
         queues=found[:WAITING_SHOWN],
         tried=tried[0].event if tried else None,
-        decisions=tuple(moment.journal(Decided, most=DECISIONS_SHOWN)),
+        decisions=tuple(view.journal(Decided, most=DECISIONS_SHOWN)),
         replicas=schedulers,
-        watcher=watcher(moment, schedulers.leader or SCHEDULER),
+        watcher=watcher(view, schedulers.leader or SCHEDULER),
     )
 
 
-def queues(moment: ClusterView, pods: Sequence[Obj]) -> tuple[Waiting, ...]:
+def queues(view: ClusterView, pods: Sequence[Obj]) -> tuple[Waiting, ...]:
     """Where these pods wait. Who is in back-off is told while somebody looks."""
-    rests = {past.event.pod: past.event.until - moment.now for past in reversed(moment.journal(BackedOff, most=RESTS))}
+    rests = {past.event.pod: past.event.until - view.now for past in reversed(view.journal(BackedOff, most=RESTS))}
     left = {key: rests.get(key, 0.0) for key in (str(key_of(pod)) for pod in pods)}
     return tuple(
         Waiting(key, SubQueue.BACKOFF if left[key] > 0 else queue_of(pod), max(left[key], 0.0))

@@ -11,9 +11,9 @@ from core.web.dashboard.inspect.scheduler import facts, words
 from core.web.dashboard.inspect.watching import acts
 
 
-def scheduler(moment: ClusterView, subject: str) -> Panel:
+def scheduler(view: ClusterView, subject: str) -> Panel:
     """`subject` is empty: of two schedulers only one works."""
-    found = facts.read(moment)
+    found = facts.read(view)
     last = found.decisions[0] if found.decisions else None
     return Panel(
         kick=tr("scheduler"),

@@ -61,20 +61,20 @@ class Service:
         return self.address not in ("", HEADLESS)
 
 
-def read(moment: ClusterView, namespace: str, name: str) -> Service:
+def read(view: ClusterView, namespace: str, name: str) -> Service:
     """Raises NothingThere."""
-    obj = moment.find("services", namespace, name)
-    slices = [piece for piece in moment.objects.all(SLICES, namespace) if labels_of(piece).get(SERVICE_NAME) == name]
-    relayed = (part.node for part in moment.parts.values() if part.mode == ProxyMode.USERSPACE)
-    return replace(service(obj, slices, deaf_nodes(moment)), relayed=tuple(relayed))
+    obj = view.find("services", namespace, name)
+    slices = [piece for piece in view.objects.all(SLICES, namespace) if labels_of(piece).get(SERVICE_NAME) == name]
+    relayed = (part.node for part in view.parts.values() if part.mode == ProxyMode.USERSPACE)
+    return replace(service(obj, slices, deaf_nodes(view)), relayed=tuple(relayed))
 
 
-def every(moment: ClusterView) -> list[Service]:
+def every(view: ClusterView) -> list[Service]:
     """All of them, in the order of their names."""
     slices = defaultdict(list)
-    for piece in moment.objects.all(SLICES):
+    for piece in view.objects.all(SLICES):
         slices[Key(key_of(piece).namespace, labels_of(piece).get(SERVICE_NAME, ""))].append(piece)
-    return [service(obj, slices[key_of(obj)]) for obj in moment.objects.all("services")]
+    return [service(obj, slices[key_of(obj)]) for obj in view.objects.all("services")]
 
 
 def service(obj: Obj, slices: Iterable[Obj], deaf: tuple[str, ...] = ()) -> Service:
@@ -103,11 +103,11 @@ def endpoint(entry: Obj) -> Endpoint:
     )
 
 
-def deaf_nodes(moment: ClusterView) -> tuple[str, ...]:
+def deaf_nodes(view: ClusterView) -> tuple[str, ...]:
     """Where a packet may still go by old rules."""
-    proxies = [part for part in moment.parts.values() if part.kind == "kube-proxy"]
+    proxies = [part for part in view.parts.values() if part.kind == "kube-proxy"]
     return tuple(
-        part.node for part in proxies if (silence := silence_of(moment, part.target)) and silence.barrier in OUT_OF_DATE
+        part.node for part in proxies if (silence := silence_of(view, part.target)) and silence.barrier in OUT_OF_DATE
     )
 
 
@@ -122,18 +122,18 @@ class OnNode:
     chains: tuple[Step, ...] = ()
 
 
-def rules(moment: ClusterView, found: Service) -> list[OnNode]:
+def rules(view: ClusterView, found: Service) -> list[OnNode]:
     """Of a node that runs and hears of changes; and of one of each mode, where kube-proxies differ in it."""
     marks = [str(found.key), *([f"{found.address}/32"] if found.is_virtual else ())]
     shown: dict[str, OnNode] = {}
-    if moment.is_past:
+    if view.is_past:
         return []
-    for part in moment.parts.values():
+    for part in view.parts.values():
         if part.kind != "kube-proxy" or part.mode in shown or part.node in found.deaf:
             continue
-        if moment.parts[f"node/{part.node}"].runs:
-            lines = [line for line in rules_on(moment.disk(part.node)) if any(mark in line for mark in marks)]
-            tables = parse("\n".join(rules_on(moment.disk(part.node))))
+        if view.parts[f"node/{part.node}"].runs:
+            lines = [line for line in rules_on(view.disk(part.node)) if any(mark in line for mark in marks)]
+            tables = parse("\n".join(rules_on(view.disk(part.node))))
             shown[part.mode] = OnNode(
                 part.node,
                 tuple(lines[:RULES_SHOWN]),

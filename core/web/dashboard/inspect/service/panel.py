@@ -14,17 +14,17 @@ from core.web.dashboard.inspect.waterfall import example_links
 from core.web.dashboard.inspect.widgets.yaml import highlighted
 
 
-def service(moment: ClusterView, subject: str) -> Panel:
+def service(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/NAME."""
     namespace, _, name = subject.partition("/")
-    found = facts.read(moment, namespace, name)
-    requests = load_of(moment, found.key)
+    found = facts.read(view, namespace, name)
+    requests = load_of(view, found.key)
     return Panel(
         kick=tr("Service"),
         title=name,
         tone="net",
         why=words.why(found),
-        notes=stale(moment),
+        notes=stale(view),
         figures=(
             (tr("cluster IP"), found.address or "–"),
             (tr("ports"), ", ".join(found.ports) or "–"),
@@ -40,20 +40,20 @@ def service(moment: ClusterView, subject: str) -> Panel:
             f"iptables-save -t nat | grep {subject}",
         ),
         facts=found,
-        degradable=degradable(moment, f"service/{subject}"),
+        degradable=degradable(view, f"service/{subject}"),
         rows={
-            "rules": facts.rules(moment, found),
-            "counted": traffic.of_service(moment, str(found.key)),
-            "examples": example_links(moment, str(found.key)),
+            "rules": facts.rules(view, found),
+            "counted": traffic.of_service(view, str(found.key)),
+            "examples": example_links(view, str(found.key)),
         },
-        yaml=highlighted(moment.served(moment.find("services", namespace, name))),
-        hands=hands(moment.find("services", namespace, name)),
+        yaml=highlighted(view.served(view.find("services", namespace, name))),
+        hands=hands(view.find("services", namespace, name)),
     )
 
 
-def services(moment: ClusterView, subject: str) -> Panel:
+def services(view: ClusterView, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
-    found = facts.every(moment)
+    found = facts.every(view)
     return Panel(
         kick=tr("networking"),
         title=tr("Services"),
@@ -64,7 +64,7 @@ def services(moment: ClusterView, subject: str) -> Panel:
                 "a packet to it."
             )
         ),
-        notes=stale(moment),
+        notes=stale(view),
         figures=((tr("Services"), len(found)),),
         commands=("kubectl get services,endpointslices -A",),
         rows={"rows": [(f"service/{one.key}", one.key, one.type, words.tally(one), not one.ready) for one in found]},

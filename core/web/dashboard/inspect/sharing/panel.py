@@ -19,9 +19,9 @@ HERE_ONLY = marked(
 )
 
 
-def sharing(moment: ClusterView, subject: str) -> Panel:
+def sharing(view: ClusterView, subject: str) -> Panel:
     """There is one; `subject` is empty."""
-    link = ViewLink.objects.filter(cluster=moment.cluster).first()
+    link = ViewLink.objects.filter(cluster=view.cluster).first()
     return Panel(
         kick=tr("sharing"),
         title=tr("Read-only link"),

@@ -22,7 +22,7 @@ TRIES = (
 )
 
 
-def terminal(moment: ClusterView, subject: str) -> Panel:
+def terminal(view: ClusterView, subject: str) -> Panel:
     """There is one; `subject` is empty."""
     return Panel(
         kick="kubectl",

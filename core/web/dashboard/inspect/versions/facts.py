@@ -46,16 +46,16 @@ class Versions:
     blamed: tuple[Blamed, ...] = ()
 
 
-def read(moment: ClusterView, subject: str) -> Versions:
+def read(view: ClusterView, subject: str) -> Versions:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME; then, after commas, the revisions to compare. Raises
     NothingThere."""
     address, *wanted = subject.split(",")
     try:
-        target = Target.at(address, moment.registry)
+        target = Target.at(address, view.registry)
     except BadRequest as error:
         raise NothingThere(error.message) from None
     path = path_of(target.row.name, target.namespace, target.name)
-    known = tuple((version, moment.served(obj)) for version, obj in own(moment.history.versions(path, VERSIONS)))
+    known = tuple((version, view.served(obj)) for version, obj in own(view.history.versions(path, VERSIONS)))
     if not known:
         raise NothingThere(tr("no versions of {target} are stored", target=target))
     newest, *others = known

@@ -14,9 +14,9 @@ from core.web.dashboard.inspect.versions import facts, words
 from core.web.dashboard.inspect.widgets.yaml import line
 
 
-def versions(moment: ClusterView, subject: str) -> Panel:
+def versions(view: ClusterView, subject: str) -> Panel:
     """`subject`: see `facts.read`."""
-    found = facts.read(moment, subject)
+    found = facts.read(view, subject)
     target, newest = found.target, found.known[0][0]
     option = f"-n {target.namespace} " if target.namespace else ""
     return Panel(

@@ -74,39 +74,37 @@ class Storage:
         return str(self.claim or self.volume)
 
 
-def of_claim(moment: ClusterView, namespace: str, name: str) -> Storage:
+def of_claim(view: ClusterView, namespace: str, name: str) -> Storage:
     """Raises NothingThere."""
-    claim = moment.find(CLAIMS, namespace, name)
-    return _read(moment, claim, moment.objects.get(VOLUMES, "", claim["spec"].get("volumeName", "")))
+    claim = view.find(CLAIMS, namespace, name)
+    return _read(view, claim, view.objects.get(VOLUMES, "", claim["spec"].get("volumeName", "")))
 
 
-def of_volume(moment: ClusterView, name: str) -> Storage:
+def of_volume(view: ClusterView, name: str) -> Storage:
     """Raises NothingThere."""
-    volume = moment.find(VOLUMES, "", name)
+    volume = view.find(VOLUMES, "", name)
     namespace, _, claim = claimed_by(volume).partition("/")
-    found = moment.objects.get(CLAIMS, namespace, claim) if claim else None
-    return _read(moment, found if found is not None and found["spec"].get("volumeName") == name else None, volume)
+    found = view.objects.get(CLAIMS, namespace, claim) if claim else None
+    return _read(view, found if found is not None and found["spec"].get("volumeName") == name else None, volume)
 
 
-def every(moment: ClusterView) -> list[Storage]:
+def every(view: ClusterView) -> list[Storage]:
     """All claims, then the volumes that no claim has."""
-    claims = moment.objects.all(CLAIMS)
+    claims = view.objects.all(CLAIMS)
     had = {claim["spec"].get("volumeName") for claim in claims}
-    found = [of_claim(moment, *key_of(claim)) for claim in claims]
-    return found + [
-        _read(moment, None, volume) for volume in moment.objects.all(VOLUMES) if key_of(volume).name not in had
-    ]
+    found = [of_claim(view, *key_of(claim)) for claim in claims]
+    return found + [_read(view, None, volume) for volume in view.objects.all(VOLUMES) if key_of(volume).name not in had]
 
 
-def _read(moment: ClusterView, claim: Obj | None, volume: Obj | None) -> Storage:
+def _read(view: ClusterView, claim: Obj | None, volume: Obj | None) -> Storage:
     one = claim if claim is not None else volume
     assert one is not None
     key = key_of(claim) if claim is not None else None
-    unheard = unheard_nodes(moment)
-    pods = [pod for pod in moment.objects.all("pods", key.namespace) if str(key) in by_claim(pod)] if key else []
+    unheard = unheard_nodes(view)
+    pods = [pod for pod in view.objects.all("pods", key.namespace) if str(key) in by_claim(pod)] if key else []
     asked = claim["spec"]["resources"]["requests"]["storage"] if claim is not None else ""
     has = ((claim or {}).get("status") or {}).get("capacity") or (volume["spec"]["capacity"] if volume else {})
-    size, driver = has.get("storage", asked), driver_of(volume) if volume is not None else _provisioner(moment, one)
+    size, driver = has.get("storage", asked), driver_of(volume) if volume is not None else _provisioner(view, one)
     return Storage(
         claim=key,
         claim_phase=phase_of(claim) if claim is not None else "",
@@ -119,20 +117,20 @@ def _read(moment: ClusterView, claim: Obj | None, volume: Obj | None) -> Storage
         policy=volume["spec"].get("persistentVolumeReclaimPolicy", "") if volume is not None else "",
         driver=driver,
         users=tuple(brief(pod, unheard) for pod in pods),
-        places=places(moment, volume) if volume is not None else (),
-        events=events_of(moment, one["kind"], *(key or Key("", key_of(one).name))),
-        is_held=claim is not None and holder(moment, claim) is not None,
+        places=places(view, volume) if volume is not None else (),
+        events=events_of(view, one["kind"], *(key or Key("", key_of(one).name))),
+        is_held=claim is not None and holder(view, claim) is not None,
     )
 
 
-def places(moment: ClusterView, volume: Obj) -> tuple[Place, ...]:
+def places(view: ClusterView, volume: Obj) -> tuple[Place, ...]:
     """The machines that have to do with the volume."""
     found = []
-    for each in moment.objects.all(ATTACHMENTS):
+    for each in view.objects.all(ATTACHMENTS):
         spec = each["spec"]
         if spec["source"].get("persistentVolumeName") != volume["metadata"]["name"]:
             continue
-        node = moment.objects.get("nodes", "", spec["nodeName"])
+        node = view.objects.get("nodes", "", spec["nodeName"])
         found.append(
             Place(
                 name=each["metadata"]["name"],
@@ -146,6 +144,6 @@ def places(moment: ClusterView, volume: Obj) -> tuple[Place, ...]:
     return tuple(found)
 
 
-def _provisioner(moment: ClusterView, obj: Obj) -> str:
-    found = moment.objects.get(CLASSES, "", class_of(obj))
+def _provisioner(view: ClusterView, obj: Obj) -> str:
+    found = view.objects.get(CLASSES, "", class_of(obj))
     return found["provisioner"] if found is not None else ""

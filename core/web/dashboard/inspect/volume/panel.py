@@ -12,23 +12,23 @@ from core.web.dashboard.inspect.volume import facts, words
 from core.web.dashboard.inspect.widgets.yaml import highlighted
 
 
-def claim(moment: ClusterView, subject: str) -> Panel:
+def claim(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/NAME."""
     namespace, _, name = subject.partition("/")
-    found = facts.of_claim(moment, namespace, name)
+    found = facts.of_claim(view, namespace, name)
     commands = f"kubectl -n {namespace} describe pvc {name}", f"kubectl get pv {found.volume}".rstrip()
-    return _storage(moment, found, tr("persistent volume claim"), name, commands, moment.find(CLAIMS, namespace, name))
+    return _storage(view, found, tr("persistent volume claim"), name, commands, view.find(CLAIMS, namespace, name))
 
 
-def volume(moment: ClusterView, subject: str) -> Panel:
+def volume(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAME."""
-    found = facts.of_volume(moment, subject)
+    found = facts.of_volume(view, subject)
     commands = (f"kubectl describe pv {subject}", "kubectl get volumeattachments")
-    return _storage(moment, found, tr("persistent volume"), subject, commands, moment.find(VOLUMES, "", subject))
+    return _storage(view, found, tr("persistent volume"), subject, commands, view.find(VOLUMES, "", subject))
 
 
 def _storage(
-    moment: ClusterView, found: facts.Storage, kick: str, title: str, commands: tuple[str, ...], obj: Obj
+    view: ClusterView, found: facts.Storage, kick: str, title: str, commands: tuple[str, ...], obj: Obj
 ) -> Panel:
     size = f"{found.size} → {found.grows_to}" if found.grows_to else found.size
     return Panel(
@@ -36,7 +36,7 @@ def _storage(
         title=title,
         tone="run",
         why=words.why(found),
-        notes=(*stale(moment), *words.note(found.driver)),
+        notes=(*stale(view), *words.note(found.driver)),
         figures=(
             (tr("phase"), found.claim_phase or found.volume_phase),
             (tr("size"), size),
@@ -44,39 +44,39 @@ def _storage(
             (trc("of storage", "class"), found.storage_class or "–"),
             (tr("reclaim policy"), found.policy or "–"),
         ),
-        acts=_acts(moment, found),
+        acts=_acts(view, found),
         commands=commands,
         facts=found,
         rows={"places": [(place, words.state(place)) for place in found.places]},
-        yaml=highlighted(moment.served(obj)),
+        yaml=highlighted(view.served(obj)),
         hands=hands(obj),
     )
 
 
-def _acts(moment: ClusterView, found: facts.Storage) -> tuple[Act, ...]:
+def _acts(view: ClusterView, found: facts.Storage) -> tuple[Act, ...]:
     """What shows how storage holds out: the machine that has it, broken or healed."""
     machines = (f"node/{place.node}" for place in found.places)
     return tuple(
         Act(act.verb, act.target, label=Act(act.verb, act.target.partition("/")[2]).order)
         for target in machines
-        if target in moment.parts
-        for act in lifecycle(target, moment.part(target).state)
+        if target in view.parts
+        for act in lifecycle(target, view.part(target).state)
         if act.verb != "pause"
     )
 
 
-def storageclass(moment: ClusterView, subject: str) -> Panel:
+def storageclass(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAME."""
-    found = moment.find(CLASSES, "", subject)
+    found = view.find(CLASSES, "", subject)
     waits, driver = found.get("volumeBindingMode") == WAITS_FOR_CONSUMER, found["provisioner"]
     is_default = annotations_of(found).get(IS_DEFAULT_CLASS) == "true"
-    of_class = [one for one in facts.every(moment) if one.storage_class == subject]
+    of_class = [one for one in facts.every(view) if one.storage_class == subject]
     return Panel(
         kick=tr("storage class"),
         title=subject,
         tone="run",
         why=well(tr(words.MADE_LATE if waits else words.MADE_AT_ONCE, driver=driver)),
-        notes=(*stale(moment), *words.note(driver)),
+        notes=(*stale(view), *words.note(driver)),
         figures=(
             (tr("default"), tr("yes") if is_default else tr("no")),
             (tr("provisioned"), tr("for the first Pod that uses it") if waits else tr("at once")),
@@ -86,14 +86,14 @@ def storageclass(moment: ClusterView, subject: str) -> Panel:
         ),
         commands=(f"kubectl describe storageclass {subject}",),
         rows={"rows": list(map(_row, of_class))},
-        yaml=highlighted(moment.served(found)),
+        yaml=highlighted(view.served(found)),
         hands=hands(found),
     )
 
 
-def attachment(moment: ClusterView, subject: str) -> Panel:
+def attachment(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAME."""
-    found = moment.find(ATTACHMENTS, "", subject)
+    found = view.find(ATTACHMENTS, "", subject)
     spec = found["spec"]
     name = spec["source"].get("persistentVolumeName") or ""
     return Panel(
@@ -101,11 +101,11 @@ def attachment(moment: ClusterView, subject: str) -> Panel:
         title=tr("{name} on {node}", name=name, node=spec["nodeName"]),
         tone="run",
         why=_why_attached(found),
-        notes=(*stale(moment), *words.note(spec["attacher"])),
+        notes=(*stale(view), *words.note(spec["attacher"])),
         figures=((tr("node"), spec["nodeName"]), (tr("attacher"), spec["attacher"])),
         commands=("kubectl get volumeattachments",),
-        rows={"rows": [_row(facts.of_volume(moment, name))] if moment.objects.get(VOLUMES, "", name) else []},
-        yaml=highlighted(moment.served(found)),
+        rows={"rows": [_row(facts.of_volume(view, name))] if view.objects.get(VOLUMES, "", name) else []},
+        yaml=highlighted(view.served(found)),
     )
 
 
@@ -132,10 +132,10 @@ def _why_attached(found: Obj) -> Why:
     return well(tr("What is it waiting for? The CSI driver has not attached the volume to {node} yet.", node=node))
 
 
-def volumes(moment: ClusterView, subject: str) -> Panel:
+def volumes(view: ClusterView, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
-    found = facts.every(moment)
-    classes = [each["metadata"]["name"] for each in moment.objects.all(CLASSES)]
+    found = facts.every(view)
+    classes = [each["metadata"]["name"] for each in view.objects.all(CLASSES)]
     return Panel(
         kick=tr("storage"),
         title=tr("Volumes"),
@@ -146,7 +146,7 @@ def volumes(moment: ClusterView, subject: str) -> Panel:
                 "PersistentVolumeClaim, and a replacement Pod that uses the same claim gets the same data."
             )
         ),
-        notes=(*stale(moment), *words.note(DISK_DRIVER)),
+        notes=(*stale(view), *words.note(DISK_DRIVER)),
         figures=(
             (tr("claims"), sum(one.claim is not None for one in found)),
             (trc("of storage", "classes"), len(classes)),

@@ -9,9 +9,9 @@ from core.web.dashboard.inspect.workers import facts, words
 from core.web.dashboard.templatetags.formatting import ago, span
 
 
-def workers(moment: ClusterView, subject: str) -> Panel:
+def workers(view: ClusterView, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
-    found = facts.read(moment.cluster)
+    found = facts.read(view.cluster)
     return Panel(
         kick="Celery",
         title=tr("Worker processes"),

@@ -40,7 +40,7 @@ class Workload:
         return self.resource == "jobs.batch"
 
 
-def read(moment: ClusterView, resource: str, obj: Obj) -> Workload:
+def read(view: ClusterView, resource: str, obj: Obj) -> Workload:
     """Of one object of WORKLOADS."""
     numbers = COMPACT[resource](obj) or {}
     status, meta = obj.get("status") or {}, obj["metadata"]
@@ -53,11 +53,11 @@ def read(moment: ClusterView, resource: str, obj: Obj) -> Workload:
         is_owned=bool(numbers["owner"]),
         is_suspended=bool(obj["spec"].get("suspend")),
         is_seen=status.get("observedGeneration", meta.get("generation", 0)) >= meta.get("generation", 0),
-        manager=silence_of(moment, "controller-manager"),
+        manager=silence_of(view, "controller-manager"),
     )
 
 
-def every(moment: ClusterView) -> Iterator[Workload]:
+def every(view: ClusterView) -> Iterator[Workload]:
     """All that was asked for; what another workload made is found in that."""
-    found = (read(moment, resource, obj) for resource in WORKLOADS for obj in moment.objects.all(resource))
+    found = (read(view, resource, obj) for resource in WORKLOADS for obj in view.objects.all(resource))
     return (workload for workload in found if not workload.is_owned)

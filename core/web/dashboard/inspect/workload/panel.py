@@ -7,16 +7,16 @@ from core.web.dashboard.inspect.silence import stale
 from core.web.dashboard.inspect.workload import facts, words
 
 
-def workloads(moment: ClusterView, subject: str) -> Panel:
+def workloads(view: ClusterView, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
-    found = [(one, words.is_lacking(one)) for one in facts.every(moment)]
+    found = [(one, words.is_lacking(one)) for one in facts.every(view)]
     lacking = sum(lacks for _, lacks in found)
     return Panel(
         kick=tr("desired state"),
         title=tr("Workloads"),
         tone="ctl",
         why=summary(len(found), lacking),
-        notes=stale(moment),
+        notes=stale(view),
         figures=((tr("workloads"), len(found)), (trc("of workloads", "not in desired state"), lacking)),
         commands=("kubectl get deploy,sts,ds,rs,rc,cronjob,job -A",),
         rows={

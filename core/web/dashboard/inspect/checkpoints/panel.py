@@ -29,10 +29,10 @@ class Kept(NamedTuple):
     why: str
 
 
-def moments(moment: ClusterView, subject: str) -> Panel:
+def checkpoints(view: ClusterView, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
-    found = list(SavedCheckpoint.objects.filter(cluster=moment.cluster).order_by("-id").defer("packed"))
-    first = clock(found[-1].time - moment.cluster.started) if found else ""
+    found = list(SavedCheckpoint.objects.filter(cluster=view.cluster).order_by("-id").defer("packed"))
+    first = clock(found[-1].time - view.cluster.started) if found else ""
     size = f"{sum(kept.size for kept in found):,}".replace(",", trc("between thousands", ","))
     return Panel(
         kick=tr("cluster history"),
@@ -45,7 +45,7 @@ def moments(moment: ClusterView, subject: str) -> Panel:
         ),
         notes=(tr(BY_THEMSELVES),),
         commands=COMMANDS,
-        rows={"kept": [told(kept, moment.cluster.started) for kept in found]},
+        rows={"kept": [told(kept, view.cluster.started) for kept in found]},
     )
 
 

@@ -42,60 +42,58 @@ IN_DRILL = marked(
 )
 
 
-def tables(moment: ClusterView, only: frozenset[str] | None = None) -> dict[str, Any]:
+def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, Any]:
     """Every table by the name its template knows it by. With `only`, the tables of objects have just these subjects."""
 
     def is_shown(subject: str) -> bool:
         return only is None or subject in only
 
-    status, pods, unheard = moment.status, moment.objects.all("pods"), unheard_nodes(moment)
+    status, pods, unheard = view.status, view.objects.all("pods"), unheard_nodes(view)
     pods = [pod for pod in pods if is_shown(f"pod/{key_of(pod)}")]
-    counted, paths = traffic.of_cluster(moment)
+    counted, paths = traffic.of_cluster(view)
     return {
         "status": status,
-        "notes": (tr(IN_DRILL),) if EXPLANATIONS in moment.hidden else stale(moment),
-        "members": [member(moment, row["name"]) for row in status["etcd"]["members"] if "fog" not in row],
-        "cuts": [cut(ends) for ends in moment.cuts],
-        "impairments": list(active_faults(moment)),
+        "notes": (tr(IN_DRILL),) if EXPLANATIONS in view.hidden else stale(view),
+        "members": [member(view, row["name"]) for row in status["etcd"]["members"] if "fog" not in row],
+        "cuts": [cut(ends) for ends in view.cuts],
+        "impairments": list(active_faults(view)),
         "failures": list(map(failure_text, status["failures"])),
         "components": [
-            (part, () if part.fog else lifecycle(part.target, part.state))
-            for part in moment.parts.values()
+            (part, () if part.hidden_reason else lifecycle(part.target, part.state))
+            for part in view.parts.values()
             if not part.node
         ],
-        "nodes": [node for node in nodes(moment) if is_shown(f"node/{node.name}")],
+        "nodes": [node for node in nodes(view) if is_shown(f"node/{node.name}")],
         "workloads": [
             (one, workload_words.tally(one), workload_words.is_lacking(one))
-            for one in workloads.every(moment)
+            for one in workloads.every(view)
             if is_shown(f"object/{one.resource}/{one.key}")
         ],
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
         "simulated": tr(SIMULATED),
-        "services": [one for one in services.every(moment) if is_shown(f"service/{one.key}")],
+        "services": [one for one in services.every(view) if is_shown(f"service/{one.key}")],
         "counted": counted,
         "paths": paths,
-        "connections": traffic.connections(moment),
+        "connections": traffic.connections(view),
         "volumes": [
             (one, volume_words.tally(one), volume_words.is_lacking(one))
-            for one in volumes.every(moment)
+            for one in volumes.every(view)
             if is_shown(one.subject)
         ],
         "loops": [
             (loop, did(loop.last) if loop.last else "")
             for manager in controllers.MANAGERS
-            for loop in controllers.loops(moment, manager)
+            for loop in controllers.loops(view, manager)
         ],
-        "workers": workers(moment),
-        "requests": [
-            (one, subject(one), took(one, status["clock"])) for one in requests.newest(moment, REQUESTS_SHOWN)
-        ],
+        "workers": workers(view),
+        "requests": [(one, subject(one), took(one, status["clock"])) for one in requests.newest(view, REQUESTS_SHOWN)],
     }
 
 
-def member(moment: ClusterView, name: str) -> tuple[members.Member, str, tuple[Act, ...]]:
+def member(view: ClusterView, name: str) -> tuple[members.Member, str, tuple[Act, ...]]:
     """An etcd member, its role in words, and its buttons."""
-    found = members.read(moment, name)
+    found = members.read(view, name)
     return found, standing(found), lifecycle(name, found.state)
 
 
@@ -117,16 +115,16 @@ class Node(NamedTuple):
     acts: tuple[Act, ...]
 
 
-def nodes(moment: ClusterView) -> list[Node]:
+def nodes(view: ClusterView) -> list[Node]:
     """Machines first, then objects that no machine stands for."""
-    pods = Counter(pod["spec"].get("nodeName", "") for pod in moment.objects.all("pods"))
-    objects = {key_of(obj).name: obj for obj in moment.objects.all("nodes")}
-    machines = {part.node: part for part in moment.parts.values() if part.kind == "node"}
+    pods = Counter(pod["spec"].get("nodeName", "") for pod in view.objects.all("pods"))
+    objects = {key_of(obj).name: obj for obj in view.objects.all("nodes")}
+    machines = {part.node: part for part in view.parts.values() if part.kind == "node"}
     broken: dict[str, list[str]] = {}
-    for part in moment.parts.values():
+    for part in view.parts.values():
         if part.node and part.kind != "node" and not part.runs:
             broken.setdefault(part.node, []).append(f"{part.kind} {term(part.state)}")
-        if frozenset((part.target, APISERVER)) in moment.cuts:
+        if frozenset((part.target, APISERVER)) in view.cuts:
             broken.setdefault(part.node, []).append(tr("partitioned from the API server"))
     for name, obj in objects.items():
         broken.setdefault(name, []).extend(pressures(obj))
@@ -135,17 +133,19 @@ def nodes(moment: ClusterView) -> list[Node]:
             name,
             registered(objects.get(name)),
             machines[name].word if name in machines else "",
-            heartbeat(moment, name),
+            heartbeat(view, name),
             pods[name],
             ", ".join(broken.get(name, ())),
-            lifecycle(f"node/{name}", machines[name].state) if name in machines and not machines[name].fog else (),
+            lifecycle(f"node/{name}", machines[name].state)
+            if name in machines and not machines[name].hidden_reason
+            else (),
         )
         for name in dict.fromkeys((*machines, *objects))
     ]
 
 
-def workers(moment: ClusterView) -> list[WorkerRow]:
+def workers(view: ClusterView) -> list[WorkerRow]:
     """Return the row of this cluster's worker. A past state has none."""
-    if moment.is_past:
+    if view.is_past:
         return []
-    return [worker_row(one) for one in drivers(moment.cluster, WallClock().wall()) if one.is_own]
+    return [worker_row(one) for one in drivers(view.cluster, WallClock().wall()) if one.is_own]

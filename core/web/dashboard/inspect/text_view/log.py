@@ -6,8 +6,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.sentences import SENTENCES, sentence
 from core.lib.kube.events import happened_at
 from core.web.dashboard.feed.story import reported
-from core.web.dashboard.moments import moment_address
 from core.web.dashboard.templatetags.formatting import clock
+from core.web.dashboard.time_links import time_link
 
 LINES_SHOWN = 40
 
@@ -20,14 +20,14 @@ class Line(NamedTuple):
     address: str
 
 
-def lines(moment: ClusterView, lived: float) -> list[Line]:
+def lines(view: ClusterView, lived: float) -> list[Line]:
     """The newest first. `lived`: the cluster's age in seconds."""
-    told = [(past.age, sentence(past.event)) for past in moment.journal(*SENTENCES, most=LINES_SHOWN)]
-    told += [(moment.now - happened_at(event), sentence(reported(event))) for event in moment.objects.all("events")]
+    told = [(past.age, sentence(past.event)) for past in view.journal(*SENTENCES, most=LINES_SHOWN)]
+    told += [(view.now - happened_at(event), sentence(reported(event))) for event in view.objects.all("events")]
     told.sort(key=lambda row: row[0])
-    return [Line(clock(lived - ago), say, moment_address(lived - ago, 0)) for ago, say in told[:LINES_SHOWN]]
+    return [Line(clock(lived - ago), say, time_link(lived - ago, 0)) for ago, say in told[:LINES_SHOWN]]
 
 
-def age(moment: ClusterView) -> float:
+def age(view: ClusterView) -> float:
     """Seconds since the cluster's life began."""
-    return moment.now - moment.cluster.started
+    return view.now - view.cluster.started

@@ -19,7 +19,7 @@ ABOUT: dict[str, Callable[[str], str]] = {
 """Kind of panel → the part that one of this subject is about, as a fault names it."""
 
 
-def fog_over(moment: ClusterView, kind: str, subject: str) -> str:
+def hidden_reason(view: ClusterView, kind: str, subject: str) -> str:
     """Why one may not look into this yet; nothing where one may."""
-    part = moment.parts.get(ABOUT[kind](subject)) if kind in ABOUT else None
-    return part.fog if part else ""
+    part = view.parts.get(ABOUT[kind](subject)) if kind in ABOUT else None
+    return part.hidden_reason if part else ""

@@ -13,10 +13,10 @@ HUNDREDTHS = 100
 NOISE = 1e-3  # hundredths: seconds since 1970 are floats, and their differences end in dust
 
 
-def moment_address(time: float, started: float, here: str = "") -> str:
+def time_link(time: float, started: float, here: str = "") -> str:
     """The link to the virtual `time` in a cluster that began at `started`, with the panel `here` open, if there is one.
 
-    In a template: `<a href="{{ time|moment_address:cluster.started }}#pod/default/web">`.
+    In a template: `<a href="{{ time|time_link:cluster.started }}#pod/default/web">`.
     """
     return f"?at={seconds_on_clock(time, started):.2f}" + (f"#{here}" if here else "")
 

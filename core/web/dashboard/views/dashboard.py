@@ -26,12 +26,12 @@ from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.feed.snapshot import snapshot as picture_of
 from core.web.dashboard.feed.snapshot import snapshot_then
 from core.web.dashboard.feed.timeline import timeline as timeline_of
-from core.web.dashboard.moments import number_in, seconds_on_clock, time_asked
+from core.web.dashboard.time_links import number_in, seconds_on_clock, time_asked
 
 
 @ensure_csrf_cookie
 @require_GET
-def stage(request: HttpRequest, name: str) -> HttpResponse:
+def dashboard(request: HttpRequest, name: str) -> HttpResponse:
     """The page. `?start=` names the starting point it was opened from, whose suggestions it shows."""
     context = context_of(request, cluster_named(name))
     response = render(request, "dashboard/stage.html", context)
@@ -48,7 +48,7 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
         "whose": visitor.whose(cluster),
         "may": visitor.offered(cluster.name),
         "kubectl": may_work,
-        "editable_student": visitor.reviewed(cluster.name) if may_work else None,
+        "editable_work": visitor.reviewed(cluster.name) if may_work else None,
         "teaches": Permission.TEACH in visitor.rights(),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),
