@@ -7,8 +7,7 @@ from core.models.cluster import Cluster
 
 
 class SavedCheckpoint(models.Model):
-    """One moment of a cluster: a file as `core.simulator.engine.history.clusterfile` writes it, and what there is to say
-    of it.
+    """A saved state of a cluster: a file as `core.simulator.engine.history.clusterfile` writes it, and its metadata.
 
     A migration that changes what rows hold has to raise the version of that format: these are rows, too.
     """

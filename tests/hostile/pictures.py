@@ -27,7 +27,7 @@ OF_NODES = ("node", "component/kubelet", "component/runtime", "component/kube-pr
 
 
 def picture(world: World, since: Position) -> None:
-    """What the browser gets: the snapshot, the batch of what happened `since`, the home card, the text twin, the lists."""
+    """What the browser gets: the snapshot, the batch of what happened `since`, the home card, the text view, the lists."""
     server = server_of(world.cluster.pk)
     orjson.dumps(snapshot(server))
     orjson.dumps(read_batch(server, since))

@@ -1,4 +1,4 @@
-"""Whatever a client may store, the picture stays alive: snapshot, batches, panels, text twin, lists, home card, tables."""
+"""Whatever a client may store, the picture stays alive: snapshot, batches, panels, text view, lists, home card, tables."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The panels of nodes, pods, Services, storage and workers, and the text twin, in German."""
+"""The panels of nodes, pods, Services, storage and workers, and the text view, in German."""
 
 from dataclasses import replace
 

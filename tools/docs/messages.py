@@ -90,7 +90,7 @@ def in_plugin(source: str) -> Iterator[Message]:
 
 
 def in_experiment(source: str) -> Iterator[Message]:
-    """What a chaos programme is called, and what it is about."""
+    """What a chaos experiment is called, and what it is about."""
     return (Message(text, NOTED) for text in re.findall(r"^(?:title|about) +(.+)", source, re.MULTILINE))
 
 

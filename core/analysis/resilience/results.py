@@ -43,7 +43,7 @@ class Assumption:
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """What a fault cost.
+    """The impact of one fault.
 
     `outage_s` counts the seconds with a failure, and `outage_share` is the share of requests that failed in them.
     In `uncounted_s` of them, no request failed, but a Service or workload that users do not reach was unavailable.

@@ -25,7 +25,7 @@ class Proof(NamedTuple):
 
     subject   the panel that shows it, by its address: `node/worker-1`
     what      what there: a field of the object, an entry of the journal, an event, a rule, a line of the log
-    at        the moment at which it is shown, in virtual seconds; None: now
+    at        the time at which it is shown, in virtual seconds; None: now
     """
 
     subject: str

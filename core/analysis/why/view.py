@@ -1,4 +1,4 @@
-"""What a question sees: one cluster at one moment. The read model's `ClusterView` is one, of the present or of the past."""
+"""What a question sees: one cluster at one time. The read model's `ClusterView` is one, of the present or of the past."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Protocol, TypeVar
@@ -119,7 +119,7 @@ class View(Protocol):
 
     @property
     def is_past(self) -> bool:
-        """Whether it is an earlier moment, of which nobody knows what the nodes' disks had."""
+        """Whether this is a view of the past, which has no node disks."""
 
     @property
     def parts(self) -> Mapping[str, Part]:
@@ -137,4 +137,4 @@ class View(Protocol):
         """Return the recent versions of an object, newest first."""
 
     def age(self, stamp: str | None) -> float | None:
-        """Seconds since a moment in the wire format."""
+        """Return the seconds since an API timestamp."""

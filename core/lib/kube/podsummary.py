@@ -2,7 +2,7 @@
 
 STATUS is no field of a pod. It is read off the phase and the states of the containers, from the first init container on:
 `Init:0/1`, `PodInitializing`, `Running`, `CrashLoopBackOff`, `Completed`, `Terminating`. The API server's tables, the
-picture, its panels and its text twin all ask here.
+picture, its panels and its text view all ask here.
 
 Reference: kubernetes `pkg/printers/internalversion`, `printPod`.
 """

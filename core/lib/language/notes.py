@@ -1,4 +1,4 @@
-"""Words that are stored before their reader is known: a controller's note, what a fault did, the name of a kept moment.
+"""Words that are stored before their reader is known: a controller's note, what a fault did, the name of a checkpoint.
 
 They are stored in English, so that a cluster is the same byte for byte whoever works with it, and its file can be opened
 anywhere. A reader gets them `retold`: of the messages that are `noted` somewhere, the one is looked for that the text was

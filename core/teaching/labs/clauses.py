@@ -41,7 +41,7 @@ class Never:
     what: Expression
 
     def check(self, context: CelContext) -> Finding:
-        """Wrong from the first that is found, whose moment is told."""
+        """Fail once the expression has a match, and report the time of the first one."""
         try:
             found = replace(context, is_invariant=True).ask(self.what)
         except NotYet:

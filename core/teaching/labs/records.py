@@ -16,7 +16,7 @@ class Record:
     tries    how often was answered, `hints` how many were asked for
     passed   when it was passed; None while it is not, or was skipped
     truth    what the run said to a prediction, the first time that it could be seen: it locks the guess
-    kept     the moment of the cluster at which the step began
+    kept     the ID of the checkpoint from the start of the step
     draft    what was written since the last answer
     judged   how far the history had come when the step was passed, or when it told the truth; None when that part of it was
              taken back

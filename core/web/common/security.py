@@ -44,7 +44,7 @@ OTHER_SITE = "cross-site requests are not allowed"
 
 BESIDE = POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'")
 BOTH = f"{POLICY}; frame-src 'self'"
-"""For a stage that is shown in a page of ours, and for that page."""
+"""For a dashboard that one of our pages shows in a frame, and for that page."""
 
 
 def framed(response: HttpResponse, policy: str) -> HttpResponse:

@@ -1,4 +1,4 @@
-"""What differs between two clusters, or between two moments of one: objects and fields, and what runs. Pure.
+"""What differs between two clusters, or between two states of one: objects and fields, and what runs. Pure.
 
 What only says that something lives is left out: it differs whenever one looks.
 """

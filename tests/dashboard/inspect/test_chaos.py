@@ -1,4 +1,4 @@
-"""The panel of chaos programmes: none, one that runs, and one that hides what it breaks."""
+"""The panel of chaos experiments: none, one that runs, and one that hides what it breaks."""
 
 import pytest
 

@@ -63,7 +63,7 @@ def test_a_member_tells_what_it_hears(client: Client, faults: list[str], whose: 
 
 
 def test_a_wiped_member_is_told_alike_everywhere(client: Client) -> None:
-    """Gauge, pill, status, home card and text twin are told one verdict."""
+    """Gauge, pill, status, home card and text view are told one verdict."""
     world = World("lab", workers=0)
     for verb, target in (("kill", "etcd-0"), ("kill", "etcd-1"), ("wipe", "etcd-0"), ("restart", "etcd-0")):
         act(world.cluster, verb, target, now=lambda cluster: world.now)

@@ -1,4 +1,4 @@
-"""The text twin says in a word what the panels say at length."""
+"""The text view says in a word what the panels say at length."""
 
 import pytest
 

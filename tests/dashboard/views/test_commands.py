@@ -135,7 +135,7 @@ def test_deleted_cluster_leaves_the_cards(client: Client, lab: World) -> None:
     assert said(answer) == ("cluster lab was deleted", "ok")
 
 
-@pytest.mark.parametrize("path", ["/", "/clusters/lab/text/"], ids=["home", "text twin"])
+@pytest.mark.parametrize("path", ["/", "/clusters/lab/text/"], ids=["home", "text view"])
 def test_page_renews_itself_by_its_fragment_alone(client: Client, lab: World, path: str) -> None:
     assert "<html" in client.get(path).content.decode()
     assert "<html" in client.get(path, headers={"HX-Request": "false"}).content.decode()

@@ -1,4 +1,4 @@
-"""Home, stage, snapshot and text twin."""
+"""Home, stage, snapshot and text view."""
 
 import re
 

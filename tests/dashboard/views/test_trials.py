@@ -1,4 +1,4 @@
-"""What people try, by the page's buttons and over the API: guesses, costs, and chaos programmes."""
+"""What people try, by the page's buttons and over the API: guesses, costs, and chaos experiments."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""The manual names every word that a chaos programme can have."""
+"""The manual names every word that a chaos experiment can have."""
 
 import re
 from pathlib import Path

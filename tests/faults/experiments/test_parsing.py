@@ -1,4 +1,4 @@
-"""A chaos programme as a text: what it means, and what is refused with the number of its line."""
+"""A chaos experiment as a text: what it means, and what is refused with the number of its line."""
 
 import pytest
 

@@ -58,7 +58,7 @@ def last_estimate(
 def estimates(
     state: Checkpoint, fault: PlannedFault, *, ahead: float | None = None, budget: float | None = None
 ) -> Iterator[Impact]:
-    """The cost of the fault at each of HORIZONS, until the copy has recovered or `budget` wall seconds are spent.
+    """The impact of the fault at each of HORIZONS, until the copy has recovered or `budget` wall seconds are spent.
 
     With `ahead`, there is one estimate, after that many virtual seconds. Raises core.simulator.faults.UnknownTarget and
     NothingToDo, as injecting the fault would.

@@ -29,11 +29,11 @@ from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
 
 Why = SavedCheckpoint.Why
 
-PAST = 2_000  # changes and happenings that a kept moment remembers: some minutes of a busy cluster
+PAST = 2_000  # changes and journal events that a checkpoint includes: some minutes of a busy cluster
 EVERY = 600.0  # virtual seconds
 REST = 5.0  # virtual seconds without news, after which a new cluster has come to rest
 AFTER_CHANGE = 2.0  # virtual seconds
-APART = 8  # of moments that old, neighbours may be this part of their age apart
+APART = 8  # of checkpoints that old, neighbours may be this part of their age apart
 BYTES_MAX = 32 * 1024 * 1024  # of one cluster
 ABOUT_MAX = 200  # characters
 HEARTBEATS = CHATTER | {"nodes"}
@@ -165,7 +165,7 @@ def opened(saved: SavedCheckpoint) -> Checkpoint:
 def surplus(kept: Sequence[K], bytes_max: int = BYTES_MAX) -> list[K]:
     """Which to let go of, given all in the order they were made.
 
-    The older, the farther apart, counted in revisions: a cluster that does little keeps its moments longer. The first stays,
+    The older, the farther apart, counted in revisions: a quiet cluster keeps its checkpoints longer. The first stays,
     and what somebody asked for, as long as there is room; the newest always.
     """
     left, gone = list(kept[:1]), list[K]()

@@ -26,7 +26,7 @@ M = TypeVar("M", Component, Failure)
 
 
 class Forgotten(LookupError):
-    """The moment is not kept any more, or was before the cluster; `earliest` is the first that can be seen."""
+    """The time lies before the stored history. `earliest` is the first time that can be shown."""
 
     def __init__(self, earliest: float) -> None:
         super().__init__(noted("the history for that time is no longer available"))
@@ -34,7 +34,7 @@ class Forgotten(LookupError):
 
 
 class Then(NamedTuple):
-    """A moment: its virtual time, and the newest revision and journal entry that it holds."""
+    """A position in a cluster's history: a virtual time, and the newest revision and journal entry at that time."""
 
     time: float
     revision: int
@@ -42,7 +42,7 @@ class Then(NamedTuple):
 
 
 def position_at(cluster: Cluster, time: float) -> Then:
-    """The moment after all that happened by `time`. Raises Forgotten."""
+    """Return the position after everything that happened up to `time`. Raises Forgotten."""
     first = earliest(cluster)
     if time < first:
         raise Forgotten(first)

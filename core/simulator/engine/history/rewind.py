@@ -35,12 +35,12 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table, take
 
 ON_DISKS: tuple[type[Model], ...] = (*NODE_DISK, VolumeContent)
 NOTHING = Table((), ())
-DUST = 1e-3  # seconds: a moment may have been reckoned from the cluster's beginning
+DUST = 1e-3  # seconds: the rounding error of a time that is computed from the cluster's start
 
 
 @dataclass(frozen=True, slots=True)
 class Rewound:
-    """`disks`: of which virtual time what lies on the nodes' disks is; None: there is nothing, for no moment was kept."""
+    """A rebuilt past state. `disks` is the virtual time of the node disks, or None if no checkpoint has them."""
 
     checkpoint: Checkpoint
     disks: float | None
@@ -87,7 +87,7 @@ def lasting_files_of(present: Checkpoint, *, is_kubeadm: bool) -> dict[type[Mode
 
 
 def kept_before(cluster: Cluster, time: float) -> SavedCheckpoint | None:
-    """The last kept moment by then, of this life of the cluster: of one that it had before it was put back, the newest
+    """The last checkpoint by then, of this life of the cluster: of one that it had before it was put back, the newest
     revision is not in its history."""
     found = SavedCheckpoint.objects.filter(cluster=cluster, time__lte=time + DUST).order_by("-revision").defer("packed")
     lived = Revision.objects.filter(cluster=cluster, revision__gt=0)

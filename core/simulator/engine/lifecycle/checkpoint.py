@@ -86,7 +86,7 @@ def take(
     past: int | None = None,
     now: float | None = None,
 ) -> Checkpoint:
-    """The cluster as it is now, of one moment.
+    """Return a consistent copy of the cluster's current state.
 
     without   parts that the copy can do without, as its journal
     past      how many changes and happenings it is to remember, besides what is in force; the rest is compacted. None: all

@@ -38,7 +38,7 @@ def demo_list(request: HttpRequest) -> HttpResponse:
 
 @require_POST
 def begin(request: HttpRequest, script: str) -> HttpResponse:
-    """A cluster of its own, on a stage in large type."""
+    """Start a demo in a new cluster, and redirect to its page in large type."""
     cluster = start_demo(script_named(script))
     return redirect(f"{reverse('showing', args=[cluster.name])}?big=yes")
 
@@ -53,7 +53,7 @@ def start_demo(script: Script) -> Cluster:
 @ensure_csrf_cookie
 @require_GET
 def demo_page(request: HttpRequest, name: str) -> HttpResponse:
-    """The stage, with the caption below it."""
+    """Show the dashboard of a running demo, with the caption below it."""
     cluster = cluster_named(name)
     return render(
         request, "labs/showing.html", context_of(request, cluster) | _caption(request, play_in(request, cluster))
@@ -84,7 +84,7 @@ def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
 
 
 def told(play: Playback) -> dict[str, Any]:
-    """All that stands below the stage."""
+    """Return the template context of the caption and its controls."""
     return {
         "cluster": play.row.cluster,
         "play": play,

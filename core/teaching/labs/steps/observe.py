@@ -30,7 +30,7 @@ class Observe(Step):
         return {"question": read_question(fields)}
 
     def judge(self, context: CelContext, given: Any) -> StepResult:
-        """Compared with the run, whose moment is told."""
+        """Compare the answer with what happened in the run, and report when it happened."""
         if given is None:
             return StepResult(StepStatus.OPEN)
         truth = self.question.known(context)

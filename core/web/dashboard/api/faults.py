@@ -19,7 +19,7 @@ DONE_MAX = 30  # deeds that are named, the newest first
 
 
 def every(request: HttpRequest, name: str) -> JsonResponse:
-    """What is broken now, what was done lately, each with the number by which its cost is asked for, and what can be."""
+    """Return the active faults, the possible ones, and the recent ones with the numbers of their impact reports."""
     cluster = cluster_named(name)
     broken = faults_status(cluster, Fault.open(cluster.pk))
     hidden = hidden_in(cluster.pk)

@@ -15,30 +15,30 @@ from core.web.dashboard.api.answers import body_of
 
 
 def impact(request: HttpRequest, name: str, seq: int) -> JsonResponse:
-    """What the fault of this number in the journal cost up to now."""
+    """Return the impact so far of the fault with this journal sequence number."""
     cluster = cluster_named(name)
     return JsonResponse(visible_report(cluster, seq, WallClock().now(cluster)))
 
 
 def predict(request: HttpRequest, name: str) -> JsonResponse:
-    """What a fault would cost."""
+    """Predict the impact of a fault."""
     cluster = cluster_named(name)
     return JsonResponse(prediction_client.ask(cluster, PlannedFault(*fault_in(cluster, body_of(request)))))
 
 
 def every(request: HttpRequest, name: str) -> JsonResponse:
-    """The programme that runs, and those that ship."""
+    """Return the running chaos experiment and the built-in ones."""
     offers = {slug: {"title": retold(plan.title), "about": retold(plan.about)} for slug, plan in shipped().items()}
     return JsonResponse({"running": chaos.experiment_status(cluster_named(name).pk), "shipped": offers})
 
 
 def start(request: HttpRequest, name: str) -> JsonResponse:
-    """One that ships, by its name, or one's own, by its text."""
+    """Start a built-in chaos experiment by its name, or a custom one from its text."""
     message = control_experiment(cluster_named(name), body_of(request) | {"verb": "start"}, by=person(request))
     return JsonResponse({"message": message, "changed": True}, status=201)
 
 
 def stop(request: HttpRequest, name: str) -> JsonResponse:
-    """The one that runs."""
+    """Stop the running chaos experiment."""
     message = control_experiment(cluster_named(name), {"verb": "stop"}, by=person(request))
     return JsonResponse({"message": message, "changed": True})

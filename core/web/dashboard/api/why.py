@@ -17,7 +17,7 @@ def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
 
 
 def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
-    """Raises UnknownSubject and NothingThere. `dashboard_url`: where links begin."""
+    """Explain the subject at `address`, with links below `dashboard_url`. Raises UnknownSubject and NothingThere."""
     from core.analysis.incidents.explanations import explain
     from core.web.dashboard.inspect.explaining import linked  # on first use, like the panels
 

@@ -255,7 +255,7 @@ def compact(resource: str, obj: Obj) -> Compact | None:
 
 
 def seconds(text: str | None) -> float | None:
-    """Of virtual time since the Unix epoch; None for a moment that has not come."""
+    """Of virtual time since the Unix epoch; None for a time that has not come."""
     return parse_timestamp(text) if text else None
 
 

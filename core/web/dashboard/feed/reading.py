@@ -93,7 +93,7 @@ def status_of(cluster: Cluster) -> dict[str, Any]:
 
 
 def parts_of(status: Status) -> Status:
-    """What of a status the picture shows. Of the past no chaos programme is known."""
+    """Return the parts of a status that the diagram shows. A past status has no chaos experiment."""
     pace = {name: status["clock"][name] for name in ("speed", "paused", "asleep")}
     more = {"etcd": drawn(status["etcd"]), "programme": status.get("programme"), "clock": pace}
     more["components"] = [row | {"fog": retold(row["fog"])} if "fog" in row else row for row in status["components"]]

@@ -1,4 +1,4 @@
-"""What happened after a moment of the past, as the batches that an open picture was told then.
+"""What happened after a past time, as the batches that an open dashboard received then.
 
 So a replay is played by the same director, and drawn by the same reducer, as what happens now.
 """

@@ -1,4 +1,4 @@
-"""The whole picture at one moment, now or then: what a browser begins with, before batches tell it what is new."""
+"""The whole state of the diagram, now or in the past. A browser loads it first, and then applies batches to it."""
 
 from collections.abc import Callable
 from heapq import nlargest

@@ -1,6 +1,6 @@
 """What the time bar shows: all that is kept of a cluster's life, without the heartbeats.
 
-A browser begins with this, and goes on with the batches of the live feed, whichever moment its picture shows.
+A browser begins with this, and goes on with the batches of the live feed, whichever time its diagram shows.
 """
 
 from collections import Counter
@@ -28,7 +28,7 @@ from core.web.dashboard.time_links import seconds_on_clock
 
 MARKED = (RoleChanged, QuorumChanged, Intervened, ComponentChanged)
 MARKS_MAX = 5000
-STEP = 0.01  # seconds: as fine as moments are named
+STEP = 0.01  # seconds: the precision of a link to a time
 HEARTBEAT = Q(resource__in=CHATTER) | Q(resource="nodes", actor__startswith=NODE)
 """The rows by which components only say that they live, and how it goes; see `is_heartbeat`."""
 

@@ -97,7 +97,7 @@ def free_name(wanted: str) -> str:
 
 
 class Beginning(Protocol):
-    """What a cluster begins as: of a start, a lab, or a stage script."""
+    """The initial state of a cluster, for a starting point, a lab or a demo."""
 
     @property
     def members(self) -> int:

@@ -47,7 +47,7 @@ def linked(view: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ..
 
 
 def link(proof: Proof, started: float) -> str:
-    """Within the stage: a panel of the moment that is shown, or of the one at which it was so."""
+    """Return the dashboard link to the panel of a proof, at the proof's time if it has one."""
     return f"#{proof.subject}" if proof.at is None else time_link(proof.at, started, proof.subject)
 
 

@@ -1,4 +1,4 @@
-"""What lies under fog has no panel: nor has its fault, nor what one could foretell of it."""
+"""Closes the panels of a hidden component, including those of its faults and predictions."""
 
 from collections.abc import Callable
 
@@ -20,6 +20,6 @@ ABOUT: dict[str, Callable[[str], str]] = {
 
 
 def hidden_reason(view: ClusterView, kind: str, subject: str) -> str:
-    """Why one may not look into this yet; nothing where one may."""
+    """Return why the component that this panel is about is hidden, or an empty string if it is visible."""
     part = view.parts.get(ABOUT[kind](subject)) if kind in ABOUT else None
     return part.hidden_reason if part else ""

@@ -97,7 +97,7 @@ class Act:
 
     @property
     def impact_panel(self) -> str:
-        """The panel that tells what came of that which it mends; nothing if it mends nothing."""
+        """The address of the impact report of the fault that this action fixes. Empty if it fixes none."""
         return f"fault/{self.target}" if self.tone == HEALS and self.verb not in STRENGTHENS else ""
 
     @property

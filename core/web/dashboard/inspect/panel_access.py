@@ -1,4 +1,4 @@
-"""Who may open which panel, and as what kind of moment panels are shown to who only looks on."""
+"""Decides who may open each panel, and what read-only visitors see of the cluster."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -32,5 +32,5 @@ def why_not(kind: str, rights: frozenset[Permission]) -> str:
 
 
 def as_seen(view: ClusterView, rights: frozenset[Permission]) -> ClusterView:
-    """The moment as far as its reader may know it."""
+    """Return the view without the data that the visitor may not read."""
     return view if Permission.WORK in rights else replace(view, objects=Veiled(view.objects))

@@ -20,7 +20,7 @@ from core.web.dashboard.views.miniature import Miniature, miniature
 @dataclass(frozen=True, slots=True)
 class Card:
     """`ready` counts nodes, `running` pods. `asleep`: for how many wall
-    seconds, None when it is awake; `waits` is the chaos programme that rests with it."""
+    seconds, None when it is awake; `waits` is the chaos experiment that is suspended with it."""
 
     cluster: Cluster
     status: Status

@@ -1,4 +1,4 @@
-"""Two clusters, or two moments of one, side by side; and in one list what differs between them."""
+"""Shows two clusters, or one cluster at two times, side by side, and lists their differences."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -51,7 +51,7 @@ class Side:
 
     @property
     def address(self) -> str:
-        """Its stage, without what is beside the picture."""
+        """The address of this side's dashboard, which shows only the diagram."""
         when = time_link(self.at, 0).removeprefix("?") + "&" if self.at is not None else ""
         return f"{reverse('stage', args=[self.cluster.name])}?{when}beside=1"
 
@@ -59,7 +59,7 @@ class Side:
 @ensure_csrf_cookie
 @require_GET
 def compare(request: HtmxHttpRequest, one: str, other: str) -> HttpResponse:
-    """`?left=` and `?right=` are moments, in seconds since the cluster began. htmx asks for the list alone."""
+    """`?left=` and `?right=` are times, in seconds since the cluster began. htmx asks for the list alone."""
     sides = side(request, one, "left"), side(request, other, "right")
     found = iter(differing(*sides))
     shown = list(islice(found, SHOWN))
@@ -86,7 +86,7 @@ def differing(one: Side, other: Side) -> "chain[Odd]":
 
 
 def state(side: Side) -> tuple[Mapping[str, str], Objects]:
-    """What runs, and the objects; of a moment that is forgotten the first that is kept."""
+    """Return the running components and the objects. A time that is no longer stored becomes the earliest one."""
     cluster, cache = side.cluster, server_of(side.cluster.pk).cache
     cache.catch_up()
     if side.at is None:

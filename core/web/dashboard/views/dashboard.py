@@ -39,7 +39,7 @@ def dashboard(request: HttpRequest, name: str) -> HttpResponse:
 
 
 def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
-    """What the template of the stage wants. Somebody looks from now on."""
+    """Return the context of the dashboard's template, and mark the cluster as watched."""
     mark_watched(cluster)
     visitor = visitor_of(request)
     may_work = Permission.WORK in visitor.rights(cluster.name)
@@ -79,7 +79,7 @@ def snapshot(request: HttpRequest, name: str) -> HttpResponse:
 
 @require_GET
 def replay(request: HttpRequest, name: str) -> HttpResponse:
-    """What happened after the moment `?at=`, in batches of `?step=` virtual seconds."""
+    """Return the changes after the time `?at=`, in batches of `?step=` virtual seconds."""
     cluster = cluster_named(name)
     least, most = STEPS
     step = min(most, max(least, number_in(request, "step") or least))
@@ -95,7 +95,7 @@ def timeline(request: HttpRequest, name: str) -> HttpResponse:
 
 
 def told(make: Callable[[], dict[str, Any]], cluster: Cluster) -> HttpResponse:
-    """The answer as JSON; of a moment that is not kept any more, the first that is."""
+    """Respond with the result of `make` as JSON, or with 410 and the earliest time if its history is gone."""
     try:
         made, status = make(), HTTPStatus.OK
     except Forgotten as gone:

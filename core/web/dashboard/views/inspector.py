@@ -68,7 +68,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
 
 
 def requested_view(request: HttpRequest, cluster: Cluster) -> ClusterView:
-    """The moment that a page is at, as far as its reader may know it: now, or with `?at=` a past one. Raises Forgotten."""
+    """Return the visitor's view of the cluster, now or at the time in `?at=`. Raises Forgotten."""
     time = time_asked(request, cluster)
     view = ClusterView.of(cluster) if time is None else ClusterView.at(cluster, time)
     return as_seen(view, visitor_of(request).rights(cluster.name))

@@ -11,7 +11,7 @@ GAP = 6  # between two tiles
 PITCH, DOT_ROWS = 7, 3  # from one dot to the next, and rows of them in a tile
 
 SIGNS = {
-    # what an etcd member is, or why it is not there → what stands in its disc, here and on the stage
+    # what an etcd member is, or why it is not there → what stands in its disc, here and in the diagram
     "leader": "L",
     "follower": "F",
     "candidate": "C",

@@ -25,7 +25,7 @@ ENDED_SECONDS = 900  # of cluster time, in which the page looks for incidents th
 @ensure_csrf_cookie
 @require_GET
 def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
-    """The page, or its tables for htmx. With `?at=` it tells of that moment."""
+    """Show the text view, or only its tables for htmx. `?at=` selects a past time."""
     cluster = cluster_named(name)
     mark_watched(cluster)
     if request.htmx:
@@ -47,7 +47,7 @@ def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
 
 
 def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:
-    """The tables alone, as htmx puts them into the page: those of now, for the past stays as it was."""
+    """Render the current tables for htmx. A page that shows the past does not reload them."""
     return render(request, "dashboard/text_tables.html", told(request, cluster, ClusterView.of(cluster)))
 
 

@@ -37,7 +37,7 @@ def look(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 @command
 def experiment(request: HtmxHttpRequest, name: str) -> HttpResponse:
-    """Start or stop a chaos programme, or guess what a blind drill broke."""
+    """Start or stop a chaos experiment, or guess what a blind drill broke."""
     cluster = cluster_named(name)
     message = control_experiment(cluster, request.POST, by=person(request))
     return said(changed(request, cluster), message)
@@ -45,7 +45,7 @@ def experiment(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 @require_GET
 def page(request: HttpRequest, name: str, seq: int) -> HttpResponse:
-    """What a fault cost, on one page of paper."""
+    """Show the impact report of a fault as a printable page."""
     cluster = cluster_named(name)
     try:
         panel = fault(ClusterView.of(cluster), str(seq))

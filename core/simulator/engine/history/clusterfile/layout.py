@@ -40,7 +40,7 @@ PARTS: dict[str, type[Model]] = {
     "builds": ImageRecord,
 }
 """In the order of the file: what others refer to comes first. What people were just trying on the cluster stays with them: a
-chaos programme of a stranger's file would break things by itself."""
+chaos experiment of a stranger's file would break things by itself."""
 
 ADDED_IN: dict[type[Model], int] = {LogChunk: 2, ImageRecord: 3}
 """The version that introduced a part. In an older file, it is empty."""

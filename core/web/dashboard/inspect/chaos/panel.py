@@ -1,4 +1,4 @@
-"""The panel of chaos programmes: what runs and what it does next, what can be started, and the guess of a blind drill."""
+"""The chaos panel: the running experiment and its next steps, the built-in ones, and the guess in a blind drill."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, retold, tr

@@ -1,4 +1,4 @@
-"""The panel of the kept moments."""
+"""The panel that lists a cluster's checkpoints."""
 
 from typing import NamedTuple
 
@@ -20,8 +20,7 @@ COMMANDS = (
 
 
 class Kept(NamedTuple):
-    """A moment in words: its number, when it was on the cluster's clock, in seconds and as people read it, and why it was
-    kept."""
+    """One row of the list: a checkpoint's ID, its cluster time in seconds and as text, and why it was saved."""
 
     id: int
     seconds: float
@@ -30,7 +29,7 @@ class Kept(NamedTuple):
 
 
 def checkpoints(view: ClusterView, subject: str) -> Panel:
-    """There is one list; `subject` is empty."""
+    """List the checkpoints, newest first. `subject` is empty."""
     found = list(SavedCheckpoint.objects.filter(cluster=view.cluster).order_by("-id").defer("packed"))
     first = clock(found[-1].time - view.cluster.started) if found else ""
     size = f"{sum(kept.size for kept in found):,}".replace(",", trc("between thousands", ","))

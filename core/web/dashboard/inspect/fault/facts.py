@@ -18,7 +18,7 @@ LOOKED_THROUGH = 20  # newest deeds on one target
 @dataclass(frozen=True, slots=True)
 class Case:
     """
-    happened     its bill so far; None: it was not done yet
+    happened     its impact report so far; None if it has not been injected
     foretold     that of a copy that ran ahead, if somebody asked
     problem      why there is none, if somebody did
     is_looking   one runs ahead now
@@ -66,7 +66,7 @@ def last_on(view: ClusterView, target: str) -> int:
 
 
 def thought_of(view: ClusterView, subject: str) -> Case:
-    """`subject`: `VERB/TARGET`, and for wires `,PEER`. While it is so already, what that cost. Raises NothingThere."""
+    """Return the case for `VERB/TARGET[,PEER]`, with its actual impact if the fault is active. Raises NothingThere."""
     verb, _, ends = subject.partition("/")
     target, _, peer = ends.partition(",")
     if not target or verb not in FAULT_VERBS or FAULT_VERBS[verb].effect == HEALS:

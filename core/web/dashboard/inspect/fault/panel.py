@@ -1,4 +1,4 @@
-"""The panels of a fault: what will happen, and what it cost. Fact stands beside prediction and guess."""
+"""The panels of a fault, which compare its actual impact with the prediction and the user's guess."""
 
 from typing import NamedTuple
 
@@ -70,7 +70,7 @@ def heals(view: ClusterView, found: Case) -> tuple[Act, ...]:
 
 
 class Choice(NamedTuple):
-    """One answer to a question; `is_right` when a bill gives it."""
+    """One answer to a question. `is_right` is set if the impact report agrees with it."""
 
     value: str
     text: str
@@ -78,7 +78,7 @@ class Choice(NamedTuple):
 
 
 class Row(NamedTuple):
-    """One aspect: question and guess, what was foretold, and what happened, with the moment of it."""
+    """One aspect of the impact: the question, the guess, the prediction, and what happened at which time."""
 
     key: str
     label: str

@@ -43,7 +43,7 @@ def why(case: Case) -> Why:
 
 
 def describe_impact(report: ImpactReport, age: float) -> Why:
-    """Of what was done: since when, until when, and whether all is well again."""
+    """Summarize an impact report: when the fault began and ended, and whether the cluster has recovered."""
     missing, begun = report["missing"], done(report, age)
     if missing and missing["back"] is None:
         return wrong(

@@ -50,7 +50,7 @@ class Row(NamedTuple):
     proof      the panel that shows it
     version    of a change: its key in etcd as it was then
     how        how a write went, in sentences
-    at         the virtual moment
+    at         the virtual time
     leads      whether something followed from it
     is_open    whether that is seen at first
     closes     how many rows end with it, for their template

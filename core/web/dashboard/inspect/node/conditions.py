@@ -41,7 +41,7 @@ def turns(versions: Sequence[Version]) -> Turns:
 
 
 def _pieces(kind: str, known: Sequence[tuple[float, Obj]]) -> list[Piece]:
-    """From when to when it had which status; moments are seconds before now, as negative numbers."""
+    """From when to when it had which status; times are seconds before now, as negative numbers."""
     said = [(-age, (condition(obj, kind) or {}).get("status", "Unknown")) for age, obj in known]
     runs = [(next(run)[0], status) for status, run in groupby(said, key=lambda one: one[1])]
     ends = [start for start, _ in runs[1:]] + [0.0]

@@ -13,7 +13,7 @@ LINES_SHOWN = 40
 
 
 class Line(NamedTuple):
-    """`at` is the cluster's own time: what a screen reader has read must not change under it. `address`: that moment's."""
+    """A line of the event log. `at` is a fixed cluster time, for the sake of screen readers. `address` links to it."""
 
     at: str
     say: str

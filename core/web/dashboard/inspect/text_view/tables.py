@@ -1,4 +1,4 @@
-"""The rows of the twin's tables. What a panel says of a thing at length is said here in one word."""
+"""The rows of the text view's tables. Each row summarizes what a panel shows in detail."""
 
 from collections import Counter
 from typing import Any, NamedTuple

@@ -51,7 +51,7 @@ class Strip(NamedTuple):
 
 
 def strip(name: str, pieces: Iterable[Piece], since: float, until: float) -> Strip:
-    """What was so between two moments; what ended before is left out."""
+    """What was so between two times; what ended before is left out."""
     scale = WIDTH / max(until - since, 0.01)
     shown = [piece for piece in pieces if piece.end > since or piece.end == until]
     return Strip(name, tuple(_stretch(piece, since, scale) for piece in shown), "; ".join(piece.say for piece in shown))
