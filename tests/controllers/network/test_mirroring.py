@@ -116,3 +116,15 @@ def test_an_older_mirror_of_a_deleted_service_goes_with_its_endpoints(world):
     assert slices(world) == []
     with pytest.raises(NotFound):
         world.get("services", "default", "extdb")
+
+
+def test_subsets_with_the_same_ports_share_a_slice(world):
+    subsets = [
+        *endpoints("192.168.50.5", "192.168.50.6")["subsets"],
+        *endpoints("192.168.50.6", "192.168.50.7")["subsets"],
+    ]
+    world.create("services", service())
+    world.create("endpoints", endpoints() | {"subsets": subsets})
+    world.run(1)
+    (entry,) = slices(world)
+    assert [each["addresses"] for each in entry["endpoints"]] == [["192.168.50.5"], ["192.168.50.6"], ["192.168.50.7"]]

@@ -3,7 +3,7 @@
 For a Service without a selector, each subset of its Endpoints becomes one slice for each IP family. Without these
 slices, kube-proxy would have no backends for the Service.
 
-Upstream: `pkg/controller/endpointslicemirroring`. This controller does not merge subsets that have the same ports.
+Upstream: `pkg/controller/endpointslicemirroring`. This controller does not batch updates.
 """
 
 from collections.abc import Iterator
@@ -62,7 +62,7 @@ class EndpointSliceMirroringController(Reconciler):
         return Result(note=note) if requests else None
 
     def _warn_of_skipped_addresses(self, endpoints: Obj) -> None:
-        sizes = [len(_addresses(subset)) for subset in endpoints.get("subsets") or ()]
+        sizes = [len(addresses) for _, addresses in _addresses_by_ports(endpoints)]
         if skipped := sum(max(0, size - MIRRORED_MAX) for size in sizes):
             reason, text = TOO_MANY
             self.events.warning(endpoints, reason, text.format(most=MIRRORED_MAX, skipped=skipped))
@@ -76,13 +76,13 @@ def should_mirror(endpoints: Obj, service: Obj) -> bool:
 
 
 def desired_slices(endpoints: Obj) -> Iterator[Obj]:
-    """Yield the EndpointSlices that mirror the Endpoints: one for each subset and IP family."""
+    """Yield the EndpointSlices that mirror the Endpoints: one for each list of ports and IP family."""
     meta = endpoints["metadata"]
     annotations = {
         name: value for name, value in annotations_of(endpoints).items() if name not in (TRIGGER_TIME, LAST_APPLIED)
     }
-    for subset in endpoints.get("subsets") or ():
-        found = _addresses(subset)[:MIRRORED_MAX]
+    for ports, addresses in _addresses_by_ports(endpoints):
+        found = addresses[:MIRRORED_MAX]
         for kind, sign in (("IPv4", "."), ("IPv6", ":")):
             members = [_endpoint(address, ready) for address, ready in found if sign in address["ip"]]
             if members:
@@ -98,7 +98,7 @@ def desired_slices(endpoints: Obj) -> Iterator[Obj]:
                     },
                     "addressType": kind,
                     "endpoints": members,
-                    "ports": [{"name": "", "protocol": "TCP"} | port for port in subset.get("ports") or ()],
+                    "ports": [{"name": "", "protocol": "TCP"} | port for port in ports],
                 }
 
 
@@ -122,6 +122,17 @@ def by_endpoints(entry: Obj) -> list[str]:
     if labels.get(MANAGED_BY) != MANAGER or not labels.get(SERVICE_NAME):
         return []
     return [f"{key_of(entry).namespace}/{labels[SERVICE_NAME]}"]
+
+
+def _addresses_by_ports(endpoints: Obj) -> Iterator[tuple[list[Obj], list[tuple[Obj, bool]]]]:
+    """Yield each distinct list of ports, with the addresses of all subsets that have it."""
+    groups: dict[frozenset[object], tuple[list[Obj], dict[object, tuple[Obj, bool]]]] = {}
+    for subset in endpoints.get("subsets") or ():
+        ports = subset.get("ports") or []
+        _, addresses = groups.setdefault(frozenset(frozenset(port.items()) for port in ports), (ports, {}))
+        for address, is_ready in _addresses(subset):
+            addresses[address["ip"], address.get("hostname")] = address, is_ready
+    return ((ports, list(addresses.values())) for ports, addresses in groups.values())
 
 
 def _addresses(subset: Obj) -> list[tuple[Obj, bool]]:
