@@ -11,6 +11,7 @@ produce the same journal.
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import islice
 from math import inf
 from time import monotonic
 from typing import NamedTuple
@@ -301,23 +302,18 @@ class Driver:
         self._saved_at = host.clock.wall()
         self._detail_due = None
         host.outbox.handle_responses(responses[len(requests) :])
-        start = 0
+        remaining = iter(responses)
         for reconcile in waiting:
-            end = start + len(reconcile.requests)
-            answered = zip(reconcile.requests, responses[start:end], strict=True)
-            writes = [
-                LoopWrite(reconcile.loop.id, request, answer) for request, answer in answered if not request.is_read
-            ]
+            own = list(islice(remaining, len(reconcile.requests)))
+            pairs = zip(reconcile.requests, own, strict=True)
+            writes = [LoopWrite(reconcile.loop.id, request, answer) for request, answer in pairs if not request.is_read]
             done.writes += len(writes)
             if steps:
                 done.step_writes += writes[:STEP_WRITES_MAX]
-            if any(map(is_awaited, responses[start:end])):
-                host.slow_writes.suspend(
-                    reconcile.loop, responses[start:end], partial(self.node_links.respond, reconcile)
-                )
+            if any(map(is_awaited, own)):
+                host.slow_writes.suspend(reconcile.loop, own, partial(self.node_links.respond, reconcile))
             else:
-                self.node_links.respond(reconcile, responses[start:end])
-            start = end
+                self.node_links.respond(reconcile, own)
 
 
 def describe(request: Request) -> str:

@@ -76,9 +76,7 @@ class Failures:
         if loop_id not in self._loops:
             logger.error("%s crashed: %s; restarting it in %g s", loop_id, format_error(error), delay)
             logger.debug("%s crashed", loop_id, exc_info=error)
-        self._loops[loop_id] = Failing(
-            format_error(error), before.since if before is not None else now, tries, now + delay
-        )
+        self._loops[loop_id] = Failing(format_error(error), before.since if before else now, tries, now + delay)
         self._keys.pop(loop_id, None)
         self.changed.add(loop_id)
         return delay

@@ -52,11 +52,9 @@ class NodeLinks:
         if trip is None:
             self.reconciles.respond(reconcile, responses)
         else:
-            self._at(
-                trip[0],
-                reconcile,
-                partial(self.reconciles.respond, reconcile, _timeouts(reconcile) if trip[1] else responses),
-            )
+            resumes, is_too_late = trip
+            responses = _timeouts(reconcile) if is_too_late else responses
+            self._at(resumes, reconcile, partial(self.reconciles.respond, reconcile, responses))
 
     def _hold_if_paused(self, reconcile: Reconcile) -> bool:
         """Postpone a reconciliation if its component is paused or cut off, and return whether it was postponed.
@@ -73,11 +71,7 @@ class NodeLinks:
 
         Leases and heartbeats do not wait, because API Priority and Fairness gives them their own priority levels.
         """
-        if (
-            reconcile.has_queued
-            or reconcile.response
-            or any(request.resource in HEARTBEATS for request in reconcile.requests)
-        ):
+        if reconcile.has_queued or reconcile.response or _has_heartbeat(reconcile.requests):
             return False
         reconcile.has_queued = True
         self._at(self.host.agenda.now + seconds, reconcile, lambda: self.reconciles.pending.append(reconcile))
@@ -90,15 +84,12 @@ class NodeLinks:
             return False
         draw = random.Random(f"{self.host.cluster.seed}:{reconcile.loop.id}:{reconcile.key}:{now}:{reconcile.writes}")
         there, back = (segment_time(link.delay, link.loss, draw) for _ in range(2))
-        limit = _timeout(reconcile.requests)
+        limit = HEARTBEAT_TIMEOUT if _has_heartbeat(reconcile.requests) else CONNECTION_TIMEOUT
         if there >= limit:
             self._at(now + limit, reconcile, partial(self.reconciles.respond, reconcile, _timeouts(reconcile)))
         elif there + back:
-            self._at(
-                now + there,
-                reconcile,
-                partial(self._arrive, reconcile, now + min(there + back, limit), there + back > limit),
-            )
+            arrive = partial(self._arrive, reconcile, now + min(there + back, limit), there + back > limit)
+            self._at(now + there, reconcile, arrive)
         return bool(there + back)
 
     def _arrive(self, reconcile: Reconcile, resumes: float, is_too_late: bool) -> None:
@@ -120,8 +111,8 @@ class NodeLinks:
         self.host.agenda.at(due, fire)
 
 
-def _timeout(requests: Sequence[Request]) -> float:
-    return HEARTBEAT_TIMEOUT if any(request.resource in HEARTBEATS for request in requests) else CONNECTION_TIMEOUT
+def _has_heartbeat(requests: Sequence[Request]) -> bool:
+    return any(request.resource in HEARTBEATS for request in requests)
 
 
 def _timeouts(reconcile: Reconcile) -> Answers:

@@ -64,9 +64,7 @@ class Reconciles:
         Those whose loop has stopped are canceled instead.
         """
         taken, self.pending = self.pending, []
-        return [
-            reconcile for reconcile in taken if reconcile.loop.phase is Phase.RUNNING or reconcile.coroutine.close()
-        ]
+        return [each for each in taken if each.loop.phase is Phase.RUNNING or each.coroutine.close()]
 
     def respond(self, reconcile: Reconcile, responses: list[Obj | ApiError]) -> None:
         """Resume a reconciliation with the responses to its API requests."""
@@ -126,12 +124,8 @@ class Reconciles:
             return
         if self._has_new_counts(reconcile, found) or note or retry_after is not None or reconcile.writes:
             target, loop = reconcile.loop.id.target, reconcile.loop.id.loop
-            user = reconcile.loop.user.name
-            self.notes.record(
-                Reconciled(
-                    target, loop, reconcile.key, reconcile.writes, note, reconcile.cause, retry_after, user, found
-                )
-            )
+            user, key, cause = reconcile.loop.user.name, reconcile.key, reconcile.cause
+            self.notes.record(Reconciled(target, loop, key, reconcile.writes, note, cause, retry_after, user, found))
 
     def _has_new_counts(self, reconcile: Reconcile, found: tuple[Compared, ...]) -> bool:
         """Return whether the observed and desired counts differ from the key's last reconciliation, and remember them."""

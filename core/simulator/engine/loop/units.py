@@ -125,9 +125,7 @@ class Units:
         election.has_rival, election.running_since = unit.is_contested, unit.since
         election.host, election.steady_from = unit.machine or election.host, unit.steady_from
         # Through a timer, because the election calls this while the driver hands out responses.
-        election.on_turn = lambda leads: self.agenda.at(
-            self.agenda.now, lambda: self._on_leadership_change(unit, leads)
-        )
+        election.on_turn = lambda leads: self.agenda.at(self.agenda.now, lambda: self._set_leading(unit, leads))
 
     def _update_election(self, unit: Unit) -> None:
         if (election := self._elections.get(unit.target)) is not None:
@@ -136,7 +134,7 @@ class Units:
             election.steady_from = unit.steady_from
             election.has_rival, election.running_since = unit.is_contested, unit.since
 
-    def _on_leadership_change(self, unit: Unit, leads: bool) -> None:
+    def _set_leading(self, unit: Unit, leads: bool) -> None:
         """Start a component's loops when it becomes the leader, or make it exit when it loses the Lease."""
         running = self._running.get(unit.target)
         if running is None or running.unit.starts != unit.starts:
