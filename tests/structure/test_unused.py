@@ -22,7 +22,13 @@ LAZY = (ROOT / "core/web/dashboard/inspect/registry.py", ROOT / "core/web/dashbo
 LAZY_IMPORT = re.compile(r'(?:_lazy|lazy_consumer)\("(.+?)"\)')
 
 FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
-BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", "core/moved/route_tables.py", *FORMATS}
+BY_OTHERS = {
+    "cluster_viz/settings.py",
+    "core/apps.py",
+    "core/moved/route_tables.py",
+    "core/moved/worker_roles.py",
+    *FORMATS,
+}
 """Files whose names Django or released programs look for."""
 
 ENTRIES = {
@@ -30,6 +36,7 @@ ENTRIES = {
     "core/admin.py",
     "core/apps.py",
     "core/moved/route_tables.py",  # the aliases name it
+    "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",
@@ -55,7 +62,11 @@ ENTRIES = {
 """Files that Django, a server or Python begin with."""
 
 NOT_READ = {
-    "core/journal/sentences.py: TOLD",  # a released name
+    # released names of the journal
+    *(f"core/journal/sentences.py: {name}" for name in ("AGAIN", "ANEW", "MAKES_ROOM", "TOLD", "TURNED", "turned")),
+    *(f"core/journal/events/cluster.py: {name}" for name in ("ComponentTurned", "DrainTurned", "ProgrammeTurned")),
+    *(f"core/journal/events/components.py: {name}" for name in ("LoopTurned", "QueuesStood")),
+    "core/journal/events/apiserver.py: CopyMended",
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
