@@ -1,4 +1,4 @@
-"""Generates the map of the packages in docs/internals/architecture.md.
+"""Generates the map of the packages in docs/internals/packages.md.
 
 The first sentence of a package's docstring says what the package is. `Start with:` names the file to read first.
 """

@@ -21,8 +21,8 @@ from tools.docs.packages import ROOT, as_table
 __all__ = ["ROOT", "WRITTEN"]
 
 
-def architecture(text: str) -> str:
-    """docs/internals/architecture.md with the first sentence of each package's docstring."""
+def packages(text: str) -> str:
+    """docs/internals/packages.md with the first sentence of each package's docstring."""
     return section(text, "packages", as_table())
 
 
@@ -98,7 +98,7 @@ def section(text: str, name: str, content: str) -> str:
 
 
 WRITTEN: dict[str, Callable[[str], str]] = {
-    "docs/internals/architecture.md": architecture,
+    "docs/internals/packages.md": packages,
     "docs/internals/extending.md": extending,
     "docs/decisions/index.md": decision_index.as_document,
     "docs/reference/control-api.md": control_api,
