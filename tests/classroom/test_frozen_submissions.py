@@ -87,7 +87,7 @@ def assert_shows(work, word, other):
     page = review(work)
     for text in (f"&lt;i&gt;answer-{word}", f"script-{word}", f"sh h.sh {word}"):
         assert text in page.text
-    whole = work.teacher.get(f"{work.base}submissions/{page.context['works'][0]['submission'].pk}/").text
+    whole = work.teacher.get(f"{work.base}submissions/{page.context['cards'][0]['submission'].pk}/").text
     assert f">map-{word}<" in whole
     assert other not in page.text + whole
     return page.text
