@@ -33,8 +33,6 @@ BY_OTHERS = {
 
 ENTRIES = {
     "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
-    "core/admin.py",
-    "core/apps.py",
     "core/moved/route_tables.py",  # the aliases name it
     "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
@@ -62,7 +60,13 @@ ENTRIES = {
 """Files that Django, a server or Python begin with."""
 
 NOT_READ = {
+    # released names of the models and their admin pages
+    *(f"core/admin.py: {name}" for name in ("Classrooms", "Programmes", "Showings", "Students", "moment")),
+    "core/models/classroom.py: Classroom",
+    "core/models/labs.py: Showing",
+    "core/models/trials.py: Programme",
     # released names of the journal
+    "core/journal/sentences.py: programme",
     *(f"core/journal/sentences.py: {name}" for name in ("AGAIN", "ANEW", "MAKES_ROOM", "TOLD", "TURNED", "turned")),
     *(f"core/journal/events/cluster.py: {name}" for name in ("ComponentTurned", "DrainTurned", "ProgrammeTurned")),
     *(f"core/journal/events/components.py: {name}" for name in ("LoopTurned", "QueuesStood")),
@@ -72,6 +76,7 @@ NOT_READ = {
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
     # released, so they stay for callers outside this repository
     "core/analysis/incidents/predictions/forecast.py: last_estimate",
+    "core/analysis/readmodel/cluster_view.py: Moment",
     "core/web/dashboard/inspect/explaining.py: troubles",
     "core/teaching/classroom/roster_file/workbook.py: read_workbook",
     "core/teaching/labs/exams/running.py: drill_domains",
