@@ -4,16 +4,20 @@ from functools import partial
 
 from django.db import migrations, models
 from django.db.models.functions import Replace
+from django.utils.text import camel_case_to_spaces
 
 NAMES = {"Classroom": "Assignment", "Student": "AssignmentWork", "Programme": "ChaosExperiment", "Showing": "DemoRun"}
 
 
 def rename_content_types(names, apps, schema_editor):
     """Grants and admin log entries refer to these rows, so they follow the new names."""
-    for old, new in (map(str.lower, pair) for pair in names.items()):
+    for pair in names.items():
+        old, new = map(str.lower, pair)
+        labels = (models.Value(camel_case_to_spaces(name)) for name in pair)
         content_types = apps.get_model("contenttypes", "ContentType").objects.filter(app_label="core", model=old)
         permissions = apps.get_model("auth", "Permission").objects.filter(content_type__in=content_types)
         permissions.update(codename=Replace("codename", models.Value(old), models.Value(new)))
+        permissions.update(name=Replace("name", *labels))
         content_types.update(model=new)
 
 

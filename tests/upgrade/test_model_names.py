@@ -70,6 +70,7 @@ def test_the_migration_changes_no_table_and_can_be_reversed():
     tables, permissions = core_tables(), set(Permission.objects.values_list("pk", "content_type__model", "codename"))
     call_command("migrate", "core", "0058", verbosity=0)
     assert core_tables() == tables != []
+    assert Permission.objects.get(codename="view_assignmentwork").name == "Can view assignment work"
     call_command("migrate", "core", "0057", verbosity=0)
     assert set(Permission.objects.values_list("pk", "content_type__model", "codename")) >= permissions
 
