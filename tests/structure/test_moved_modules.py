@@ -1,12 +1,16 @@
 """The import paths of earlier releases keep working."""
 
+import subprocess
+import sys
 from functools import reduce
 from importlib import import_module
+from types import ModuleType
 
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.moved import MOVED, RENAMED
+from core.moved import MOVED, RENAMED, RENAMED_PARAMETERS
+from core.moved.aliases import add_aliases
 from tests.structure.code import ROOT
 
 
@@ -44,3 +48,42 @@ def test_a_path_that_never_existed_is_not_found(path):
 def test_no_alias_hides_a_module():
     paths = [ROOT / "core" / old.replace(".", "/") for old in MOVED]
     assert [path for path in paths if path.with_suffix(".py").exists() or (path / "__init__.py").exists()] == []
+
+
+OLD_PROGRAM = """
+import django, inspect
+from functools import reduce
+from importlib import import_module
+
+django.setup()
+import core.kubernetes.client  # loaded before the first old path, unlike most other modules
+from cluster_viz import paths
+from core.client import queue
+from core.client.informer import Informer
+from core.controllers import replicaset
+from core.moved import RENAMED, RENAMED_PARAMETERS
+
+assert queue.__name__ == "core.kubernetes.client.workqueue"
+(old,) = (old for old, new in RENAMED["kubernetes.client.informer"].items() if new == "by_index")
+assert getattr(Informer, old.removeprefix("Informer.")) is Informer.by_index
+
+for path, functions in RENAMED_PARAMETERS.items():
+    for name, renamed in functions.items():
+        function = reduce(getattr, name.split("."), import_module(f"core.{path}"))
+        assert hasattr(function, "__wrapped__"), (path, name)
+        assert set(renamed.values()) <= set(inspect.signature(function).parameters), (path, name)
+"""
+
+
+@pytest.mark.long
+@pytest.mark.slow
+def test_the_first_old_path_enables_all_old_names():
+    subprocess.run([sys.executable, "-c", OLD_PROGRAM], cwd=ROOT, check=True)
+
+
+def test_an_old_parameter_name_is_passed_on(monkeypatch):
+    module = ModuleType("core.example")
+    module.pair = lambda view, other: (view, other)
+    monkeypatch.setitem(RENAMED_PARAMETERS, "example", {"pair": {"moment": "view"}})
+    add_aliases(module)
+    assert module.pair(other=2, moment=1) == module.pair(view=1, other=2) == (1, 2)
