@@ -43,6 +43,7 @@ ENTRIES = {
     "core/teaching/campus/templatetags.py",  # named in the settings
     "core/teaching/labs/urls.py",
     "core/web/reports/urls.py",
+    "core/web/reports/work.py",  # named in the table of job kinds
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/beat.py",
