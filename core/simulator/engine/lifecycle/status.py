@@ -27,7 +27,7 @@ FAILURE = ("component", "node", "loop", "key", "keys", "error", "since", "tries"
 
 
 def cluster_status(cluster: Cluster, *, nodes: bool = True) -> Status:
-    """The shape of `manage.py status --json` (docs/internals/architecture.md), with the log tails and faults besides.
+    """The shape of `manage.py status --json`, with the log tails and faults besides.
 
     Without `nodes` no node's object is read, for those who ask many times a second."""
     cluster.reread()
