@@ -5,7 +5,7 @@ DATA ?= .data
 VENV := .venv
 PY := $(VENV)/bin/python
 WITH_LEDGER := $(if $(LEDGER),--ledger="$(LEDGER)")
-RESUMABLE := $(PY) -m tests.tools.resume $(if $(RESUME),--resume="$(RESUME)")
+RESUMABLE := $(PY) -m tests.support.tools.resume $(if $(RESUME),--resume="$(RESUME)")
 PYTEST := $(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD)) $(WITH_LEDGER)
 WITH_TOOLS = PATH="$(CURDIR)/$(VENV)/test-tools/bin:$$PATH"
 JS_CHECKS := tests/lint/node_modules/.package-lock.json
@@ -75,17 +75,17 @@ docs: setup ## regenerate the parts of the manual that are generated from the co
 
 pictures: setup ## regenerate the README's recording and the manual's screenshots (all, or PICTURES="…"); needs chromium-headless-shell
 	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0
-	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.manual_pictures $(PICTURES)
+	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.support.manual_pictures $(PICTURES)
 
 scenes: setup ## draw the dashboard in the middle of failures (all, or SCENES="…") into FOLDER (dist/scenes); needs chromium-headless-shell
-	@$(PY) -m tests.dashboard.scenes "$(or $(FOLDER),dist/scenes)" $(SCENES)
+	@$(PY) -m tests.support.web.dashboard.scenes "$(or $(FOLDER),dist/scenes)" $(SCENES)
 
 assets: node ## rebuild the vendored front-end files
 	@$(WITH_TOOLS) npm ci --ignore-scripts --no-audit --no-fund
 	@$(WITH_TOOLS) node static/vendor/build.mjs
 
 node: setup ## install Node.js into .venv/test-tools
-	@$(PY) -m tests.tools.install Node.js
+	@$(PY) -m tests.support.tools.install Node.js
 
 wheel: setup ## build the wheel into dist/
 	@$(PY) -m hatchling build --target wheel
@@ -106,53 +106,53 @@ test-long: setup ## run the other tests that need only Python (all, or one part 
 
 test-system: test-tools $(JS_CHECKS) ## run the tests that need other programs: browsers, kubectl, Helm, Node.js, PostgreSQL, nginx and namespaces
 	@$(PYTEST) --suite=system
-	@$(PY) -m tests.system.recordings
+	@$(PY) -m tests.support.system.recordings
 
 test-selected: test-tools $(JS_CHECKS) ## run the part of test-long and test-system that CI selects at this commit, and list the rest
 	@status=0; \
 	  $(PYTEST) --suite=long --selected || status=$$?; \
 	  $(PYTEST) --suite=system --selected || status=$$?; \
-	  $(PY) -m tests.tools.selection && $(PY) -m tests.system.recordings && exit $$status
+	  $(PY) -m tests.support.tools.selection && $(PY) -m tests.support.system.recordings && exit $$status
 
 durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost, which divides `test` from `test-long`
 	@$(PYTEST) --record-durations -m "not system"
 	@$(PYTEST) --record-durations --suite=system
 
 test-browsers: setup ## run a smoke test of the dashboard in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
-	@$(PY) -m tests.tools.install Firefox geckodriver WebKit Xvfb xauth
+	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth
 	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.51.0
-	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.browsers $(BROWSERS)
+	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.support.browsers $(BROWSERS)
 
 test-tools: setup ## install the programs of the system tests into .venv/test-tools, and name those that need root
-	@$(PY) -m tests.tools.install
+	@$(PY) -m tests.support.tools.install
 
 test-fast: setup ## run only the fast tests: no processes, browsers, long scenarios or fuzzing
 	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long and not system"
 
 scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
-	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
+	@$(PY) -m pytest -q tests/e2e/scenarios tests/kubernetes/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
 soak: test-tools ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser; resumes like check
 	@$(RESUMABLE) soak histories soak-tests
 
 soak-tests: test-tools ## run the soak without the histories
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 $(WITH_LEDGER) tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py tests/drills/test_proofs_*.py \
-	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/labs/drills/test_proofs_*.py \
+	  $$(grep -rl '^from tests.support.soak import' tests --include='test_*.py')
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
-	@$(PY) -m tests.histories $(HISTORIES) $(OPTIONS) $(WITH_LEDGER)
+	@$(PY) -m tests.support.histories $(HISTORIES) $(OPTIONS) $(WITH_LEDGER)
 
 check-exercises: setup ## upload and play the shipped exercises of each release (all, or COMMITS="…"); not part of CI
-	@$(PY) -m tests.upgrade.exercises $(COMMITS) $(OPTIONS)
+	@$(PY) -m tests.support.upgrade.exercises $(COMMITS) $(OPTIONS)
 
 compare: setup ## compare API responses and kubectl sequences with a real, disposable cluster (PEER=its kubeconfig)
-	@PATH="$(abspath $(VENV))/test-tools/bin:$$PATH" $(PY) -m tests.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
+	@PATH="$(abspath $(VENV))/test-tools/bin:$$PATH" $(PY) -m tests.support.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
 
 compare-faults: setup ## apply the same faults to a real control plane and to a simulated one: all, or FAULTS="…"
-	@$(PY) -m tests.compare.faults $(FAULTS) $(OPTIONS)
+	@$(PY) -m tests.support.compare.faults $(FAULTS) $(OPTIONS)
 
 compare-nodes: setup ## run the same Pods on a real, disposable cluster (PEER=its kubeconfig) and on a simulated one
-	@$(PY) -m tests.compare.nodes "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
+	@$(PY) -m tests.support.compare.nodes "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
 
 ##@ Measure
 
@@ -198,4 +198,4 @@ profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile
 
 incidents: setup ## measure how often an incident names its cause, on HARMFUL (200) random changes from SEED (a fresh one)
-	@$(PY) -m tests.incidents --harmful $(or $(HARMFUL),200) $(if $(SEED),--seed $(SEED))
+	@$(PY) -m tests.support.analysis.incidents --harmful $(or $(HARMFUL),200) $(if $(SEED),--seed $(SEED))

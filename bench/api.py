@@ -13,7 +13,7 @@ import orjson
 
 from bench.connection import Kubeconfig
 from bench.manifests import config_map
-from tests.machine import ClusterClient, Machine
+from tests.support.machine import ClusterClient, Machine
 
 CREATES = 300  # in each cluster whose latency is measured
 TURNS = 6  # the clusters take turns, so that a change in the machine's speed affects all of them

@@ -14,8 +14,8 @@ from typing import Any
 from playwright.sync_api import Page, expect
 
 from bench.manifests import deployment
-from tests.chromium import BROWSER, chromium
-from tests.machine import ClusterClient, Machine, eventually, is_ready
+from tests.support.chromium import BROWSER, chromium
+from tests.support.machine import ClusterClient, Machine, eventually, is_ready
 
 CHANGES = 120  # pods made and taken away again
 ROLLING_PODS = 500

@@ -7,7 +7,7 @@ import orjson
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
 
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 ROUNDS = 3
 DOCKERFILE = """FROM nginx:1.27

@@ -17,7 +17,7 @@ from functools import partial
 from bench.sockets import Sockets
 from bench.student import Student
 from bench.visitor import Browser, joining_address
-from tests.machine import eventually
+from tests.support.machine import eventually
 
 STUDENTS = int(os.environ.get("STUDENTS") or 40)
 SECONDS = float(os.environ.get("WORK_SECONDS") or 30)

@@ -6,7 +6,7 @@ from typing import Any
 
 from bench.manifests import deployment
 from bench.usage import cpu_percent
-from tests.machine import ClusterClient, Machine, eventually
+from tests.support.machine import ClusterClient, Machine, eventually
 
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 LOGGERS, NODES, SPEED = 1000, 10, 60

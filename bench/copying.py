@@ -8,7 +8,7 @@ import requests
 
 from bench.manifests import deployment
 from bench.pods import running_demo
-from tests.machine import Machine, eventually
+from tests.support.machine import Machine, eventually
 
 PODS, NODES = 1000, 20
 TIMES = 3  # the best counts: other work on the machine only adds

@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from bench.manifests import config_map
-from tests.machine import ClusterClient, Machine
+from tests.support.machine import ClusterClient, Machine
 
 CLIENTS, ROUNDS, EACH = 8, 4, 25
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"

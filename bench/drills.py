@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from bench.classroom import STUDENTS, p95
 from bench.student import MERGE
 from bench.visitor import Browser
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 DRILL = "service-unreachable"
 PASSED, POLL = "Your repair works", re.compile(r'hx-trigger="every (\d+)ms"')

@@ -11,7 +11,7 @@ from subprocess import check_output
 from typing import Any
 
 from bench.visitor import Browser, joining_address
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 STUDENTS = int(os.environ.get("EXAM_STUDENTS", "100"))
 UNCHECKED = int(os.environ.get("EXAM_UNCHECKED", "2"))  # of each student's tasks changed too late for an early check

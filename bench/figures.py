@@ -36,7 +36,7 @@ from bench.instance import Instance
 from bench.manifests import deployment
 from bench.pods import all_ready
 from bench.usage import cpu_percent, rss_mib
-from tests.machine import ROOT, ClusterClient, Machine, eventually
+from tests.support.machine import ROOT, ClusterClient, Machine, eventually
 
 BIG_NODES, BIG_SIZE = 1000, 10_000
 SEEN = {

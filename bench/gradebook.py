@@ -4,7 +4,7 @@ import time
 from collections.abc import Iterator
 
 from bench.visitor import Browser
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 STUDENTS, ASSIGNMENTS, LOADS = 200, 30, 5
 CODE = "GRADE"

@@ -9,7 +9,7 @@ import requests
 from bench import pods
 from bench.browser import DEPLOYMENTS, is_rolled_out, stage
 from bench.manifests import deployment
-from tests.machine import ClusterClient, Machine, eventually
+from tests.support.machine import ClusterClient, Machine, eventually
 
 WORKLOADS, REPLICAS = 50, 8  # with their ReplicaSets, 500 objects
 HOUR, RECORDED = 3600, 600

@@ -11,8 +11,8 @@ SAMPLES, INTERVAL = 20, 3  # a page asks every three seconds
 def main() -> None:
     from core.analysis.incidents.detection import with_cached_reads
     from core.analysis.incidents.grouping import incidents
-    from tests.load.shop import change, shop
-    from tests.traffic.clusters import view_of
+    from tests.support.linux.kernel.load.shop import change, shop
+    from tests.support.traffic.clusters import view_of
 
     def millis(expected: int) -> float:
         world.run(INTERVAL)

@@ -4,7 +4,7 @@ import os
 import resource
 from pathlib import Path
 
-from tests.machine import ONE_OF_EACH, ROOT, Machine
+from tests.support.machine import ONE_OF_EACH, ROOT, Machine
 
 USUAL_OPEN_FILES = 1024
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from bench.drills import Student
 from bench.usage import anonymous_mib, processes, rss_mib
 from core.simulator.processes.listing import command_of
-from tests.machine import Machine, eventually
+from tests.support.machine import Machine, eventually
 
 SERVER = re.compile(r"-m core\.\S*server\b")  # an earlier release has four
 CAUSE = re.compile(r'id="test-([^"]+)"')

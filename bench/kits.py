@@ -18,7 +18,7 @@ from websockets.typing import Origin
 
 from bench.usage import rss_mib
 from bench.visitor import Browser
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 LESSONS, MANIFESTS = 500, 3  # each lesson also has a Markdown file
 PAIRS = 10

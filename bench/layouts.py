@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 
 from bench.usage import cpu_percent
-from tests.machine import ClusterClient, Machine, eventually, is_ready
+from tests.support.machine import ClusterClient, Machine, eventually, is_ready
 
 MEMBERS = WORKERS = 3
 CLUSTERS = 10  # of each layout: a single idle cluster costs less than the instance's own timers

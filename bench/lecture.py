@@ -1,7 +1,7 @@
 """A lecture hall: the class of `classroom.py` on PostgreSQL and four workers, all of which are started here."""
 
 from bench import classroom
-from tests.scaleout import ROLES, scaled_out
+from tests.support.scaleout import ROLES, scaled_out
 
 
 def main() -> None:

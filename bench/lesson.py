@@ -30,7 +30,7 @@ from bench.student import STEPS_BEFORE
 from bench.terminal import Terminal
 from bench.usage import rss_mib, usage
 from bench.visitor import Browser, joining_address
-from tests.machine import ROOT, Machine
+from tests.support.machine import ROOT, Machine
 
 PERIOD = float(os.environ.get("LESSON_PERIOD") or 120)  # seconds
 REPLICAS = 3

@@ -11,7 +11,7 @@ from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
 
 from bench.usage import cpu_percent
-from tests.machine import ClusterClient, Machine, eventually
+from tests.support.machine import ClusterClient, Machine, eventually
 
 PICTURES = 100
 SECONDS = 20.0  # in which they are open, while the demo grows and shrinks

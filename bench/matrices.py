@@ -8,7 +8,7 @@ from typing import Any
 from bench import pods
 from bench.browser import DEPLOYMENTS, is_rolled_out, stage
 from bench.manifests import deployment
-from tests.machine import Machine, eventually
+from tests.support.machine import Machine, eventually
 
 WORKLOADS, REPLICAS = 50, 2
 ROUNDS = 3

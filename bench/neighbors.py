@@ -16,7 +16,7 @@ from bench.manifests import config_map, deployment
 from bench.rounds import alternate, print_table, ratios
 from bench.student import DEPLOYMENTS, MERGE, NAMESPACE
 from bench.usage import usage
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 NEIGHBORS = int(os.environ.get("STUDENTS") or 10)
 RATIO_MAX = 2

@@ -14,8 +14,8 @@ from core.kubernetes.apiserver.http.responses import list_chunks
 from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.simulator.engine.history.rewind import rewound
 from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
-from tests.machine import is_ready
-from tests.world import World
+from tests.support.machine import is_ready
+from tests.support.world import World
 
 ADDED_PODS = 10  # in each measurement of a Pod's start
 BATCH = 100  # writes that make history together

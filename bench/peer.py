@@ -16,7 +16,7 @@ from bench.instance import Instance
 from bench.manifests import config_map
 from bench.real_api_server import real_api_server
 from bench.rounds import alternate, print_table, ratios
-from tests.machine import eventually, is_ready
+from tests.support.machine import eventually, is_ready
 
 NAMESPACES = "/api/v1/namespaces"
 CLIENTS, LISTS, NODES = 8, 9, 3

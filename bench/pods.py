@@ -9,7 +9,7 @@ import orjson
 
 from bench.manifests import deployment
 from bench.usage import rss_mib
-from tests.machine import ClusterClient, Machine, eventually, is_ready
+from tests.support.machine import ClusterClient, Machine, eventually, is_ready
 
 NODES, REPLICAS = 8, 500
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"

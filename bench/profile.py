@@ -23,7 +23,7 @@ def main() -> int:
 
 def run(by_package: bool) -> None:
     from bench.manifests import deployment
-    from tests.world import World
+    from tests.support.world import World
 
     world = World(workers=8)
     world.run(2)

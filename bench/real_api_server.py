@@ -15,8 +15,8 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from bench.connection import HttpError, Kubeconfig
-from tests.machine import ROOT, eventually
-from tests.ports import free_port
+from tests.support.machine import ROOT, eventually
+from tests.support.ports import free_port
 
 PROGRAMS = ("etcd", "kube-apiserver")
 PACKAGES = ("etcd", "kubernetes-server", "kubernetes-client")  # of conda-forge

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from bench.containers import run
 from bench.student import NAMESPACE
-from tests.machine import ClusterClient, Machine, eventually
+from tests.support.machine import ClusterClient, Machine, eventually
 
 CPU_SECONDS, REQUESTS, CLIENTS = 0.02, 500, (1, 10, 50)
 

@@ -16,8 +16,8 @@ from bench.budgets import RELEASE_BUDGETS
 from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
-from tests.machine import ROOT, Machine, eventually
-from tests.scaleout import postgres
+from tests.support.machine import ROOT, Machine, eventually
+from tests.support.scaleout import postgres
 
 OURS, RELEASE = "this tree", "release"
 ON_REQUEST = (

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 REPOSITORY = "gcr.io/google-samples/microservices-demo"
 PORT, REDIS_PORT = 7070, 6379  # cartservice ignores the variable PORT

@@ -10,7 +10,7 @@ from websockets.sync.client import connect
 from websockets.typing import Origin
 
 from bench.manifests import config_map
-from tests.machine import ClusterClient, Machine, eventually
+from tests.support.machine import ClusterClient, Machine, eventually
 
 PATH = "/api/v1/namespaces/default/configmaps"
 

@@ -16,7 +16,7 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.processes import driver_cache, tasks
 from core.simulator.processes.timers import Subject
 from core.simulator.processes.wakeups import needs_worker
-from tests.wall_clock import ManualWallClock, wall_time_from
+from tests.support.wall_clock import ManualWallClock, wall_time_from
 
 TICK = 0.25  # wall seconds between two turns of a cluster in a busy worker
 BATCH_SECONDS = 0.004  # what a batch of API requests counts against time limits, in place of real time

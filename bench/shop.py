@@ -13,7 +13,7 @@ from bench import classroom
 from bench.student import DEPLOYMENTS, MERGE, NAMESPACE, Student
 from bench.usage import cpu_percent, rss_mib
 from bench.visitor import Browser
-from tests.machine import ROOT, Machine, eventually
+from tests.support.machine import ROOT, Machine, eventually
 
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
 PATHS = {"Deployment": DEPLOYMENTS, "Service": f"{NAMESPACE}/services", "Ingress": INGRESSES}

@@ -14,7 +14,7 @@ from bench.manifests import deployment
 from bench.rounds import alternate, print_with_budgets
 from bench.student import DEPLOYMENTS, NAMESPACE, Student
 from bench.usage import rss_mib, usage
-from tests.machine import Machine, eventually
+from tests.support.machine import Machine, eventually
 
 SETTLE, WINDOW = SECONDS / 6, SECONDS / 3  # by default, the window is one period of the node Leases
 REQUEST_LOOP = "while sleep 1; do wget -q -T 1 -O /dev/null http://web && echo ok; done"

@@ -7,7 +7,7 @@ import time
 from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
-from tests.machine import ClusterClient, eventually
+from tests.support.machine import ClusterClient, eventually
 
 PODS = "/api/v1/namespaces/default/pods"
 ROUNDS = 30

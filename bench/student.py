@@ -12,7 +12,7 @@ from bench.connection import HttpError, Kubeconfig
 from bench.manifests import deployment
 from bench.sockets import Sockets
 from bench.visitor import Browser
-from tests.machine import is_ready
+from tests.support.machine import is_ready
 
 STEPS_BEFORE = 2  # the first step that checks the cluster's state
 PATIENCE = 300.0  # seconds that a student works longer to see the first rollout end

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.machine import Machine
+from tests.support.machine import Machine
 
 ROLE = re.compile(r"--role.([\w-]+)|cluster_viz\.(beat)|(?:redis|valkey)-server")
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")

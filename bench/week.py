@@ -17,7 +17,7 @@ def main() -> None:
     parser.add_argument("--request-every", type=int, default=5, help="seconds; requests take most of the CPU time")
     options = parser.parse_args()
     with temporary_database():
-        from tests.long_running import long_running_world, row_counts
+        from tests.support.long_running import long_running_world, row_counts
 
         world, step = long_running_world(request_every=options.request_every), options.days / options.reports
         _print("day", *TABLES, "other rows", "database MiB", "memory MiB", "CPU seconds", "Python objects")

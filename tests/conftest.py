@@ -18,18 +18,18 @@ from core.lib.instance.frame_stack import call_with_reserve
 from core.lib.instance.public import EMBED_ORIGINS
 from core.simulator.engine import memory
 from core.simulator.engine.clock import WallClock
-from tests.machine import Machine
-from tests.ports import free_port
-from tests.tools.database import cached_migrations
-from tests.wall_clock import ManualWallClock, stop_wall_clock
+from tests.support.chromium import PATIENCE
+from tests.support.machine import Machine
+from tests.support.ports import free_port
+from tests.support.tools.database import cached_migrations
+from tests.support.wall_clock import ManualWallClock, stop_wall_clock
 
-pytest_plugins = ["tests.tools.suites", "tests.tools.search_path"]
+pytest_plugins = ["tests.support.tools.suites", "tests.support.tools.search_path"]
 
 # Every run tries the same examples. How long one takes only shows how busy the machine is.
 settings.register_profile("shared", deadline=None, derandomize=True, database=None)
 settings.load_profile("shared")
 
-PATIENCE = 30_000  # milliseconds, as long as a click waits; a test of a promised time names its own
 expect.set_options(timeout=PATIENCE)
 
 
@@ -122,7 +122,9 @@ def django_db_setup(request: pytest.FixtureRequest, django_db_modify_db_settings
 @pytest.fixture(scope="session")
 def instance() -> Iterator[Machine]:
     """One running instance for each test worker. Tests use it through `machine` or `empty_machine`."""
-    embedding_site = {EMBED_ORIGINS: f"http://localhost:{free_port()}"}  # tests/dashboard/test_embedding.py serves it
+    embedding_site = {
+        EMBED_ORIGINS: f"http://localhost:{free_port()}"
+    }  # tests/web/dashboard/test_embedding.py serves it
     fetching = {"CLUSTER_VIZ_FETCH": f"https://files.test/=http://127.0.0.1:{free_port()}/"}
     with Machine("--no-demo", environment=embedding_site | fetching) as started:
         yield started

@@ -1,4 +1,4 @@
-// The miniature of a starting point: a recorded run, played on its card. What a frame is, tests/scenarios/recording.py says.
+// The miniature of a starting point: a recorded run, played on its card. What a frame is, tests/support/scenarios/recording.py says.
 import { tr, trn } from './language.js';
 
 const RING = { x: 56, y: 56, radius: 30, disc: 11 };

@@ -9,7 +9,7 @@ from django.db import connection
 
 from core.lib.instance import public
 from core.lib.instance.environment import DATABASE
-from tests.upgrade.conftest import default_database
+from tests.support.upgrade.databases import default_database
 
 DERIVED = (
     "PUBLIC",

@@ -25,8 +25,8 @@ from core.models.schema import newer_migrations
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle import servers
 from core.teaching.classroom import scores
-from tests.classroom.people import student_in
-from tests.upgrade.clusters import FIXTURES
+from tests.support.teaching.classroom.people import student_in
+from tests.support.upgrade.clusters import FIXTURES
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

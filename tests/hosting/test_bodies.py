@@ -20,8 +20,8 @@ from core.teaching.classroom import roster
 from core.teaching.labs.loading.registry import lab_named
 from core.web.common import body_limits
 from core.web.common.body_limits import MIB
-from tests.hosting.asgi import request
-from tests.world import World
+from tests.support.hosting.asgi import request
+from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -8,7 +8,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from core.hosting import clients
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import pytest
 from cluster_viz import asgi
 from core.hosting.forwarding import NOT_SHARED, behind_proxy
 from core.web.common.origins import OTHER_ORIGIN, same_origin_only
-from tests.hosting.asgi import request, scope_of
+from tests.support.hosting.asgi import request, scope_of
 
 URL = "https://k8s.example:8443"
 PROXIED = {"X-Forwarded-For": "198.51.100.7"}

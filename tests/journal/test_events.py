@@ -6,7 +6,7 @@ import pytest
 
 from core.journal.events import DERIVED, JOURNALED, KINDS, RaftMessage, RoleChanged
 from core.journal.events.base import JournalEvent
-from tests.journal.examples import EXAMPLES
+from tests.support.journal.examples import EXAMPLES
 
 
 def test_every_kind_has_an_example_and_a_name_of_its_own() -> None:

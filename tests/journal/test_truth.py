@@ -16,9 +16,9 @@ from core.simulator.faults.wordings import KILLS
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reading import read_batch
 from core.web.dashboard.feed.snapshot import snapshot
-from tests.apiserver.objects import config_map, pod
-from tests.builders import make_service
-from tests.world import World
+from tests.support.builders import make_service
+from tests.support.kubernetes.apiserver.objects import config_map, pod
+from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.system]
 

@@ -5,7 +5,7 @@ from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 from core.simulator.engine.lifecycle.checkpoint import PARTS, empty
-from tests.world import World
+from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -1,4 +1,4 @@
-"""Any text fits a JSON column. `tests/system/test_postgres.py` repeats these tests on PostgreSQL."""
+"""Any text fits a JSON column. `tests/e2e/system/test_postgres.py` repeats these tests on PostgreSQL."""
 
 import base64
 import json
@@ -14,9 +14,9 @@ from core.lib.kube.requests import User
 from core.lib.kube.storage import DISK_DRIVER
 from core.models import Cluster, Container, Fault, JournalEntry, VolumeContent
 from core.models.fields import JSONField, dump_json, load_json
-from tests.builders import make_pod
-from tests.upgrade.clusters import log, reimport, run
-from tests.world import World
+from tests.support.builders import make_pod
+from tests.support.upgrade.clusters import log, reimport, run
+from tests.support.world import World
 
 TRICKY = st.lists(st.sampled_from(["\0", "\x1a", "\\", "u0000", "u001a", "NUL", "SUB", '"', "ü"])).map("".join)
 

@@ -11,7 +11,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models.signals import post_migrate
 
 from core.models.schema import is_migrated, update_schema
-from tests.upgrade.conftest import default_database
+from tests.support.upgrade.databases import default_database
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -6,8 +6,8 @@ from core.journal.events import RequestsCounted
 from core.journal.traffic import PAGE, counted_between
 from core.models import JournalEntry
 from core.models.paging import paged
-from tests.machine import ROOT
-from tests.world import World
+from tests.support.machine import ROOT
+from tests.support.world import World
 
 FIRST = 1_000_000
 

@@ -13,8 +13,8 @@ from django.db.utils import ConnectionHandler
 
 from core.db.postgresql.base import DatabaseWrapper, writer_slots
 from core.lib.instance.environment import database_url
-from tests.machine import eventually
-from tests.scaleout import postgres
+from tests.support.machine import eventually
+from tests.support.scaleout import postgres
 
 pytestmark = [pytest.mark.slow, pytest.mark.system]
 

@@ -5,7 +5,7 @@ from django.forms.models import model_to_dict
 
 from core.models import Cluster, Component
 from core.models.prepared import prepared
-from tests.world import World
+from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -10,7 +10,7 @@ from django.contrib.auth.models import Group
 from django.db import IntegrityError, connection, transaction
 
 from core.models import space
-from tests.models.test_turns import is_locked
+from tests.support.models.locks import is_locked
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

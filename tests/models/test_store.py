@@ -18,8 +18,8 @@ from core.models.store import store
 from core.models.unit_of_work import WriteConflict
 from core.models.write_buffer import Table, Write, coalesce
 from core.simulator.engine.loop.fence import Fence, Fenced
-from tests.etcd.conftest import Store as Etcd
-from tests.etcd.conftest import put
+from tests.support.kubernetes.etcd.store import Store as Etcd
+from tests.support.kubernetes.etcd.store import put
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -1,22 +1,13 @@
 """Who writes next. Two lines before one file are two processes: a lock on a file belongs to whoever opened it."""
 
-import fcntl
 from threading import Thread
 
 import pytest
 
 from core.db.sqlite import turns
 from core.db.sqlite.turns import Line
-from tests.machine import eventually
-
-
-def is_locked(path):
-    with open(path) as file:
-        try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            return True
-    return False
+from tests.support.machine import eventually
+from tests.support.models.locks import is_locked
 
 
 @pytest.mark.parametrize(

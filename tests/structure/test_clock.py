@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 READS_THE_DATE = re.compile(r"\btime\.time(_ns)?\b|from time import .*\btime\b|\b(datetime|timezone)\.(utc)?now\(")
 PATCHES_TIME = re.compile(

@@ -8,7 +8,7 @@ from itertools import islice
 
 import pytest
 
-from tests.structure.code import ROOT, bare, statements
+from tests.support.structure.code import ROOT, bare, statements
 
 pytestmark = pytest.mark.long
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.structure.code import statements
+from tests.support.structure.code import statements
 
 pytestmark = pytest.mark.long
 

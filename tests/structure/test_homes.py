@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.structure.code import pieces, program
+from tests.support.structure.code import pieces, program
 
 pytestmark = pytest.mark.long
 

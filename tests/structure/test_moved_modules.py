@@ -11,7 +11,7 @@ import pytest
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.moved import MOVED, RENAMED, RENAMED_PARAMETERS
 from core.moved.aliases import add_aliases
-from tests.structure.code import ROOT
+from tests.support.structure.code import ROOT
 
 
 @pytest.mark.parametrize(("old", "new"), MOVED.items())

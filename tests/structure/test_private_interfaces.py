@@ -3,7 +3,7 @@
 import ast
 import re
 
-from tests.machine import ROOT
+from tests.support.machine import ROOT
 
 DOCUMENTED = {"_meta", "_default_manager", "_base_manager", "_asdict", "_replace", "_fields", "_make", "_exit"}
 """Public in Django and Python, despite the underscore."""

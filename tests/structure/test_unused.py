@@ -10,7 +10,7 @@ import pytest
 from core.linux.programs.registry import PROGRAMS
 from core.simulator.engine.host_calls.registry import HANDLERS
 from core.teaching.labs.kinds import kinds, paths_of
-from tests.structure.code import statements
+from tests.support.structure.code import statements
 
 pytestmark = pytest.mark.long
 

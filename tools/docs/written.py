@@ -12,9 +12,9 @@ from core.lib.kube.leniencies import LENIENCIES
 from core.teaching.labs.loading.registry import lab_catalog
 from core.teaching.labs.variables import VARIABLES
 from core.web.dashboard.api.operations import OPERATIONS
-from tests.compare.faults import outcomes
-from tests.compare.nodes import recordings
-from tests.compare.resilience import recordings as outages
+from tests.support.compare.faults import outcomes
+from tests.support.compare.nodes import recordings
+from tests.support.compare.resilience import recordings as outages
 from tools.docs import cli, decision_index, glossary, journal_events, questions
 from tools.docs.packages import ROOT, as_table
 

@@ -3,7 +3,7 @@
 `ClusterView.of(cluster)` reads the present and `ClusterView.at(cluster, time)` reads the past, so code that uses only a
 view works for both. Data that was not recorded for the past raises `NotKept` and is never filled in from the present.
 
-All fields are plain values or callables, so a test can build its own view (`tests/dashboard/scene.py`).
+All fields are plain values or callables, so a test can build its own view (`tests/support/web/dashboard/scene.py`).
 """
 
 from collections import UserDict

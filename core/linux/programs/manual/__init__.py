@@ -1,8 +1,8 @@
 """What the simulated programs say about themselves, and what is known about the real ones.
 
 `pages.toml` has a synopsis and a summary of each program. `real.toml` has the names of the real programs' options, so
-that a typo can be told from an option that is not simulated. `python -m tests.programs.record_options` writes it.
-`busybox.toml` has those of the applets, from `python -m tests.programs.record_busybox`.
+that a typo can be told from an option that is not simulated. `python -m tests.support.linux.programs.record_options`
+writes it. `busybox.toml` has those of the applets, from `python -m tests.support.linux.programs.record_busybox`.
 
 `core.linux.programs.options` uses them. Start with: `man.py`.
 """

@@ -6,7 +6,7 @@
     | input lines, if the command takes any
     expected output, exactly
 
-Tests are written in it (`tests/scenarios`), the solutions of labs, and what is shown to an audience (`scripts`). Which
+Tests are written in it (`tests/e2e/scenarios`), the solutions of labs, and what is shown to an audience (`scripts`). Which
 commands there are is for whoever plays it to say.
 """
 

@@ -1,6 +1,6 @@
 """The commands for which the built-in kubectl prints exactly what the real one prints.
 
-`tests/kubectl/cli/test_verified_forms.py` generates commands from FORMS, and runs each with both programs.
+`tests/terminal/kubectl/cli/test_verified_forms.py` generates commands from FORMS, and runs each with both programs.
 """
 
 import re

@@ -33,7 +33,7 @@ FORMAT = 2
 """The format in which a new run stores its versions. A check describes the cluster in the format of its run.
 
 In format 1, a scope has a group only if the custom kind has the name of a built-in one, such as Knative's Service.
-`tests/upgrade/test_versions.py` fails if a change needs a new format.
+`tests/e2e/upgrade/test_versions.py` fails if a change needs a new format.
 """
 
 BUILT_IN_KINDS = frozenset(row.kind for row in SERVED)

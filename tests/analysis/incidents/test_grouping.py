@@ -1,0 +1,94 @@
+"""Independent failures stay separate incidents, and many problems with one cause are one."""
+
+import pytest
+
+from core.analysis.incidents.changes import Action, Change
+from core.analysis.incidents.grouping import incidents
+from tests.support.analysis.incidents.readers import agreed_incidents, causes
+from tests.support.analysis.why.outlook import inject, web_cluster
+from tests.support.builders import make_pod
+from tests.support.linux.kernel.load.shop import change, shop
+from tests.support.traffic.clusters import kubectl, view_of
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+@pytest.mark.parametrize(
+    "faults",
+    ["apiserver", "controller-manager", "etcd-0 etcd-1", "node/{node}", "controller-manager apiserver"],
+)
+def test_a_later_fault_is_not_blamed_for_an_earlier_failure(faults):
+    change(world := web_cluster(), "web", image="nginx:nope-x")
+    world.run(30)
+    [node] = (pod["spec"]["nodeName"] for pod in world.all("pods", "default") if pod["status"]["phase"] == "Pending")
+    for target in faults.format(node=node).split():
+        inject(world, f"kill {target}")
+    world.run(60)
+    assert [each for each in causes(world) if not each.startswith("fault")] == ["update Deployment web"]
+
+
+def test_a_fault_that_blocks_the_repair_becomes_the_cause():
+    change(world := web_cluster(), "web", image="nginx:nope-x")
+    world.run(30)
+    inject(world, "kill controller-manager")
+    kubectl(world, "rollout undo deployment web")
+    world.run(10)
+    assert causes(world) == ["fault Component controller-manager"]
+
+
+def test_many_standalone_pods_are_one_incident_and_hide_no_other():
+    world = web_cluster()
+    kubectl(world, "create configmap settings")
+    kubectl(world, "delete configmap settings")
+    for number in range(120):
+        pod = make_pod(f"pod-{number}")
+        pod.container["envFrom"] = [{"configMapRef": {"name": "settings"}}]
+        world.create("pods", pod.obj())
+    kubectl(world, "set selector service web app=wbe")
+    world.run(40)
+    found = [(len(each.problems), each.cause and each.cause.name) for each in incidents(view_of(world))]
+    assert found == [(1, "web"), (120, "settings")]
+
+
+def test_the_last_etcd_member_still_responds():
+    inject(world := web_cluster(), "kill etcd-0", "kill etcd-1")
+    symptoms = {problem["name"]: problem["symptom"] for each in agreed_incidents(world) for problem in each["problems"]}
+    assert (symptoms["etcd-1"], symptoms["etcd-2"]) == ("not responding", "no quorum")
+
+
+def test_files_that_are_edited_in_the_same_second_have_different_ids():
+    one, other = (Change(Action.FILE, "File", "", f"{node}:/etc/cni/a", "root", 5.0) for node in "ab")
+    assert one.id != other.id
+
+
+@pytest.mark.parametrize("second", ["kill etcd-1", "pause etcd-1", "partition etcd-1 etcd-2"])
+def test_a_lost_quorum_is_one_incident_that_names_both_faults(second):
+    inject(world := web_cluster(), "kill etcd-0")
+    world.run(30)
+    inject(world, second)
+    world.run(30)
+    [incident] = agreed_incidents(world)
+    assert [each["name"] for each in (incident["cause"], *incident["cause"]["related"])] == ["etcd-1", "etcd-0"]
+
+
+def test_one_command_for_three_nodes_is_one_incident():
+    kubectl(world := shop(), "taint nodes --all repair=yes:NoExecute")
+    world.run(60)
+    [incident] = agreed_incidents(world)
+    assert [each["kind"] for each in (incident["cause"], *incident["cause"]["related"])] == ["Node"] * 3
+
+
+def test_equal_changes_with_separate_effects_are_separate_incidents():
+    world = shop()
+    for name in ("cart", "orders"):
+        world.patch("deployments.apps", "default", name, {"spec": {"template": {"spec": {"nodeSelector": {"a": "b"}}}}})
+    world.run(30)
+    assert causes(world) == ["update Deployment cart", "update Deployment orders"]
+
+
+def test_independent_failures_stay_separate_beyond_those_that_are_examined():
+    world = web_cluster()
+    for number in range(110):
+        kubectl(world, f"create service clusterip empty-{number} --tcp=80")
+    world.run(15)
+    assert [each.cause_state for each in incidents(view_of(world))] == ["known"] * 100 + ["unexamined"] * 10

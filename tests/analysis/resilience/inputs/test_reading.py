@@ -1,0 +1,154 @@
+"""Reading the input of a report: formats, folders, kustomizations and limits."""
+
+import io
+import json
+
+import pytest
+import yaml
+
+from core.analysis.resilience.manifests import STDIN, BadInput, read_paths
+from core.terminal.kubectl.cli.files import BYTES_MAX
+from tests.support.analysis.resilience.inputs.samples import PASSWORD, lines_with, manifest, read, web
+
+OBJECTS = list(yaml.safe_load_all(web()))
+FORMS = {
+    "CRLF and a BOM": web().replace("\n", "\r\n").encode("utf-8-sig"),
+    "UTF-16": web().encode("utf-16"),
+    "empty documents": f"---\n# nothing\n---\n{web()}...\n---\nnull\n---\n",
+    "a directive": f"%YAML 1.1\n---\n{web()}",
+    "the messages of helm": f"Pulled: example/web:1\nDigest: sha256:0\n---\n{web()}",
+    "a List": yaml.safe_dump({"apiVersion": "v1", "kind": "List", "items": OBJECTS}),
+    "a JSON array with tabs": json.dumps(OBJECTS, indent="\t"),
+    "a JSON stream": "\n".join(map(json.dumps, OBJECTS)),
+    "an alias": web().replace("matchLabels:", "matchLabels: &own").replace("labels: {app: web}", "labels: *own"),
+    "a merge key": web().replace("replicas: 1", "replicas: 1\n  <<: {replicas: 5}"),
+    "the same objects twice": f"{web()}---\n{web()}",
+}
+BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(60))
+ERRORS = {
+    "syntax": (web("ports: ]"), 15, "invalid YAML"),
+    "no separator": (web().replace("---\n", ""), 17, "put a line with ---"),
+    "text after a separator": (web().replace("---\n", "--- {}\n"), 17, "separator"),
+    "no name": (web().replace("{name: web}", "{}", 1), 3, "metadata.name"),
+    "no kind": (web().replace("kind: Service", ""), 18, "kind are required"),
+    "a template": (web(image="{{ .Values.image }}"), 14, "helm template"),
+    "Latin-1": (web("# größer").encode("latin-1"), 15, "UTF-8"),
+    "nothing": ("", 0, "no Kubernetes objects"),
+    "an alias bomb": (BOMB, 1, "too many values"),
+    "a long text in many aliases": (f"a: &a {'x' * 100_000}\nb: [{'*a,' * 1000}]", 1, "too many values"),
+    "a recursive alias": ("a: &a [*a]", 1, "unknown anchor"),
+    "deep nesting": ("[" * 100_000, 1, "depth"),
+    "too many bytes": ("#" * (BYTES_MAX + 1), 0, "too large"),
+    "too many documents": ("a: 1\n---\n" * 100_000, 0, "more than 1000 objects"),
+    "too many objects": (manifest("ConfigMap", "a") * 1001, 5002, "more than 1000 objects"),
+}
+OVERLAY = {
+    "base/kustomization.yaml": "resources: [web.yaml]",
+    "base/web.yaml": FORMS["an alias"],
+    "prod/kustomization.yaml": "resources: [../base]\nnamePrefix: prod-\npatches: [{path: more.yaml}]",
+    "prod/more.yaml": manifest("Deployment", "web", "apps/v1", spec={"replicas": 3}),
+}
+
+
+def problem_of(files):
+    with pytest.raises(BadInput) as raised:
+        read(files)
+    return raised.value.problems[0]
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_each_form_gives_the_same_objects(form):
+    found = read({"app.yaml": FORMS[form], "README.md": "# Web"})
+    assert [each.obj for each in found.documents] == OBJECTS
+    assert found.assumptions == ()
+
+
+@pytest.mark.parametrize("case", ERRORS)
+def test_an_error_has_its_file_and_line(case):
+    content, line, words = ERRORS[case]
+    problem = problem_of(content)
+    assert (problem.file, problem.line) == ("app.yaml", line)
+    assert words in problem.text
+
+
+def test_a_folder_skips_other_files_and_lists_templates_as_untested():
+    found = read(
+        {
+            "k8s/app.yml": web(),
+            "k8s/worker.yaml": web(name="{{ name }}"),
+            "compose.yaml": "services: [",
+            "skaffold.yaml": manifest("Config", "web", "skaffold/v4"),
+            "chart/Chart.yaml": "apiVersion: v2\nname: web",
+            "chart/templates/web.yaml": web(name='"{{ .Release.Name }}"'),
+        }
+    )
+    assert [each.obj for each in found.documents] == OBJECTS
+    assert [each.file for each in found.untested] == ["chart/Chart.yaml", "k8s/worker.yaml"]
+
+
+def test_a_broken_manifest_in_a_folder_is_an_error():
+    assert problem_of({"a.yaml": web(), "b.yaml": web("ports: ]")}).file == "b.yaml"
+
+
+def test_the_later_of_two_definitions_applies():
+    found = read({"a.yaml": web(), "b.yaml": web(replicas=2)})
+    assert found.documents[0].obj["spec"]["replicas"] == 2
+    assert lines_with(found.assumptions, "also defined at a.yaml:1") == [1]
+
+
+def test_paths_and_standard_input_are_one_input(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    for name, text in {**OVERLAY, "prod/image.web.toml": "ports = [80]"}.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text)
+    found = read_paths(["prod", "-"], io.BytesIO(manifest("PodChaos", "kill", "chaos-mesh.org/v1alpha1").encode()))
+    assert [(each.file, each.line) for each in found.documents] == [("base/web.yaml", 18), ("base/web.yaml", 1)]
+    assert [each.file for each in found.chaos] == [STDIN]
+    assert found.images == {"web": "ports = [80]"}
+    with pytest.raises(BadInput, match="absent: cannot read it"):
+        read_paths(["absent"])
+
+
+def test_only_the_outermost_kustomization_is_built():
+    _, deployment = read(OVERLAY).documents
+    assert (deployment.name, deployment.obj["spec"]["replicas"]) == ("prod-web", 3)
+    assert "pass only one" in problem_of({**OVERLAY, "dev/kustomization.yaml": "resources: [../base]"}).text
+
+
+@pytest.mark.parametrize("prefix", ["", "../" * 20, "file://", "https://example.invalid"])
+@pytest.mark.parametrize("field", ["resources: ['{}']", "configMapGenerator: [{{name: a, files: ['{}']}}]"])
+def test_an_uploaded_kustomization_reads_only_the_upload(tmp_path, prefix, field):
+    (tmp_path / "web.yaml").write_text(web())
+    assert problem_of({"kustomization.yaml": field.format(f"{prefix}{tmp_path}/web.yaml")}).file == "kustomization.yaml"
+
+
+@pytest.mark.parametrize("text", ["resources:\n- absent.yaml", "namespace: a\nhelmCharts: []"])
+def test_an_error_in_a_kustomization_has_its_line(text):
+    assert problem_of({"kustomization.yaml": text}).line == 2
+
+
+def test_an_error_in_a_secret_generator_quotes_no_value():
+    problem = problem_of({"kustomization.yaml": f"secretGenerator: [{{name: db, literals: [{PASSWORD}]}}]"})
+    assert "literal" in problem.text
+    assert PASSWORD not in problem.text
+
+
+def test_an_error_in_a_description_has_its_line():
+    problem = problem_of({"app.yaml": web(), "image.web.toml": "ports = [80]\nworker = 2"})
+    assert (problem.file, problem.line) == ("image.web.toml", 2)
+
+
+@pytest.mark.parametrize("field", ["resources: ['{}']", "configMapGenerator: [{{name: a, files: ['{}']}}]"])
+def test_a_kustomization_follows_no_link_to_a_file_outside_its_folder(tmp_path, field):
+    folder = tmp_path / "app"
+    folder.mkdir()
+    (tmp_path / "private.yaml").write_text(web())
+    (folder / "own.yaml").write_text(web())
+    for link, target in {"inside": "own.yaml", "outside": "../private.yaml", "up": "..", "../linked": "app"}.items():
+        (folder / link).symlink_to(target)
+    (folder / "kustomization.yaml").write_text(field.format("inside"))
+    assert read_paths([tmp_path / "linked"]).documents
+    for path in ("outside", "up/private.yaml"):
+        (folder / "kustomization.yaml").write_text(field.format(path))
+        with pytest.raises(BadInput, match="is not in or below"):
+            read_paths([folder])

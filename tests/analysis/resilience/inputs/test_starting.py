@@ -1,0 +1,72 @@
+"""An error in an application gets an incident. A gap in the simulator gets an assumption."""
+
+import pytest
+
+from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, manifest, web
+
+pytestmark = pytest.mark.django_db
+
+INIT = "initContainers: [{name: init, image: %s, command: [sh, -c, '%s']}]"
+GAPS = {
+    "local-image": {"image": "storefront"},
+    "own-registry": {"image": "1234.dkr.ecr.eu-west-1.amazonaws.com/web:1"},
+    "variable": {"image": "${IMAGE}"},
+    "never-pulled": {"container": "imagePullPolicy: Never", "image": "acme/preloaded:1"},
+    "exec-probe": {"container": "readinessProbe: {exec: {command: [cat, /tmp/ready]}}"},
+    "late-probe": {"container": "livenessProbe: {exec: {command: [test, -f, /tmp/up]}, initialDelaySeconds: 40}"},
+    "init-program": {"pod": INIT % ("'python:3.12'", "python -c pass")},
+    "init-wait": {"pod": INIT % ("busybox", "until nc -z db.example.com 5432; do sleep 5; done")},
+    "image-file": {"container": "command: [sh, -ec, 'test -f /app/version; serve']"},
+    "low-limit": {"container": "resources: {limits: {cpu: 2m}}"},
+    "low-memory": {"container": "resources: {limits: {memory: 100Mi}}", "image": "mongo:4"},
+    "undeclared-port": {"container": "ports: [{containerPort: 9090}]"},
+}
+ERRORS = {
+    "a misspelled image": web(image="ngnix"),
+    "an impossible tag": web(image="nginx:1.999"),
+    "a command that fails": web("command: [sh, -c, 'echo cannot connect; exit 1']"),
+    "a command that cannot exist": web("command: [/no-such-binary]"),
+    "an init container that fails": web(pod=INIT % ("busybox", "exit 1")),
+    "a probe on a closed port": web("livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 60}", image="nginx"),
+    "a wrong probe beside a placeholder": web(
+        "readinessProbe: {tcpSocket: {port: 81}}\n        envFrom: [{secretRef: {name: db}}]", image="nginx"
+    ),
+    "a database without a password": web(image="postgres:16"),
+    "a Pod that fits no node": web("resources: {requests: {cpu: 500}}"),
+    "a wrong selector": web().replace("selector: {app: web}", "selector: {app: wbe}"),
+    "a wrong target port": web(image="nginx").replace("port: 80", "port: 8080"),
+}
+
+
+def test_each_gap_gets_an_assumption_in_its_file():
+    files = {f"{name}.yaml": web(name=name, **fields) for name, fields in GAPS.items()}
+    baseline = deployed(files)
+    assert (baseline.start_incident, baseline.untested) == (None, ())
+    assert len(baseline.services) == len(GAPS)
+    assert {note.file for note in baseline.assumptions} >= set(files)
+
+
+@pytest.mark.parametrize("case", ERRORS)
+def test_an_error_gets_an_incident(case):
+    baseline = deployed(ERRORS[case])
+    assert "web" in baseline.start_incident.title
+    assert baseline.untested[0].file == "app.yaml"
+
+
+def test_mongod_starts_under_numactl():
+    assert deployed(web("command: [numactl, --interleave=all, mongod]", image="mongo:7")).start_incident is None
+
+
+def test_a_script_that_waits_for_a_slow_server_is_kept():
+    client = web(pod=INIT % ("busybox", "until nc -z db 80; do sleep 5; done"))
+    server = web("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 90}", name="db")
+    baseline = deployed({"web.yaml": client, "db.yaml": server})
+    assert baseline.start_incident is None
+    assert [note for note in baseline.assumptions if note.file] == []
+
+
+@pytest.mark.parametrize("value", [PASSWORD, PASSWORD + "x" * 2000], ids=["whole", "shortened"])
+def test_an_incident_hides_a_secret_that_the_container_prints(value):
+    container = "command: [sh, -c, 'echo error: bad login $A; exit 1']\n        envFrom: [{secretRef: {name: db}}]"
+    baseline = deployed(web(container, image="busybox") + manifest("Secret", "db", stringData={"A": value}))
+    assert "bad login [redacted]" in str(baseline.start_incident)

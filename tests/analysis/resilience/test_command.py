@@ -1,0 +1,166 @@
+"""The `resilience` command, and the tutorial that uses it."""
+
+import os
+import re
+import shlex
+import signal
+import subprocess
+import sys
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+import pytest
+from django.core.management import CommandError, call_command
+
+from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, Verdict
+from core.management.commands.resilience import Command
+from tests.support.analysis.resilience.advice.examples import WEB
+from tests.support.machine import ROOT
+
+DRAIN = Row("drain", "Drain", Verdict.SURVIVED)
+NODE = Row("node", "Node", Verdict.FAILED, figures=Figures(requests=1000, failed=100, outage_s=45))
+SPIKE = Row("spike", "Spike", Verdict.NOT_JUDGED)
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch):
+    """Return the exit code for a report with the given fields. Without fields, no fault may run."""
+    monkeypatch.chdir(tmp_path)
+    Path("web.yaml").write_text(WEB)
+
+    def run(line, **fields):
+        def run_faults(self, manifests, options, prints_rows):
+            assert fields
+            return Report(options, **fields)
+
+        monkeypatch.setattr(Command, "run_faults", run_faults)
+        try:
+            call_command("resilience", "web.yaml", *line.split())
+        except SystemExit as error:
+            return error.code
+        return 0
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("line", "fields", "code"),
+    [
+        ("", {"rows": (NODE, SPIKE)}, 0),
+        ("--max-outage 45s", {"rows": (NODE,)}, 0),
+        ("--max-outage 44", {"rows": (NODE,)}, 1),
+        ("--max-failed 9%", {"rows": (NODE,)}, 1),
+        ("--max-failed 0 --max-failed node=10%", {"rows": (DRAIN, NODE)}, 0),
+        ("--max-failed 0 --max-outage node=60", {"rows": (NODE,)}, 1),
+        ("--max-outage 60", {"rows": (NODE, SPIKE)}, 1),
+        ("--max-outage node=60", {"rows": (NODE, SPIKE)}, 0),
+        ("--max-outage 60", {"rows": (DRAIN,), "untested": (Assumption("Kafka"),)}, 1),
+        ("", {"start_incident": Incident("web crashes")}, 1),
+    ],
+)
+def test_the_exit_code_says_whether_the_objective_is_met(run, line, fields, code):
+    assert run(line, **fields) == code
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        ("missing.yaml", "missing.yaml"),
+        ("--html ./web.yaml", "is an input"),
+        ("--html link.html", "is an input"),
+        ("--html other.yaml", "is not HTML"),
+        ("--html missing/report.html", "cannot write"),
+        ("--html " + "a" * 300, "cannot write"),
+        ("--html .", "is a folder"),
+        ("--patches .", "not an empty folder"),
+        ("--compare web.yaml", "pass the output of --json"),
+        ("--compare missing.json", "cannot read"),
+        ("--max-outage nodes=1", "unknown fault 'nodes'"),
+        ("--fault drain --max-outage node=1", "add it to --fault"),
+    ],
+)
+def test_bad_input_ends_the_command_before_the_run(run, capsys, line, message):
+    Path("other.yaml").write_text(WEB)
+    Path("link.html").symlink_to("web.yaml")
+    assert run(line) == 2
+    assert message in capsys.readouterr().err
+    assert [path.read_text() for path in Path().iterdir()] == [WEB] * 3
+
+
+@pytest.mark.parametrize(
+    "line", ["--rate=0", "--nodes=1e9", "--max-outage=nan", "--max-outage=-3", "--max-failed=101%"]
+)
+def test_a_number_out_of_range_is_refused(run, line):
+    with pytest.raises(CommandError, match="expected"):
+        run(line)
+
+
+@pytest.mark.parametrize("line", ["", "--json", "\x1b[2J\u202e\x9b.yaml"])
+def test_control_characters_are_escaped(run, capsys, line):
+    run(line, assumptions=(Assumption("a\x1b[2J\u202e\x9b\r", "b\x07"),))
+    output = "".join(capsys.readouterr())
+    assert "[2J" in output
+    assert output.replace("\n", "").isprintable()
+
+
+@pytest.fixture
+def shell(tmp_path):
+    """Return the arguments for a process in an empty folder. Afterward, check that it has left no data."""
+    (scratch := tmp_path / "scratch").mkdir()
+    (tmp_path / "docs").symlink_to(ROOT / "docs")
+    environment = os.environ | {
+        "TMPDIR": str(scratch),
+        "CLUSTER_VIZ_DATA": str(scratch / "data"),
+        "DATABASE_URL": f"sqlite:///{scratch}/database",
+        "DJANGO_SETTINGS_MODULE": "cluster_viz.settings",
+    }
+    yield {"cwd": tmp_path, "env": environment, "text": True, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    assert list(scratch.iterdir()) == []
+
+
+@pytest.mark.slow
+@pytest.mark.system
+def test_the_tutorial_prints_what_it_shows(shell):
+    output = ""
+    for language, block in re.findall(r"(?s)```(\w+)\n(.*?)```", (ROOT / "docs/first-report.md").read_text()):
+        if language == "sh":
+            script = block.replace("./manage.py", shlex.join([sys.executable, str(ROOT / "manage.py")]))
+            result = subprocess.run(["sh", "-ec", script], **shell, check=False)
+            assert result.returncode == 0, result.stderr
+            output = result.stdout
+        else:
+            assert block in output
+    assert "replicas" in (shell["cwd"] / "report.html").read_text()
+
+
+@pytest.mark.slow
+def test_ctrl_c_after_the_first_row_ends_every_process(shell):
+    number = signal.SIGINT
+    command = [sys.executable, ROOT / "manage.py", "resilience", "docs/examples/web", "-v0"]
+    unignore = partial(signal.signal, number, signal.SIG_DFL)  # a background job ignores SIGINT
+    with subprocess.Popen(command, start_new_session=True, preexec_fn=unignore, **shell) as process:
+        assert process.stdout.readline().startswith("FAULT")
+        os.killpg(process.pid, number)
+        _, errors = process.communicate()  # it returns when no child has the pipes open
+    assert (process.returncode, errors) == (128 + number, "")
+
+
+SIGNAL_IN_FINALIZER = """
+import signal, threading, weakref
+from cluster_viz.standalone import temporary_data
+
+with temporary_data():
+    weakref.finalize(set(), signal.raise_signal, signal.SIGTERM)
+    threading.Event().wait(30)
+"""
+
+
+def test_a_signal_in_a_finalizer_is_not_lost(shell):
+    result = subprocess.run([sys.executable, "-c", SIGNAL_IN_FINALIZER], **(shell | {"cwd": ROOT}), check=False)
+    assert (result.returncode, result.stderr) == (143, "")
+
+
+def test_a_row_within_its_limit_says_why_it_misses_the_objective(run, capsys):
+    assert run("--max-outage 60", rows=(replace(NODE, unjudged=("The run was cut short.",)),)) == 1
+    assert "The run was cut short." in capsys.readouterr().out.partition("The objective is missed.")[2]

@@ -1,0 +1,47 @@
+"""The explanation of a flood leads from a victim to the client that sends it."""
+
+import pytest
+
+from tests.support.analysis.incidents.readers import agreed_incidents, causes, why
+from tests.support.analysis.why.outlook import get
+from tests.support.linux.kernel.load.api_flood import flooded
+from tests.support.linux.kernel.load.dns import LIMIT, run, send, with_web
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_an_overloaded_api_server_names_its_busiest_client():
+    world = flooded()
+    text = why(world, "apiserver")
+    assert causes(world) == ["create Deployment agent"]
+    assert "The API server cannot keep up" in text
+    assert "the scheduler wait in the same queue" in text
+    assert "are estimates of the simulator" in text
+    assert "default/agent sends up to" in text
+    assert "requests a second to the API server" in text
+    assert agreed_incidents(world)[0]["commands"] == [
+        "kubectl top pods -l component=kube-apiserver -n kube-system",
+        "kubectl get --raw /metrics | grep apiserver_request_total",
+    ]
+
+
+def test_the_pane_shows_the_queue_of_coredns_and_commands_for_its_pods():
+    world = with_web()
+    run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")
+    send(world, "api.example.com", 5000)
+    pane = get(world).json()["pane"]
+    assert "queue of coredns-" in pane
+    assert "kubectl top pods -l k8s-app=kube-dns -n kube-system" in pane
+
+
+def test_a_pod_that_crashes_on_a_lookup_leads_to_the_flood():
+    world = with_web()
+    run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")
+    send(world, "api.example.com", 5000)
+    run(world, "kubectl run victim --image=busybox -- wget -qO- web; sleep 40")
+    text = why(world, "pod/victim")
+    assert "The cluster's DNS is overloaded" in text
+    assert "default/client-0 sends up to 80000 DNS queries a second" in text
+    assert "with ndots:5, the resolver first tries" in text
+    run(world, f"{LIMIT}memory=100Mi; sleep 30")
+    assert "CoreDNS needs memory for each query" in why(world, "service/kube-system/kube-dns")

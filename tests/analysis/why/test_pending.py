@@ -1,0 +1,278 @@
+"""A pod that has no node: what it needs, and which node could have it."""
+
+from typing import Any
+
+import pytest
+
+from core.analysis.why.asking import ask
+from core.journal.events import BackedOff, Decided, Intervened
+from core.lib.kube.objects import Obj
+from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE
+from tests.support.analysis.why.asked import asked
+from tests.support.builders import PodBuilder, make_node, make_pod
+from tests.support.volumes import claiming, make_claim, make_class
+from tests.support.web.dashboard.scene import NOW, past, scene
+
+POD = "pod/default/web"
+
+
+def tried(pod: PodBuilder, *reasons: str) -> Obj:
+    """A pod for which the scheduler found no node, for reasons as `3 Insufficient cpu`."""
+    message = f"0/{len(reasons)} nodes are available: {', '.join(reasons)}. preemption: 0/3 nodes are available: 3 No."
+    told = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
+    pod.status["conditions"] = [told]
+    return pod.obj()
+
+
+NODE = make_node("worker-1").obj()
+
+WEB = make_pod("web")
+
+PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
+    "more than any node has": (
+        [
+            tried(make_pod("web").asks(cpu="64"), "1 Insufficient cpu"),
+            NODE,
+            make_pod("a").asks(cpu="200m").on("worker-1").obj(),
+        ],
+        {"journal": [past(Decided("default/web"), age=12)]},
+        (
+            "Why is it Pending? [fails] It requests 64 CPU, but no node has more than 3.8 free.",
+            "Waiting will not help: no node has more than 4 CPU allocatable.",
+            "The scheduler checked 1 node 12 s ago, and it was not suitable.",
+            "→ In 4 min 48 s: the scheduler tries to schedule it again (sooner if a cluster change could help).",
+        ),
+        "fails",
+    ),
+    "more than is left": (
+        [
+            tried(make_pod("web").asks(memory="6Gi"), "1 Insufficient memory"),
+            NODE,
+            make_pod("a").asks(memory="3Gi").on("worker-1").obj(),
+        ],
+        {"journal": [past(BackedOff("default/web", NOW + 3, 2))]},
+        (
+            "It requests 6Gi of memory, but no node has more than 5Gi free.",
+            "It would fit if other Pods left worker-1, which has 8Gi of memory allocatable.",
+            "→ In 3 s: the scheduler tries to schedule it again.",
+        ),
+        "fails",
+    ),
+    "what there is by now": (
+        [tried(make_pod("web").asks(cpu="2"), "1 Insufficient cpu"), NODE],
+        {},
+        ("It requests 2 CPU; no node had that much free at the last attempt, but worker-1 does now.",),
+        "waits",
+    ),
+    "without a node": (
+        [tried(make_pod("web").asks(cpu="2"), "1 Insufficient cpu")],
+        {},
+        ("but the cluster has no nodes",),
+        "fails",
+    ),
+    "by a label": (
+        [tried(make_pod("web").selects(disk="ssd"), "1 node(s) didn't match Pod's node affinity/selector"), NODE],
+        {},
+        ("It requires a node with disk=ssd, and no node matches.",),
+        "fails",
+    ),
+    "by a taint of its own": (
+        [
+            tried(make_pod("web"), "1 node(s) had untolerated taint {team: a}"),
+            make_node("worker-1").taint("team", "a").obj(),
+        ],
+        {},
+        ("The taint team keeps it off worker-1: the Pod has no matching toleration.",),
+        "fails",
+    ),
+    "by a dead node": (
+        [
+            tried(make_pod("web"), "1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }"),
+            make_node("worker-1").taint(UNREACHABLE).obj(),
+        ],
+        {"states": {"node/worker-1": "stopped"}},
+        ("New Pods cannot be scheduled on worker-1: unreachable.", "The machine worker-1 has been stopped for 1 min."),
+        "fails",
+    ),
+    "by a cordon": (
+        [tried(make_pod("web"), "1 node(s) were unschedulable"), make_node("worker-1").cordoned().obj()],
+        {},
+        ("New Pods cannot be scheduled on worker-1: cordoned.",),
+        "fails",
+    ),
+    "by pressure": (
+        [
+            tried(make_pod("web"), "1 node(s) had untolerated taint {x: }"),
+            make_node("worker-1").taint(DISK_PRESSURE).obj(),
+        ],
+        {},
+        ("New Pods cannot be scheduled on worker-1: disk pressure.",),
+        "fails",
+    ),
+    "by a port": (
+        [tried(make_pod("web").host_port(80), "1 node(s) didn't have free ports for the requested pod ports"), NODE],
+        {},
+        ("It needs host port 80, which another Pod already uses.",),
+        "fails",
+    ),
+    "by numbers": (
+        [tried(make_pod("web"), "1 Too many pods"), NODE],
+        {},
+        ("Nodes have reached their maximum number of Pods.",),
+        "fails",
+    ),
+    "by its neighbours": (
+        [tried(make_pod("web"), "1 node(s) didn't match pod anti-affinity rules"), NODE],
+        {},
+        ("It has an anti-affinity to Pods that run on all the remaining nodes.",),
+        "fails",
+    ),
+    "by its friends": (
+        [tried(make_pod("web"), "1 node(s) didn't match pod affinity rules"), NODE],
+        {},
+        ("It has an affinity to Pods that run on none of the remaining nodes.",),
+        "fails",
+    ),
+    "by rules of others": (
+        [tried(make_pod("web"), "1 node(s) didn't satisfy existing pods anti-affinity rules"), NODE],
+        {},
+        ("It is kept off the remaining nodes by the anti-affinity of Pods that run there.",),
+        "fails",
+    ),
+    "by spreading": (
+        [tried(make_pod("web").spread("zone"), "1 node(s) didn't match pod topology spread constraints"), NODE],
+        {},
+        ("It would violate its topology spread constraint on zone.",),
+        "fails",
+    ),
+    "by its data": (
+        [tried(make_pod("web"), "1 node(s) didn't match PersistentVolume's node affinity"), NODE],
+        {},
+        ("It uses a volume whose node affinity excludes the remaining nodes.",),
+        "fails",
+    ),
+    "by what is rare": (
+        [tried(make_pod("web"), "1 node(s) had no available volume zone"), NODE],
+        {},
+        ("1 node is not suitable: had no available volume zone.",),
+        "fails",
+    ),
+    "to make room": (
+        [
+            tried(make_pod("web").asks(cpu="4"), "1 Insufficient cpu"),
+            NODE,
+            make_pod("a").asks(cpu="1").on("worker-1").obj(),
+        ],
+        {"journal": [past(Decided("default/web", promised="worker-1", victims=("default/a",)))]},
+        ("The scheduler is preempting 1 lower-priority Pod on worker-1 for it.",),
+        "fails",
+    ),
+    "in the queue": (
+        [WEB.obj()],
+        {},
+        ("The scheduler has not chosen a node for it yet: the Pod is waiting in the scheduling queue.",),
+        "waits",
+    ),
+    "gated": (
+        [make_pod("web").gated("a", "b").obj()],
+        {},
+        (
+            "It is blocked by scheduling gates: a, b.",
+            "→ The scheduler considers the Pod once its scheduling gates are removed.",
+        ),
+        "waits",
+    ),
+    "for another scheduler": (
+        [make_pod("web").obj() | {"spec": {"containers": [], "schedulerName": "mine"}}],
+        {},
+        ("It specifies the scheduler mine, so the default scheduler ignores it.",),
+        "fails",
+    ),
+    "without a scheduler": (
+        [WEB.obj()],
+        {"states": {"scheduler": "stopped"}, "journal": [past(Intervened("kill", "scheduler", by="ann"), age=60)]},
+        (
+            "No node is being chosen for it: the scheduler has been stopped for 1 min.",
+            "scheduler was killed by ann, 1 min ago.",
+            "→ This does not resolve on its own: restart it.",
+        ),
+        "fails",
+    ),
+    "without its claim": (
+        [claiming(make_pod("web")).obj()],
+        {},
+        (
+            "It needs the PersistentVolumeClaim data, which does not exist.",
+            "→ The scheduler tries again once you create data.",
+        ),
+        "fails",
+    ),
+    "for its claim": (
+        [claiming(make_pod("web")).obj(), make_claim(storageClassName="fast")],
+        {},
+        ("It needs the PersistentVolumeClaim data, which is not bound yet.", "Its StorageClass fast does not exist"),
+        "fails",
+    ),
+    "in words we do not know": (
+        [tried(make_pod("web")), NODE],
+        {},
+        ("The scheduler found no suitable node: 0/0 nodes are available",),
+        "fails",
+    ),
+}
+
+TAINTS = {
+    "node.kubernetes.io/not-ready": "not ready.",
+    "node.kubernetes.io/memory-pressure": "memory pressure.",
+    "node.kubernetes.io/pid-pressure": "PID pressure.",
+    "node.kubernetes.io/network-unavailable": "network not configured.",
+    "node.cloudprovider.kubernetes.io/uninitialized": "not yet initialized by the cloud controller manager.",
+    "node.cloudprovider.kubernetes.io/shutdown": "shut down at the cloud provider.",
+}
+
+
+@pytest.mark.parametrize(("taint", "says"), TAINTS.items())
+def test_kubernetes_own_taints_are_said_by_what_they_mean(taint: str, says: str) -> None:
+    pod = tried(make_pod("web"), f"1 node(s) had untolerated taint {{{taint}: }}")
+    assert (
+        f"New Pods cannot be scheduled on worker-1: {says}"
+        in asked(scene(pod, make_node("worker-1").taint(taint).obj()), POD)[0]
+    )
+
+
+@pytest.mark.parametrize(("objects", "around", "says", "verdict"), PENDING.values(), ids=PENDING)
+def test_pending_pod_says_what_it_needs(
+    objects: list[Obj], around: dict[str, Any], says: tuple[str, ...], verdict: str
+) -> None:
+    text, worst = asked(scene(*objects, **around), POD)
+    assert text.startswith("Why is it Pending?")
+    assert [part for part in says if part not in text] == [], text
+    assert worst == verdict
+
+
+def test_claim_that_waits_for_the_pod_is_no_reason() -> None:
+    """The scheduler has to choose first, so the reason is with the nodes."""
+    waiting = make_claim(storageClassName="standard"), make_class("standard", "WaitForFirstConsumer")
+    pod = tried(claiming(make_pod("web").asks(cpu="64")), "1 Insufficient cpu")
+    assert "no node has more than 4 free" in asked(scene(pod, NODE, *waiting), POD)[0]
+
+
+def waiting(reason: str, message: str = "") -> dict[str, Any]:
+    return {"waiting": {"reason": reason, "message": message}}
+
+
+def test_pod_whose_node_affinity_matches_no_node_says_so() -> None:
+    pod = tried(make_pod("web"), "1 node(s) didn't match Pod's node affinity/selector")
+    terms = [{"matchExpressions": [{"key": "disk", "operator": "Exists"}]}]
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
+    pod["spec"]["affinity"] = {"nodeAffinity": required}
+    text, _ = asked(scene(pod, NODE), POD)
+    assert "It requires a node with the labels that its node affinity specifies, and no node matches." in text
+
+
+@pytest.mark.parametrize("message", ["no nodes available to schedule pods", "binding rejected", "1/x"])
+def test_a_message_without_a_number_of_nodes_is_quoted(message):
+    pod = tried(make_pod("web"))
+    pod["status"]["conditions"][0]["message"] = message
+    chain = ask(scene(pod, journal=[past(Decided("default/web"), age=12)]), POD)
+    assert [clause.text for clause in chain.clauses] == [f"The scheduler found no suitable node: {message}."]

@@ -1,3 +1,0 @@
-from tests.drills.proving import proofs
-
-test_drill_is_proven = proofs(1)

@@ -1,0 +1,32 @@
+"""`kill -9` of any process loses no acknowledged write, and changes nothing that a client has seen."""
+
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from tests.support.kills.cycles import run_kills
+from tests.support.machine import Machine
+from tests.support.scaleout import migrate, postgres
+from tests.support.soak import IS_SOAK
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.timeout(3600),  # each wait has its own, shorter limit
+    pytest.mark.filterwarnings("ignore::ResourceWarning"),  # `ssl` can leak a socket that is reset before its handshake
+]
+
+KILLS = 100 if IS_SOAK else 5
+
+
+def test_kills_lose_nothing_on_sqlite():
+    with Machine("--no-demo") as machine:
+        run_kills(machine, KILLS)
+
+
+@pytest.mark.system
+def test_kills_lose_nothing_on_postgresql():
+    with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
+        migrate(url)
+        with Machine("--no-demo", environment={"DATABASE_URL": url}) as machine:
+            run_kills(machine, KILLS)

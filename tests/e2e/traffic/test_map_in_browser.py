@@ -1,0 +1,37 @@
+"""The level Traffic in a browser, on recorded pages."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.axe import violations
+from tests.support.chromium import chromium
+from tests.support.traffic.clusters import blocked_database
+from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
+from tests.support.web.dashboard.recorded_site import Feed, recorded_site, responses_of
+
+pytestmark = [pytest.mark.django_db, pytest.mark.system, pytest.mark.slow]
+
+
+def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:
+    policy = "inspect/object/networkpolicies.networking.k8s.io/default/deny-all"
+    responses = responses_of(blocked_database(), "", policy)
+    with recorded_site(responses) as origin, chromium() as browser:
+        page = browser.new_page(viewport=VIEWPORTS["laptop"])
+        Feed(page)
+        page.goto(f"{origin}/clusters/demo/")
+        page.locator("#levels").get_by_role("button", name="Traffic").click()
+        cards = page.locator(".traffic-card")
+        expect(cards).to_have_count(5)
+        assert overlapping_panes(page) == []
+        assert violations(page, "#traffic-map") == []
+        choice = page.locator("#traffic-map select")
+        choice.select_option("service/default/db")
+        expect(cards).to_contain_text(["api", "db"])
+        expect(cards).to_have_count(2)
+        choice.focus()
+        for key in ("Tab", "ArrowRight", "Enter"):
+            page.keyboard.press(key)
+        expect(page.locator("#inspector h2")).to_have_text("deny-all")
+        page.locator("#inspector [data-close]").click()
+        page.set_viewport_size(VIEWPORTS["phone"])
+        assert cut_off_labels(page, "#levels") == []

@@ -1,0 +1,43 @@
+"""Databases that released versions wrote, opened as a start of this version opens them."""
+
+import lzma
+import shutil
+import sqlite3
+from contextlib import closing
+
+import pytest
+from django.core.management import call_command
+
+from core.simulator.engine.lifecycle import servers
+from tests.support.upgrade.clusters import FIXTURES
+from tests.support.upgrade.databases import default_database
+
+
+@pytest.fixture(scope="session")
+def migrated(tmp_path_factory, django_db_blocker):
+    """Return the path of a release's database after all migrations. Each is migrated once."""
+    folder = tmp_path_factory.mktemp("releases")
+
+    def migrate(release):
+        path = folder / f"{release}.sqlite3"
+        if not path.exists():
+            draft = path.with_suffix(".draft")
+            with closing(sqlite3.connect(draft)) as database:
+                database.executescript(lzma.decompress((FIXTURES / f"{release}.sql.xz").read_bytes()).decode())
+            with django_db_blocker.unblock(), default_database(draft):
+                call_command("migrate", verbosity=0)
+            draft.rename(path)
+        return path
+
+    return migrate
+
+
+@pytest.fixture
+def database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
+    """A private copy of the migrated database of `release`."""
+    path = shutil.copy(migrated(release), tmp_path / "copy.sqlite3")
+    monkeypatch.setattr(
+        servers, "_servers", {}
+    )  # cached by cluster number, and these numbers belong to another database
+    with django_db_blocker.unblock(), default_database(path):
+        yield

@@ -1,0 +1,80 @@
+"""A data folder and a backup of 0.1.0 open with their clusters, grades and files. `record_course.py` describes them."""
+
+import base64
+import csv
+import io
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
+from core.lib.kube.leniencies import GUARD_RAILS
+from core.models import Assignment, AssignmentWork, Course, Enrollment, HomeFile
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.teaching.classroom import roster, runs
+from core.teaching.labs.game_days.session import GameDaySession
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.labs.runs.lab_run import LabSession
+from core.terminal.workstation.home import files_of_student
+from tests.support.upgrade.backups import migrated
+from tests.support.upgrade.clusters import FIXTURES, containers, reimport, resume, run
+
+__all__ = ["migrated"]  # fixtures
+
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.usefixtures("database"),
+    pytest.mark.parametrize("release", ["aea12f78", "aea12f78-backup.zip"]),
+]
+
+
+def test_clusters_keep_running():
+    world = resume("shop")
+    before = containers(world)
+    assert len(before) == 6
+    run(world, 60)
+    assert containers(world) == before
+    assert containers(reimport(world, "copy")) == before
+    cluster = AssignmentWork.objects.get().cluster
+    run(resume(cluster.name), 10)
+    assert cluster.members.filter(state="stopped").count() == 1
+
+
+def test_the_gradebook_is_unchanged():
+    released = list(csv.DictReader(io.StringIO((FIXTURES / "aea12f78-gradebook.csv").read_text("utf-8-sig"))))
+    assert [row["Name"] for row in released] == ["Student 1", "Student 2"]
+    assert float(released[0]["Total points"]) > 0
+    page = f"/class/{Course.objects.get().code}"
+    exported = Client().get(f"{page}/gradebook.csv?format=plain").content.decode("utf-8-sig")
+    assert list(csv.DictReader(io.StringIO(exported))) == released
+    assert "Student 1" in Client().get(f"{page}/gradebook/").text
+
+
+def test_a_student_signs_in_and_has_the_home_directory():
+    student = Enrollment.objects.get(name="Student 1")
+    form = {"code": student.course.code, "name": student.name, "word": student.word}
+    assert Client().post("/join/", form).status_code == 302
+    files = {path: base64.b64decode(content).decode() for path, content in files_of_student(student).items()}
+    assert files == {"~/hello.sh": "#!/bin/sh\necho hello\n", "~/notes.txt": "Grüße\n"}
+    assert dict(HomeFile.objects.values_list("path", "mode")) == {"/hello.sh": 0o755, "/notes.txt": 0o600}
+
+
+def test_the_kubeconfig_in_the_data_folder_still_earns_points():
+    select_missing_leniencies()
+    assert f"token: {INSTRUCTOR_PREFIX}" not in kubeconfigs.keep(AssignmentWork.objects.get().cluster).read_text()
+    later = roster.open_class(lab_named("basics-pods"), Course.objects.get())
+    student = runs.open_run(later, Enrollment.objects.get(name="Student 2"))
+    assert f"token: {INSTRUCTOR_PREFIX}" in kubeconfigs.keep(student.cluster).read_text()
+
+
+def test_an_assignment_keeps_the_grading_rules_of_a_built_in_exercise():
+    Assignment.objects.update(kind="game-day", lab="losing-a-node")
+    cluster = runs.open_run(Assignment.objects.get(), Enrollment.objects.get(name="Student 2")).cluster
+    assert cluster.allows(GUARD_RAILS["nodes"])
+    session = LabSession(cluster.run, lab_named("losing-a-node"))
+    session.go_on()
+    objective = GameDaySession(session).step.objective
+    assert (objective.percent, objective.cpu_millis) == (85, 0)
+    assert "the assignment is from an earlier release" in Client().get(reverse("lab", args=[cluster.name])).text

@@ -1,0 +1,125 @@
+"""Released data folders and backups open with their kit, exam and editions. `record_exam.py` describes them."""
+
+import csv
+import io
+import zipfile
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from core.lib.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
+from core.models import Assignment, Course, Exam, ExamTask, FrozenSubmission, LabRun
+from core.simulator.engine.history import forks
+from core.teaching.classroom import roster, runs
+from core.teaching.classroom.pinning import leniencies_of
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.exams import grading
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.labs.runs.result import lab_of
+from core.terminal.kits.attachment import current_kit
+from tests.support.linux.programs.node.shell import on_workstation
+from tests.support.upgrade.backups import migrated  # noqa: F401
+from tests.support.upgrade.clusters import FIXTURES, containers, resume, run
+
+RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
+RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
+pytestmark = pytest.mark.long
+each_release = pytest.mark.parametrize("release", [*RELEASE_0_2, *RELEASE_0_3])
+
+
+@pytest.fixture
+def commit(release):
+    return release.removesuffix("-backup.zip")
+
+
+@pytest.fixture(autouse=True)
+def started(database, commit, settings, tmp_path):
+    settings.DATA_DIR = tmp_path / "data"
+    with zipfile.ZipFile(FIXTURES / f"{commit}-backup.zip") as backup:
+        backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
+    select_missing_leniencies()
+
+
+@each_release
+def test_the_exam_and_the_gradebook_are_unchanged(commit):
+    released = list(csv.DictReader(io.StringIO((FIXTURES / f"{commit}-gradebook.csv").read_text("utf-8-sig"))))
+    assert float(released[0]["Total points"]) > 0
+    exported = (
+        Client().get(f"/class/{Course.objects.get().code}/gradebook.csv?format=plain").content.decode("utf-8-sig")
+    )
+    assert list(csv.DictReader(io.StringIO(exported))) == released
+    exam = Exam.objects.get()
+    assert exam.ended
+    assert Client().get(reverse("exam", args=[exam.pk])).status_code == 200
+
+
+@pytest.mark.parametrize("release", RELEASE_0_2)
+def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_ports():
+    later_rails = {"workarounds", "access-guard-rails"}
+    assert {each.name for each in leniencies_of(Assignment.objects.get(kind="exam"))} == later_rails
+    listed = leniencies_of(Assignment.objects.get(lab="own-webhook"))
+    running = leniencies_named(LabRun.objects.get(lab="own-webhook").cluster.leniency_names)
+    assert {each.name for each in (*listed, *running) if each.is_grading} == later_rails
+    assert {"gnu-options", "evicted-status", "unused-volumes", "hey-connections"} <= {each.name for each in running}
+    assert set(running) - set(listed) == {CLOSED_PROBE_PORTS}
+    assert set(Assignment.objects.exclude(kind="cluster").values_list("release", flat=True)) == {"0.2.0"}
+
+
+@each_release
+def test_the_cluster_of_the_task_keeps_running_with_the_kit():
+    cluster = LabRun.objects.get(lab="publish-a-web-server").cluster
+    assert cluster.leniencies == ""
+    assert current_kit(cluster).folder.files["notes.txt"].decode() == "Grüße\n"
+    assert Client().get(f"/class/{Course.objects.get().code}/kit/").status_code == 200
+    world = resume(forks.fork(cluster, "fork").name)
+    before = containers(world)
+    run(world, 30)
+    assert before
+    assert containers(world) == before
+    line = "kubectl run tea --image acme/tea; sleep 30; kubectl exec tea -- wget -qO- localhost:8080"
+    assert "Tea is ready" in on_workstation(world, line).output
+
+
+@each_release
+def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
+    old = LabRun.objects.get(lab="own-webhook")
+    forks.go_back(old.cluster)
+    assignment = Assignment.objects.get(lab="own-webhook")
+    enrollment = assignment.course.enrollments.create(name="Student 2", word="amber oak", joined=0)
+    for lab_run in (old, runs.open_run(assignment, enrollment).cluster.run):
+        session = DrillSession(lab_run, lab_of(lab_run))
+        with VirtualCluster.restore(state_of(lab_run.cluster)) as copy:
+            copy.play(session.drill.scripts.repairs[0])
+            assert Check(copy, session.expectations()).run().problems == ()
+    assert "webhook-certificates" in Client().get(f"/class/{assignment.code}/assignments/{assignment.pk}/").text
+
+
+@pytest.mark.parametrize("release", RELEASE_0_3)
+def test_a_frozen_exam_task_opens_and_gets_the_same_verdict_again():
+    submission = FrozenSubmission.objects.get(reason=FrozenSubmission.Reason.EXAM)
+    arguments = [Course.objects.get().code, submission.pk]
+    goals = [goal for step in submission.verdicts for goal in step["goals"]]
+    assert [goal["status"] for goal in goals] == ["passed", "passed", "wrong"]
+    assert "The file has the cluster IP" in Client().get(reverse("submission", args=arguments)).text
+    download = Client().get(reverse("submission-file", args=arguments))
+    forks.unpack(io.BytesIO(download.getvalue()), "copy")
+    assert containers(resume("copy"))
+
+    task = ExamTask.objects.filter(pk=submission.task_id)
+    verdict = task.values("outcome", "met", "credit").get()
+    assert verdict["credit"] == 0.75
+    task.update(outcome=ExamTask.Outcome.WAITING, met=[], credit=0)
+    FrozenSubmission.objects.update(is_pending=True)
+    grading.grade(submission.task_id)
+    assert task.values(*verdict).get() == verdict
+
+
+@pytest.mark.parametrize("release", RELEASE_0_3)
+def test_a_student_returns_to_an_open_assignment():
+    assignment = Assignment.objects.get(lab="own-webhook")
+    student = roster.join(assignment, "Student 1", assignment.course.enrollments.get().word)
+    assert student.cluster.run == LabRun.objects.get(lab="own-webhook")
+    assert Client().get(f"/clusters/{student.cluster.name}/lab/").status_code == 200

@@ -1,0 +1,103 @@
+"""Nothing is accepted and ignored without saying so: the table of what has no effect is complete and true."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+
+from core.kubernetes.apiserver.verbs.effectless import KINDS, TABLE, TEMPLATES, rows_of, said, shown
+from core.lib.kube.definitions import REFERENCE, definition_name, definitions
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
+from tests.support.builders import make_pod
+from tests.support.machine import ROOT
+
+CORE = ROOT / "core"
+READERS = ("controllers", "scheduler", "kubelet", "runtime", "proxy", "network", "cloud", "engine", "apiserver", "kube")
+READERS += ("programs/kubelet",)
+VOCABULARY = {"validation", "defaults", "tables", "patches", "fields", "effectless.py", "gotypes.py", "conversion.py"}
+SOURCE = "".join(
+    path.read_text()
+    for package in READERS
+    for path in next(CORE.glob(f"*/{package}")).rglob("*.py")
+    if not VOCABULARY & set(path.relative_to(CORE).parts)
+)
+WORDS = set(re.findall(r"[A-Za-z]\w*", SOURCE))
+
+ELSEWHERE = {
+    # field → why it is neither read by name nor without effect
+    "acquireTime": "leases are for those who hold them",
+    "leaseTransitions": "leases are for those who hold them",
+    "preferredHolder": "leases are for those who hold them",
+    "providerID": "said by the cloud, read by people",
+    "externalID": "deprecated, read by nobody in a real cluster either",
+    "preserveUnknownFields": "validation refuses it unless it is false, as in Kubernetes",
+}
+TESTED_BY_EFFECT = ("persistentvolumeclaims", "pods", "services", *TEMPLATES)  # in tests/e2e/fields
+SPECS = [
+    name
+    for name, row in REGISTRY.items()
+    if row.is_stored and not row.stored_as and name not in {*TESTED_BY_EFFECT, *(kind.resource for kind in KINDS)}
+]
+
+
+def unread(definition: str, path: tuple[str, ...], covered: set[tuple[str, ...]]) -> Iterator[str]:
+    """Fields at and below a definition that no component's code names and no row of the table covers."""
+    for name, schema in definitions()[definition].get("properties", {}).items():
+        below = (*path, name, "*") if "items" in schema else (*path, name)
+        here = (*path, name)
+        if here in covered or below in covered or name in ELSEWHERE:
+            continue
+        if name not in WORDS:
+            yield shown(here)
+            continue
+        part = schema.get("items") or schema
+        if isinstance(part.get("additionalProperties"), dict):
+            part = part["additionalProperties"]
+        target = part.get("$ref", "").removeprefix(REFERENCE)
+        if target.startswith("io.k8s.api.") and path.count(name) < 1:
+            yield from unread(target, below, covered)
+
+
+@pytest.mark.parametrize("resource", SPECS)
+def test_every_field_of_a_spec_is_read_or_said_to_be_silent(resource: str) -> None:
+    schema = definitions()[definition_name(REGISTRY[resource])]["properties"].get("spec", {})
+    if "$ref" not in schema:
+        return
+    covered = {row.path for row in rows_of(resource)}
+    assert list(unread(schema["$ref"].removeprefix(REFERENCE), ("spec",), covered)) == []
+
+
+@pytest.mark.parametrize(
+    "row", [row for row in TABLE if row.path and row.path[0] == "spec"], ids=lambda row: shown(row.path)
+)
+def test_row_names_a_field_that_exists(row) -> None:
+    current = {"$ref": REFERENCE + definition_name(REGISTRY[row.resource])}
+    for step in row.path:
+        definition = definitions()[current["$ref"].removeprefix(REFERENCE)] if "$ref" in current else current
+        current = definition["items"] if step == "*" else definition["properties"][step]
+
+
+def pod(**spec: object) -> Obj:
+    found = make_pod().obj()
+    found["spec"] |= spec
+    return found
+
+
+def test_only_what_is_new_is_said() -> None:
+    before, after = pod(), pod(hostUsers=False)
+    assert said("pods", before, None) == []
+    assert said("pods", after, before) == [
+        "spec.hostUsers is stored but has no effect in this simulator: simulated nodes do not have this feature"
+    ]
+    assert said("pods", after, after) == []
+
+
+@pytest.mark.parametrize("resource", TEMPLATES)
+def test_templates_are_looked_into(resource: str) -> None:
+    obj: Obj = {"kind": "X"}
+    part = obj
+    for step in TEMPLATES[resource]:
+        part = part.setdefault(step, {})
+    part["spec"] = {"hostUsers": False}
+    assert len(said(resource, obj, None)) == 1

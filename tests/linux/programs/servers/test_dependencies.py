@@ -1,0 +1,56 @@
+"""Known servers fail without a password, a database or a directory that they need."""
+
+import pytest
+
+from tests.support.linux.kernel.node import Node
+from tests.support.linux.programs.servers.client import get, status
+
+ACCOUNTS = {"MYSQL_ROOT_PASSWORD": "secret", "MYSQL_USER": "blog", "MYSQL_PASSWORD": "word"}
+
+
+@pytest.mark.parametrize("image", ["mysql:8.4", "mariadb"])
+def test_mysql_refuses_a_wrong_password(image):
+    server = Node().start(image, env=ACCOUNTS)
+    denied = server.exec("mysql", "-uroot", "-pguess", "-e", "select 1")
+    assert (denied.status, denied.err[:52]) == (1, "ERROR 1045 (28000): Access denied for user 'root'@'l")
+    assert "not simulated" in server.exec("mysql", "-h", "127.0.0.1", "-u", "blog", "--password=word").err
+
+
+@pytest.mark.parametrize(
+    ("command", "method", "message"),
+    [
+        ("PGPASSWORD=guess psql -h $DB -Ublog", "", 'FATAL:  password authentication failed for user "blog"'),
+        ("psql postgresql://blog:guess@$DB:5432/blog", "", "password authentication failed"),
+        ('psql "host=$DB user=blog password=guess"', "", "password authentication failed"),
+        ("psql -h $DB -U blog", "", "no password supplied"),
+        ("PGPASSWORD=w@rd psql --host=$DB -U blog", "", "not simulated"),
+        ("psql postgres://blog:w%40rd@$DB", "", "not simulated"),
+        ("PGPASSWORD=guess psql -h localhost -U blog", "", "not simulated"),
+        ("PGPASSWORD=guess psql -h $DB -U blog", "trust", "not simulated"),
+    ],
+)
+def test_postgres_checks_the_password_of_a_client_on_the_network(command, method, message):
+    env = {"POSTGRES_USER": "blog", "POSTGRES_PASSWORD": "w@rd", "POSTGRES_HOST_AUTH_METHOD": method}
+    server = Node().start("postgres:17", env=env)
+    assert message in server.sh(f"DB={server.address}; {command}").err
+
+
+def test_wordpress_fails_unless_it_can_log_in_to_its_database():
+    node = Node()
+    address = node.start("mysql:8.4", env=ACCOUNTS).address
+
+    def status_with(host, password):
+        env = {"WORDPRESS_DB_HOST": host, "WORDPRESS_DB_USER": "blog", "WORDPRESS_DB_PASSWORD": password}
+        return get(node.start("wordpress", env=env)).status
+
+    assert status_with(address, "word") == 200
+    assert status_with(address, "guess") == 500
+    assert status_with(f"{address}:3307", "word") == 500
+
+
+@pytest.mark.parametrize(("path", "code"), [("/var/cache/nginx/pages", None), ("/data/nginx/cache", 1)])
+def test_nginx_needs_the_parent_of_its_cache_directory(path, code):
+    files = {"/etc/nginx/conf.d/cache.conf": f"proxy_cache_path {path} keys_zone=pages:1m;"}
+    server = Node().start("nginx", files=files)
+    assert status(server) == code
+    assert (f'mkdir() "{path}" failed (2: No such file or directory)' in server.log()) == bool(code)

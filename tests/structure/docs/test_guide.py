@@ -1,0 +1,43 @@
+"""The examples of the guide work as written."""
+
+import re
+
+import pytest
+
+from core.simulator.faults import act
+from tests.support.lib.kubeadm.procedures import run
+from tests.support.machine import ROOT
+from tests.support.world import World
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+
+
+def section(page, heading):
+    text = (ROOT / "docs" / page).read_text()
+    return text.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+
+
+@pytest.mark.parametrize(
+    ("page", "heading", "node", "expected"),
+    [
+        ("terminal.md", "Describe an image", "", "Welcome to shop v1"),
+        ("control-plane.md", "Renew certificates", "control-plane-1", "Done renewing certificates"),
+        ("control-plane.md", "Reset and join a node", "", "This node has joined the cluster"),
+    ],
+)
+def test_a_procedure_prints_what_the_guide_says(page, heading, node, expected):
+    text = section(page, heading)
+    commands = re.search(r"```\w*\n(.*?)```", text, re.DOTALL)[1]
+    world = World(layout="kubeadm", members=1, workers=1)
+    assert f"`{expected}`" in text
+    assert expected in run(world, node, commands)
+
+
+def test_each_suggested_fault_can_be_injected_and_ended():
+    rows = re.findall(r"^\| `(.+?)` \| .+ \| `(.+?)` \|$", section("faults.md", "Choose a fault"), re.MULTILINE)
+    assert rows
+    world = World(workers=1)
+    for row in rows:
+        for command in row:
+            act(world.cluster, *command.split(), now=world.clock.now)
+            world.run(5)

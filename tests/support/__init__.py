@@ -1,0 +1,1 @@
+"""The code that tests, benchmarks and tools share. They import nothing else from `tests`."""

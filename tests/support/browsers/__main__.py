@@ -1,0 +1,101 @@
+"""Runs the smoke test in the browsers that the arguments name, or in both."""
+
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+from selenium.common.exceptions import TimeoutException
+from selenium.webdriver import Keys
+
+from tests.support.browsers.drivers import BROWSERS
+from tests.support.browsers.visit import Visit
+from tests.support.machine import Machine
+
+
+def break_a_node(visit: Visit) -> None:
+    visit.open("/clusters/demo/?level=components")
+    visit.expect("#faults", "Healthy")
+    visit.expect("#picture", "worker-2")
+    visit.type("/")
+    visit.type("worker-2")
+    visit.expect("#find a", "worker-2")
+    visit.check("find")
+    visit.type(Keys.ENTER)
+    visit.click("#break-menu > summary")
+    visit.check("menu")
+    visit.type("/", Keys.ESCAPE)
+    visit.click("#kill-node-worker-2-")
+    visit.click('#skip-ahead[aria-disabled="false"]')
+    visit.expect("#outlook", "the next Pod is evicted")
+    visit.expect("#picture", "NotReady")
+    visit.check("failure")
+
+
+def change_views(visit: Visit) -> None:
+    drawings = {
+        "internals": "#picture .lane",
+        "objects": "#object-graph .hit",
+        "traffic": "#traffic-graph .hit",
+        "overview": "#picture .pod",
+    }
+    for level, drawing in drawings.items():
+        visit.click(f'#levels [value="{level}"]')
+        visit.expect(f'body[data-level="{level}"] {drawing}')
+        visit.check(level)
+    for width, height in ((1024, 768), (1920, 1080), (1280, 800)):
+        visit.resize(width, height)
+        visit.check(f"width-{width}")
+
+
+def use_the_terminal_and_the_editor(visit: Visit) -> None:
+    visit.click('.top > [data-pane-toggle="terminal"]')
+    visit.expect("#shell .xterm-rows", "$")
+    visit.type("kubectl get nodes", Keys.ENTER)
+    visit.expect("#shell .xterm-rows", "NotReady")
+    visit.check("terminal")
+    visit.click('#pane-bar [data-pane-open="editor"]')
+    visit.click("#editor [data-example]")
+    visit.expect("#editor .cm-content", "apiVersion")
+    visit.check("editor")
+
+
+def start_a_lab(visit: Visit) -> None:
+    visit.open("/labs/")
+    visit.click('form[action$="/why-three/"] button')
+    visit.expect(".desk #picture", "etcd")
+    visit.collect_errors()
+    visit.click("#lab-on")
+    visit.expect("#lab .question")
+    visit.check("lab")
+
+
+def problems_in(browser: str, screenshots: Path) -> list[str]:
+    screenshots.mkdir()
+    with Machine() as machine, BROWSERS[browser]() as driver:
+        visit = Visit(driver, f"http://127.0.0.1:{machine.port}", screenshots)
+        visit.open("/")
+        visit.resize(1280, 800)
+        visit.check("home")
+        try:
+            for step in (break_a_node, change_views, use_the_terminal_and_the_editor, start_a_lab):
+                step(visit)
+        except TimeoutException as error:
+            visit.problems.append(str(error.msg))
+            visit.check("timeout")
+        print(f"{browser} {driver.capabilities['browserVersion']}: {len(visit.problems)} problems; see {screenshots}")
+    return [f"{browser}: {problem}" for problem in visit.problems]
+
+
+def main(browsers: list[str]) -> None:
+    if unknown := set(browsers) - set(BROWSERS):
+        sys.exit(f"unknown browser {min(unknown)!r}; choose from: {', '.join(BROWSERS)}")
+    os.environ["SE_OFFLINE"] = "true"  # Selenium must not download drivers
+    os.environ["WEBKIT_DISABLE_COMPOSITING_MODE"] = "1"  # there is no GPU
+    folder = Path(tempfile.mkdtemp(prefix="cluster-viz-browsers-"))
+    if problems := [problem for browser in browsers for problem in problems_in(browser, folder / browser)]:
+        sys.exit("\n".join(problems))
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:] or list(BROWSERS))

@@ -1,0 +1,176 @@
+"""What happens in each picture, recorded in virtual time."""
+
+import json
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_ready, node_of
+from core.models import Cluster, DemoRun
+from core.simulator.engine.creation import demo
+from core.teaching.labs.demos.script_registry import script_named
+from core.web.dashboard.outlook import report_of
+from tests.support.builders import make_pod
+from tests.support.web.dashboard.recorded_site import Responses, in_virtual_time, responses_of
+from tests.support.web.dashboard.recorder import EVERY, Recorder
+from tests.support.world import World
+
+NAME = "demo"
+REQUEST_LOOP = "while sleep 0.4; do wget -q -T 1 -O /dev/null http://web; done"
+LONGEST_WAIT = 60.0  # seconds of the recording
+
+
+@dataclass(frozen=True, slots=True)
+class Caption:
+    """`shows` is text that the diagram must contain when the caption appears."""
+
+    text: str
+    highlight: tuple[str, ...]
+    shows: str
+
+
+@dataclass(slots=True)
+class Recording:
+    """A page at `path`, and what reaches it afterward. The keys of its dictionaries are milliseconds."""
+
+    path: str
+    responses: Responses
+    batches: dict[int, list[dict[str, Any]]] = field(default_factory=dict)
+    captions: dict[int, Caption] = field(default_factory=dict)
+    milliseconds: int = 0
+    outlooks: dict[int, bytes] = field(default_factory=dict)
+
+
+class Take(Recorder):
+    """Records a world from the moment at which a browser opens the page `path`."""
+
+    def __init__(self, world: World, path: str = "") -> None:
+        with in_virtual_time(world):
+            super().__init__(world)
+        self.recording = Recording(f"/clusters/{NAME}/{path}", responses_of(world, path))
+
+    def read(self) -> None:
+        with in_virtual_time(self.world):
+            super().read()
+            view = ClusterView.of(Cluster.objects.get(pk=self.world.cluster.pk))
+            self.recording.outlooks[self.ms] = json.dumps(report_of(view, may_work=True)).encode()
+
+    def say(self, text: str, *highlight: str, shows: str = "") -> None:
+        self.recording.captions[self.ms] = Caption(text, highlight, shows)
+
+    def set_speed(self, speed: float) -> None:
+        self.speed = speed
+        Cluster.objects.filter(pk=self.world.cluster.pk).update(speed=speed)
+        self.read()
+
+    def run_until(self, condition: Callable[[], bool]) -> None:
+        """Raises AssertionError if the condition stays false, because the next caption would then be wrong."""
+        for _ in range(round(LONGEST_WAIT / EVERY)):
+            if condition():
+                return
+            self.run(EVERY)
+        raise AssertionError(f"this did not happen within {LONGEST_WAIT:g} s: {condition}")
+
+    def finish(self) -> Recording:
+        for each in self.batches:
+            self.recording.batches.setdefault(each["ms"], []).append(each["batch"])
+        self.recording.milliseconds = self.ms
+        self.world.cluster.delete()
+        return self.recording
+
+
+def web_cluster(replicas: int = 4) -> World:
+    """Three members, three nodes, and a Deployment with its Service."""
+    world = World(NAME, profile="classroom")
+    world.run(2)
+    deployment = demo.deployment()
+    deployment["spec"]["replicas"] = replicas
+    world.create("deployments.apps", deployment)
+    world.create("services", demo.service())
+    world.run(60)
+    return world
+
+
+def node_failure() -> Recording:
+    world = web_cluster(5)
+    client = make_pod("client").on("worker-1")
+    client.spec["containers"] = [{"name": "client", "image": "busybox:1.37", "command": ["sh", "-c", REQUEST_LOOP]}]
+    world.create("pods", client.obj())
+    world.run(10)
+    DemoRun.objects.create(cluster=world.cluster, script="node", line=len(script_named("node").acts[0].actions))
+    take = Take(world, "showing/?big=yes")  # a demo's page, for its caption bar
+    responses = take.recording.responses
+    for path, body in responses.items():  # the demo's first scene opens a node, but the recording shows all of them
+        responses[path] = body.replace(b'data-parts="node/worker-2"', b'data-parts=""')
+
+    def ready_pods(*nodes: str) -> int:
+        pods = [pod for pod in world.all("pods", "default") if pod["metadata"]["name"] != "client"]
+        return sum(node_of(pod) in nodes and is_ready(pod) for pod in pods)
+
+    take.say("A client sends requests to the Service **web**, which has five Pods.", shows="5 of 5 ready")
+    take.run(3.4)
+    take.break_("kill", "node/worker-2")
+    take.run(0.1)
+    take.say("**worker-2 loses power.** Requests to its Pods time out.", "node/worker-2", shows="powered off")
+    take.run(3.6)
+    take.say("Its heartbeats are missing. The control plane waits **50 seconds**.", "node/worker-2")
+    take.set_speed(10)
+    take.run_until(lambda: not ready_pods("worker-2"))
+    take.run(0.2)
+    not_ready = "The node is **NotReady**. The Service drops its Pods, and requests succeed again."
+    take.say(not_ready, "node/worker-2", "service/default/web", shows="NotReady")
+    take.run(4)
+    take.say("The node might come back, so its Pods tolerate this for **five minutes**.")
+    take.set_speed(60)
+    take.run(4.2)
+    take.set_speed(10)
+    take.run_until(lambda: any(map(is_deleting, world.all("pods", "default"))))
+    take.set_speed(0.25)
+    take.run(0.1)
+    take.say("The Pods are **evicted**, and their ReplicaSet replaces them.", shows="Terminating")
+    take.run(2.4)
+    take.set_speed(1)
+    take.run_until(lambda: ready_pods("worker-1", "worker-3") == 5)
+    take.run(0.4)
+    recovered = "**Five Pods are ready again**, on the two remaining nodes."
+    take.say(recovered, "node/worker-1", "node/worker-3", shows="5 of ")
+    take.run(3.4)
+    return take.finish()
+
+
+def scaling_up() -> Recording:
+    take = Take(web_cluster())
+    take.world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 7}})
+    take.run(0.3)
+    return take.finish()
+
+
+def election() -> Recording:
+    world = web_cluster()
+    world.api("delete", "services", "default", "web")  # its requests would distract from the votes
+    world.run(20)
+    take = Take(world)
+    take.set_speed(0.25)
+    take.kill_leader()
+    take.run(20)
+    return take.finish()
+
+
+def quorum_lost() -> Recording:
+    take = Take(web_cluster())
+    take.break_("kill", "etcd-1")
+    take.run(2)
+    take.break_("kill", "etcd-2")
+    take.run(8)
+    return take.finish()
+
+
+def failed_node() -> Recording:
+    world = web_cluster(6)
+    Take(world).break_("kill", "node/worker-2")
+    world.run(380)
+    take = Take(world)
+    take.run(1)
+    return take.finish()

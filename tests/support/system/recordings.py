@@ -1,0 +1,22 @@
+"""Where the recorded responses of a real API server are. They are not part of this repository.
+
+`make test-system` ends by running this module, so that a passing run does not seem to include a replay that it left out.
+"""
+
+import os
+from pathlib import Path
+
+from tests.support.machine import ROOT
+
+FOLDER = Path(os.environ.get("RECORDINGS") or ROOT.parent / "shared")
+TOOL, FILES = FOLDER / "tools" / "replay_answers.py", FOLDER / "reference"
+
+
+def are_there() -> bool:
+    return TOOL.is_file() and FILES.is_dir()
+
+
+if __name__ == "__main__" and not are_there():
+    print(
+        "Not run: tests/e2e/system/replay.py. It needs recordings of a real API server: see docs/internals/testing.md."
+    )

@@ -1,0 +1,23 @@
+"""Fixtures for a running, registered learning platform."""
+
+import pytest
+from django.core.management import call_command
+from django.test import Client
+
+from core.teaching.campus import id_tokens
+from tests.support.teaching.campus.platform import Platform, running_platform
+
+
+@pytest.fixture
+def mode():
+    return Platform
+
+
+@pytest.fixture
+def platform(mode):
+    id_tokens._key_client.cache_clear()  # an earlier platform may have had the same port
+    with running_platform("http://testserver", mode) as started:
+        call_command(*started.registration)
+        started.tool_keys = Client().get("/campus/lti/keys").json()
+        started.lti.tool_jwt.keyset_url = f"{started.url}/tool-keys"
+        yield started

@@ -1,0 +1,34 @@
+"""Proves the built-in drills. Workers share tests by file, so each `test_proofs_*.py` takes a part of the catalog."""
+
+import pytest
+
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.proofs import seeds_to_prove
+from core.teaching.labs.loading.registry import DRILLS
+from tests.support.soak import cases
+
+FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
+PARTS = 2
+
+
+def proofs(part):
+    """Return the test of one part. Each drill has its own seeds, so that together they cover many variants."""
+
+    @pytest.mark.long
+    @pytest.mark.parametrize(
+        ("folder", "seed"),
+        [
+            pytest.param(folder, int(folder.name.partition("-")[0]) + 100 * more, id=f"{folder.name}-{more}")
+            for folder in FOLDERS
+            if part == FOLDERS.index(folder) % PARTS
+            for more in cases(1, 5)
+        ],
+    )
+    def test_drill_is_proven(folder, seed):
+        for each in seeds_to_prove(folder, [seed]):
+            problems = [note.text for note in jobs.prove(folder, each) if note.is_problem]
+            assert not problems, "\n".join(
+                [f"./manage.py drill check {folder.name} --seed {each} --verbose", *problems]
+            )
+
+    return test_drill_is_proven

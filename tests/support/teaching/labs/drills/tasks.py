@@ -1,0 +1,26 @@
+"""A hands-on task with its cached cluster and its answer file."""
+
+from functools import cache
+
+from core.linux.kernel.inodes import FILE, Inode
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.verdict import Failure, Verdict
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.mismatch import Mismatch
+from core.terminal.workstation.home import HomeDirectory, home_of_user
+from tests.support.teaching.labs.drills.runs import SEED, set_up
+
+NAME, ANSWER = "publish-a-web-server", "/publish/address.txt"
+PARTIAL = Verdict("now", (), (True, True, False), 3, 4, (Failure(2, "now", Mismatch("", "<b>mine", "the-answer")),))
+
+
+@cache
+def prepared_cluster():
+    return set_up(DrillLab(lab_named(NAME, SEED)))
+
+
+def write(path, text, home_id=None):
+    home = HomeDirectory(home_id or home_of_user(None))
+    home.reload()
+    home.add({path: Inode(FILE, text)})
+    home.save()

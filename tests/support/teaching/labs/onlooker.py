@@ -1,0 +1,44 @@
+"""Somebody who looks at a desk after every single write. A page asks at a moment that chance picks, and what it is told of a
+guess is kept for good: so there must be no moment at which that is false."""
+
+from collections import defaultdict
+from typing import Any
+
+import pytest
+
+from core.simulator.engine.loop.drive import Driver
+from core.teaching.labs.steps import Predict
+from tests.support.teaching.labs import words
+
+
+class Onlooker:
+    """`truths`: name of a question → all that was said to it during the step in which it came to light."""
+
+    def __init__(self, desk: words.Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+        self.desk = desk
+        self.truths: dict[str, set[str]] = defaultdict(set)
+        self._steps: dict[str, int] = {}
+        execute = Driver._execute
+
+        def execute_and_look(*args: Any, **options: Any) -> None:
+            execute(*args, **options)
+            self.look()
+
+        monkeypatch.setattr(Driver, "_execute", execute_and_look)
+
+    def execute(self, said: list[str], given: str) -> str:
+        """A command of the script."""
+        answer = words.execute(self.desk, said, given)
+        self.look()
+        return answer
+
+    def look(self) -> None:
+        if self.desk.player is None:
+            return
+        sitting = self.desk.at
+        here = sitting.run.step
+        for place, step in enumerate(sitting.lab.steps[: here + 1]):
+            is_open = isinstance(step, Predict) and self._steps.get(step.question.name, here) == here
+            if is_open and (truth := step.question.known(sitting.cel_context(place, sitting.cluster_view))):
+                self._steps[step.question.name] = here
+                self.truths[step.question.name].add(step.question.answer.tell(truth.value))

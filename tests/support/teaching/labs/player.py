@@ -1,0 +1,263 @@
+"""A learner at the desk, who does in the page what the script of a lab says: `kill LEADER` is a click on the member that
+leads and one on *Kill*, `answer` the widget of the question, `kubectl` the terminal. What the script says of a step is
+what the page then has to say."""
+
+import re
+import shlex
+from collections.abc import Callable
+from pathlib import Path
+
+import requests
+from playwright.sync_api import Locator, Position, expect
+
+from core.analysis.why.silence import panel_of
+from core.lib.impairments import BY_VERB
+from core.simulator.faults import VERBS
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.solutions.placeholders import Seen, named
+from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.scenarios import transcript
+from tests.support.teaching.labs.hands import Mouse
+from tests.support.web.dashboard.menus import revealed
+
+FAST, PATIENCE = 60, 5.0
+"""The clock's speed while a script waits for longer than so many seconds."""
+
+HEAD = Position(x=10, y=10)
+"""Where the name of a room stands; in the middle may be something else."""
+
+CLOCK = (
+    "() => document.getElementById('clock').textContent.split(':').reduce((sum, part) => 60 * sum + Number(part), 0)"
+)
+IS_PROMPT = """(screen) => {
+  const written = [...screen.children].map((row) => row.textContent.trim()).filter(Boolean);
+  return /^~\\S*\\$$/.test(written.at(-1));
+}"""
+
+
+class Player:
+    """`hand` touches the page; `own` has a kubectl of one's own for the terminal of the page."""
+
+    def __init__(self, machine: Machine, hand: Mouse, folder: Path, *, own: bool = False) -> None:
+        self.machine = machine
+        self.hand = hand
+        self.page = hand.page
+        self.lab: Lab = read_lab(folder)
+        self.script = transcript.parse((folder / "solution.txt").read_text())
+        self.own = own
+        self.column = self.page.locator("#lab")
+        self.article = self.column.locator("article")
+
+    def play(self) -> None:
+        """From the home page to the last step."""
+        for exchange in self.script:
+            if exchange.command:
+                words = named(exchange.command.split(), self.look)
+                if words[0] != "begin":
+                    self.hand.show("lesson")
+                DEEDS[words[0]](self, words[1:], exchange.given, exchange.expected)
+
+    @property
+    def cluster(self) -> ClusterClient:
+        return self.machine.cluster(self.page.url.split("/clusters/")[1].split("/")[0])
+
+    def look(self) -> Seen:
+        cluster = self.cluster
+        status = cluster.status()
+        has_slow_disk = any(member["fsync"] for member in status["etcd"]["members"])  # which causes elections
+        options = {"resourceVersion": "0"} if has_slow_disk or not status["etcd"]["quorum"] else {}
+        services = cluster.get("/api/v1/namespaces/default/services", **options)["items"]
+        return Seen(status, [pod["metadata"]["name"] for pod in cluster.pods("default", **options)], services)
+
+    def begin(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        self.page.goto(f"http://127.0.0.1:{self.machine.port}/")
+        self.hand.press(self.page.get_by_role("link", name="See all labs"))
+        self.hand.press(self.page.get_by_role("button", name=f"Start lab: {self.lab.title}"))
+        expect(self.article.locator("h3")).to_have_text(expected[0])
+        expect(self.page.locator("#quorum")).to_have_attribute("data-tone", "ok")
+        wanted = sum(obj.get("spec", {}).get("replicas", 0) for obj in self.lab.beginning.objects)
+        cluster = self.cluster
+        eventually(lambda: len(cluster.ready_pods()) >= wanted, 90, 0.5)  # a person reads the first step meanwhile
+
+    def go_on(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """Past a step that the page calls passed."""
+        expect(self.article).to_have_attribute("data-standing", "passed", timeout=60_000)
+        if expected == ["the end"]:
+            expect(self.column.locator("#course-continue")).to_be_visible()
+            return
+        self.hand.press(self.column.get_by_role("button", name="Continue"))
+        expect(self.article.locator("h3")).to_have_text(expected[0])
+
+    def answer(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        form = self.column.locator(".question")
+        WIDGETS[self.widget(form)](self, form, words or given)
+        self.hand.press(form.locator("button:not([type])"))
+        expect(self.article).to_have_attribute("data-standing", expected[0])
+        for finding in expected[1:]:
+            standing, say = finding.strip().split(": ", 1)
+            expect(self.column.locator(f".findings .{standing}", has_text=say)).to_be_visible()
+
+    def widget(self, form: Locator) -> str:
+        return next(selector for selector in WIDGETS if form.locator(selector).count())
+
+    def place(self, form: Locator, words: list[str]) -> None:
+        for key in words:
+            self.hand.press(form.locator(f'[data-key="{key}"] button').first)
+
+    def click(self, form: Locator, words: list[str]) -> None:
+        self.open(panel_of(words[0]))
+        self.hand.close_panel()
+        self.hand.show("lesson")
+
+    def program(self, form: Locator, lines: list[str]) -> None:
+        """Over what is there. From then on Tab leaves the editor."""
+        self.hand.show("editor")
+        self.hand.press(self.page.locator("#program-editor .cm-content"))
+        self.page.keyboard.press("Control+a")
+        self.page.keyboard.insert_text("\n".join(lines))
+        self.page.keyboard.press("Control+m")
+        self.hand.show("lesson")
+
+    def open(self, subject: str) -> None:
+        """By the picture, or, where that is too small for it, by the panel of its node."""
+        if self.page.locator("#side[data-open]").is_visible():
+            self.hand.close_panel()
+        self.hand.show("diagram")
+        if (
+            self.page.locator("body").get_attribute("data-level") != "internals"
+            or self.page.locator("#part").is_visible()
+        ):
+            self.hand.press(self.page.locator("#levels").get_by_role("button", name="Internals"))
+        expect(self.page.locator("#picture .lane").first).to_be_attached()
+        thing = self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
+        if not thing.count():
+            self.open(f"node/{subject.rpartition('/')[2]}")
+            thing = self.page.locator(f'#inspector [data-inspect="{subject}"]')
+        self.hand.press(thing.first, HEAD if "head" in (thing.first.get_attribute("class") or "") else None)
+        expect(self.page.locator("#inspector")).to_have_attribute("data-here", subject)
+
+    def fault(self, verb: str, words: list[str]) -> None:
+        """The button of a panel, or the form of an impairment."""
+        target, *peer = words
+        adding_panel = "node/worker-1" if target.startswith("node/") else "etcd/"
+        self.open(adding_panel if verb == "add" else panel_of(target))
+        control = f'#inspector [data-verb="{verb}"][data-target="{target}"]'
+        if verb in BY_VERB and BY_VERB[verb].quantity:
+            self.hand.press(revealed(self.page.locator("#impair"), self.hand.press))
+            self.hand.write(self.page.locator(f"{control} input"), peer[-1])
+            self.hand.press(self.page.locator(control).get_by_role("button", name="Inject"))
+        else:
+            self.hand.press(revealed(self.page.locator(f"{control}{of(peer)}").first, self.hand.press))
+        expect(self.page.locator("#said")).not_to_be_empty()
+        self.hand.close_panel()
+
+    def kubectl(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """By the button beside it where the text of the step has the command, else typed; or in a shell of one's own."""
+        text = "\n".join(given)
+        if self.own:
+            output = self.cluster.kubectl(*shlex.split(" ".join(words)), input=text or None, check=False)
+            for line in expected:  # only the built-in kubectl names the line of a manifest
+                assert re.sub(r"^line \d+: ", "", line) in output, output
+            return
+        self.enter(f"kubectl {' '.join(words)}" + (f" <<EOF\n{text}\nEOF" if text else ""))
+
+    def shell_line(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        self.enter("\n".join([" ".join(words), *given]))
+
+    def enter(self, command: str) -> None:
+        for button in self.article.locator("[data-type]").all():
+            if button.get_attribute("data-type") == command:
+                self.hand.press(button)
+                break
+        else:
+            self.hand.open_terminal()
+            self.prompt()
+            self.page.keyboard.type(f"{command}\n")
+        self.prompt()
+        self.hand.leave_terminal()
+
+    def prompt(self) -> None:
+        """Wait until the terminal takes the next command."""
+        screen = self.page.locator("#shell .xterm-accessibility-tree")
+        self.page.wait_for_function(IS_PROMPT, arg=screen.element_handle(), timeout=60_000)
+
+    def apply(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """The step's manifest, written anew in the editor."""
+        self.hand.press(self.column.get_by_role("link", name="Open in the editor"))
+        self.hand.press(self.page.locator("#manifest-editor .cm-content"))
+        self.page.keyboard.press("Control+a")
+        self.page.keyboard.insert_text("\n".join(given))
+        self.save([], [], expected)
+
+    def edit(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """By the link in the text of the step."""
+        self.hand.press(self.column.locator(f'a[href="#edit/{words[0]}"]'))
+        self.page.locator("#manifest-editor .cm-content").wait_for()
+
+    def save(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        self.hand.show("editor")
+        for line in given:
+            self.page.locator("#manifest-editor .cm-line", has_text=line.partition(":")[0]).first.click()
+            self.page.keyboard.press("End")
+            self.page.keyboard.press("Shift+Home")
+            self.page.keyboard.insert_text(line)
+        self.page.keyboard.press("Control+Enter")
+        expect(self.page.locator("#manifest-editor .outcome .why")).to_have_text(expected[0])
+
+    def wait(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """Let time pass: fast, if it is much."""
+        seconds = float(words[0].removesuffix("s"))
+        until = self.page.evaluate(CLOCK) + seconds
+        self.turn(FAST if seconds > PATIENCE else 1)
+        self.page.wait_for_function(f"(until) => ({CLOCK})() >= until", arg=until, timeout=120_000)
+        self.turn(1)
+
+    def turn(self, speed: int) -> None:
+        where = f"http://127.0.0.1:{self.machine.port}/api/clusters/{self.cluster.name}/clock/speed"
+        requests.post(where, json={"speed": speed}, timeout=30).raise_for_status()
+
+    def compare(self, words: list[str], given: list[str], expected: list[str]) -> None:
+        """What was guessed, beside what was."""
+        expect(self.column.locator(".predictions > div")).to_have_count(len(expected))
+        earlier = self.column.locator(".facts-of dl > div").all()
+        new = self.column.locator("#step-results .predictions > div").all()
+        for row, line in zip(earlier + new[::-1], expected, strict=True):
+            expect(row).to_have_class("passed" if line.split(": ")[1] == "right" else "wrong")
+
+
+def of(peer: list[str]) -> str:
+    return f'[data-peer="{peer[0]}"]' if peer else ""
+
+
+WIDGETS: dict[str, Callable[[Player, Locator, list[str]], None]] = {
+    "fieldset": lambda player, form, words: player.hand.choose(form.locator(f'[value="{words[0]}"]')),
+    ".pieces": Player.place,
+    "[data-clicked]": Player.click,
+    "[data-code]": Player.program,
+    "select": lambda player, form, words: player.hand.pick(form.locator("select"), words[0]),
+    ".number": lambda player, form, words: player.hand.write(form.locator(".number input"), words[0]),
+}
+"""Part of a question's form → how it is answered."""
+
+Deed = Callable[[Player, list[str], list[str], list[str]], None]
+
+
+def button(verb: str) -> Deed:
+    return lambda player, words, given, expected: player.fault(verb, words)
+
+
+DEEDS: dict[str, Deed] = {
+    "begin": Player.begin,
+    "next": Player.go_on,
+    "answer": Player.answer,
+    "facts": Player.compare,
+    "kubectl": Player.kubectl,
+    "$": Player.shell_line,
+    "apply": Player.apply,
+    "edit": Player.edit,
+    "save": Player.save,
+    "run": Player.wait,
+    "members": lambda *_: None,  # somebody looks
+    **{verb: button(verb) for verb in VERBS},
+}

@@ -1,0 +1,55 @@
+"""The demo's stage in a browser, for tests of what a person does there."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from playwright.sync_api import Browser, Page, Route, expect
+
+from tests.support.machine import Machine
+
+
+@contextmanager
+def stage(machine: Machine, browser: Browser, *, has_hints: bool = False) -> Iterator[tuple[Page, list[str]]]:
+    """The demo's stage in a browser, and what the browser complains of.
+
+    The hints of a first visit are dismissed, because what their buttons cover depends on where the Pods are scheduled.
+    """
+    page = browser.new_page(viewport={"width": 1440, "height": 900})
+    if not has_hints:
+        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+    problems: list[str] = []
+    page.on("pageerror", lambda error: problems.append(str(error)))
+    page.on(
+        "console", lambda message: message.type == "error" and problems.append(f"{message.text} {message.location}")
+    )
+    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
+    try:
+        yield page, problems
+    finally:
+        page.close()
+
+
+@contextmanager
+def scripts_held(page: Page) -> Iterator[None]:
+    """The first moment of a page: its scripts are still on their way, but for those that come before all else."""
+    held: list[Route] = []
+    meet = held.append
+    page.route(re.compile(r"/static/(?!.*/js/(theme|early)\b).*\.js"), lambda route: meet(route))
+    yield
+    meet = Route.continue_  # of those that the scripts import
+    for route in held:
+        route.continue_()
+
+
+def wait_for_the_demos_plot(page: Page) -> None:
+    """The demo's first requests add a plot to the time bar, which moves the diagram below a resting pointer."""
+    expect(page.locator("#plots")).to_be_visible()
+    page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
+
+
+def keep_event_log_open(page: Page) -> None:
+    """An incident of an earlier test on the same cluster can open its pane in place of the event log."""
+    tab = page.get_by_role("button", name="Event log", pressed=False)
+    page.add_locator_handler(tab, lambda: tab.dispatch_event("click"))

@@ -1,0 +1,13 @@
+"""A registered platform, and an assignment to launch."""
+
+import pytest
+
+from core.teaching.classroom import assignments, courses
+from tests.support.teaching.campus.fixtures import mode, platform
+
+__all__ = ["mode", "platform"]  # fixtures
+
+
+@pytest.fixture
+def exam():
+    return assignments.add(courses.create("Cloud"), "exam", "cka-short", assignments.Schedule())

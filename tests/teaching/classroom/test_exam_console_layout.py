@@ -1,0 +1,36 @@
+"""The console of an exam fits a laptop."""
+
+import pytest
+from django.contrib.staticfiles import finders
+
+from core.models import Exam
+from tests.support.chromium import chromium
+from tests.support.teaching.classroom.exam_attempts import PASSED, SKIPPED, attempt, enroll, exam, graded
+
+__all__ = ["exam"]
+
+pytestmark = [pytest.mark.system, pytest.mark.django_db]
+
+
+def show(browser, html):
+    """Return a page with its style sheets, without a server."""
+    page = browser.new_page(viewport={"width": 1366, "height": 650}, java_script_enabled=False)
+    page.route("**/*", lambda route: route.fulfill(body=html, content_type="text/html"))
+    page.route("**/static/**", lambda route: route.fulfill(path=finders.find(route.request.url.split("/static/")[1])))
+    page.goto("http://127.0.0.1/")
+    return page
+
+
+def test_22_students_are_visible_without_scrolling(exam, client):
+    for number in range(16):
+        attempt(enroll(exam, f"Working student {number}", extra_minutes=15 * (number % 2)))
+    for number in range(3):
+        attempt(enroll(exam, f"Finished student {number}", override=number or None, **graded(2)), PASSED, SKIPPED)
+        exam.course.enrollments.create(name=f"Absent student {number}", student_id=f"203000{number}")
+    Exam.objects.filter(pk=Exam.objects.first().pk).update(browsers={"a": 1, "b": 2})
+    pages = [client.get(f"/class/{exam.code}/", headers={"Accept-Language": code}).text for code in ("en", "de")]
+    with chromium() as browser:
+        for html in pages:
+            boxes = [row.bounding_box() for row in show(browser, html).locator(".exam-students tbody tr").all()]
+            assert len(boxes) == 22
+            assert max(box["y"] + box["height"] for box in boxes) <= 650

@@ -1,0 +1,73 @@
+"""Goals have names, and an unmet one is explained in a sentence."""
+
+import pytest
+
+from core.teaching.labs.drills.goal_list import goal_names
+from core.teaching.labs.parsing.fields import BadLab
+from tests.support.teaching.labs.drills.tampering import shipped, task, verdict_after
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+NO_CONFIGMAP = "objects.configmaps.exists(c, c.metadata.namespace == 'default' && c.metadata.name == 'xyz')"
+
+
+def test_rejected_pods_are_explained_by_the_admission_error():
+    verdict = verdict_after(
+        shipped(166), "kubectl label ns {{namespace}} pod-security.kubernetes.io/enforce=restricted"
+    )
+    assert "violates PodSecurity" in str(next(each for each in verdict.failures if each.goal == 1))
+    assert "timed out" not in str(verdict)
+
+
+@pytest.mark.parametrize(
+    ("goal", "reason"),
+    [
+        ({"run": "echo yes yes configmaps [] []", "shows": "no"}, ""),
+        ({"that": "objects.pods.filter(p, true).size() == 9"}, ""),
+        ({"that": NO_CONFIGMAP}, "The check cannot find configmaps/xyz -n default."),
+        ({"script": "> echo a; kubectl get secret <random>"}, 'The API server answered: secrets "<random>" not found'),
+        ({"run": "! ls /tmp/key && false"}, ""),
+        ({"run": "cat /tmp/answer"}, "The check cannot find the file /tmp/answer."),
+        (
+            {
+                "script": "> kubectl run job --image=nginx:none --image-pull-policy=Never; sleep 9; kubectl exec job -- id"
+            },
+            "The Pod job has the status ErrImageNeverPull (READY 0/1).",
+        ),
+    ],
+)
+def test_feedback_has_a_sentence_in_place_of_the_output(tmp_path, goal, reason):
+    (failure,) = verdict_after(task(tmp_path, goal)).failures
+    assert (failure.mismatch, failure.reason) == (None, reason)
+
+
+def test_first_unmet_condition_gives_the_sentence(tmp_path):
+    met, unmet = {"run": "true", "say": "Met."}, {"that": "false", "say": "Extra."}
+    conditions = ([met, unmet, unmet | {"say": "Later."}], [{"script": "> false", "say": "Script."}], [met])
+    verdict = verdict_after(task(tmp_path, *({"that": "true", "and": each} for each in conditions)))
+    assert (verdict.problems, verdict.met) == (("Extra.", "Script."), (False, False, True))
+
+
+def test_goal_without_a_name_is_named_by_its_request_or_its_number(tmp_path):
+    drill = task(tmp_path, {"name": "It runs", "run": "true"}, {"request": "http://web"}, {"run": "true"})
+    assert goal_names(drill) == ["It runs", "Requests to `http://web` succeed", "Goal 3"]
+
+
+@pytest.mark.parametrize(
+    ("fields", "problem"),
+    [
+        ({"name": "x" * 121}, "at most 120 characters"),
+        ({"and": [{"run": "true", "say": "S"}] * 9}, "at most 8 conditions"),
+        ({"and": [{"run": "true", "say": "S", "points": 2}]}, "points"),
+    ],
+)
+def test_bad_goal_is_refused(tmp_path, fields, problem):
+    with pytest.raises(BadLab, match=problem):
+        task(tmp_path, {"run": "true"} | fields)
+
+
+def test_a_missing_file_is_named_for_the_programs_that_goals_use(tmp_path):
+    readers = ("grep a", "sed s/a/b/", "awk 1", "head", "sort", "xargs <", "kubectl diff -f", "docker load -i")
+    verdict = verdict_after(task(tmp_path, *({"run": f"{reader} /tmp/answer"} for reader in readers)))
+    reasons = {readers[each.goal]: each.reason for each in verdict.failures}
+    assert reasons == dict.fromkeys(readers, "The check cannot find the file /tmp/answer.")

@@ -1,0 +1,100 @@
+"""Every lab that ships: its solution gets through, and each wrong way is stopped by the clause it breaks."""
+
+import io
+import re
+from contextlib import closing
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+import pytest
+
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.runs.grading import grade
+from tests.support.scenarios import transcript
+from tests.support.teaching.labs import words
+from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
+from tests.support.teaching.labs.onlooker import Onlooker
+
+pytestmark = pytest.mark.long
+
+SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
+RESOURCES = {
+    "pod": "pods",
+    "scheduler": "pods",
+    "node": "nodes",
+    "service": "services",
+    "claim": "persistentvolumeclaims",
+    "workload": "deployments.apps",
+}
+FACT = re.compile(r"^(\w+): (?:right|wrong): said .*; was (.*)$", re.MULTILINE)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: f"{path.parent.name}-{path.stem}")
+def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    desk = words.Desk(path.parent)
+    onlooker = Onlooker(desk, monkeypatch)
+
+    def execute(command: list[str], given: str) -> str:
+        if path.stem == "solution" and command[0] == "next":
+            assert_subjects_have_existed(desk)
+        output = onlooker.execute(command, given)
+        if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
+            assert_nothing_is_ticked(desk)
+        return output
+
+    with closing(desk):
+        transcript.run(path, execute, rewrite=rewrite)
+    truths = dict(FACT.findall(path.with_stem("solution").read_text()))
+    assert onlooker.truths == {name: {truths[name]} for name in onlooker.truths}, "whenever one looks, on any way"
+    outputs = [exchange.expected for exchange in transcript.parse(path.read_text()) if exchange.command]
+    if path.stem == "solution":
+        assert outputs[-1] == ["the end"], "a solution goes the whole way"
+        assert_graded_alike(desk)
+    elif path.stem.startswith("recover-"):
+        assert any(output[:1] == ["not yet"] for output in outputs), "the mistake leaves the step open"
+        assert outputs[-1][0] == "passed", "the student can pass without starting over"
+    else:
+        assert any(line.startswith("  wrong: ") for output in outputs for line in output), "a wrong way is named as one"
+
+
+def assert_subjects_have_existed(desk: words.Desk) -> None:
+    """By the end of a step, the cluster has had each object that the step highlights or opens."""
+    step = desk.at.step
+    for subject in (*step.presentation.highlight, *step.presentation.parts):
+        kind, _, name = subject.removeprefix("object/").partition("/")
+        resource = kind if subject.startswith("object/") else RESOURCES.get(kind)
+        if resource and name:
+            keys = desk.on.cluster.revisions.filter(resource=resource).values_list("key", flat=True)
+            assert any(fnmatchcase(key, f"*/{name}") for key in keys), f"{step.id}: {subject}"
+
+
+def assert_nothing_is_ticked(desk: words.Desk) -> None:
+    """The student has just opened the step."""
+    step, verdict = desk.at.step, desk.at.judge()
+    assert [finding.say for finding in verdict.findings if finding.standing == "passed"] == [], step.title
+    assert verdict.standing == ("passed" if step.kind == "explain" else "open"), step.title
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+def test_skipping_steps_ticks_no_goal(folder: Path) -> None:
+    with closing(words.Desk(folder)) as desk:
+        words.begin(desk, [], "")
+        while desk.at.go_on():
+            assert_nothing_is_ticked(desk)
+
+
+def assert_graded_alike(desk: words.Desk) -> None:
+    """The file of a run tells by its history what the page told."""
+    told = grade(io.BytesIO(words.handed_in(desk)))
+    assert told.notes == ()
+    assert all(row.passed for row in told.rows)
+    assert [row.right for row in told.rows if row.right is not None] == [fact.is_met for fact in desk.at.facts()]
+
+
+@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+def test_lab_has_a_solution_and_wrong_ways(folder: Path) -> None:
+    names = {path.stem for path in folder.glob("*.txt")}
+    assert "solution" in names
+    assert len(names) >= 4

@@ -1,0 +1,86 @@
+"""The lesson shows the controls and the feedback that a step needs, and nothing else."""
+
+from contextlib import closing
+
+import pytest
+from django.template.loader import render_to_string
+
+from core.teaching.labs.loading.loader import read_lab, read_steps
+from core.teaching.labs.loading.registry import CATALOGUE
+from core.teaching.labs.pages.views import column_context
+from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.labs.recent_traffic import recent_traffic
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.solutions.player import Player, create_cluster
+from core.web.dashboard.inspect.waterfall import example_links
+from core.web.dashboard.outlook import outlook_of
+from tests.support.analysis.why.asked import asked
+from tests.support.teaching.labs.solved_lab import write_lab
+from tests.support.teaching.labs.words import PlayedWorld
+from tests.support.traffic import clusters
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+def playing(folder):
+    lab = read_lab(CATALOGUE / folder)
+    return closing(Player(lab, create_cluster(lab, "test")))
+
+
+def column(player, *commands):
+    for command in commands:
+        player.execute(Exchange(1, command, [], []))
+    return render_to_string("labs/step.html", column_context(player.session) | {"csrf_token": "token"})
+
+
+def view_of(player):
+    return clusters.view_of(PlayedWorld(player.cluster))
+
+
+def test_lab_that_names_no_controls_has_all(tmp_path):
+    with playing(write_lab(tmp_path)) as player:
+        assert 'data-hidden-controls=""' in column(player)
+
+
+def test_unknown_control_is_rejected():
+    with pytest.raises(BadLab, match=r"lesson.md:4: 'controls' can list clock, .* but not 'clocks'"):
+        read_steps("---\nkind: explain\ntitle: One\ncontrols: [clocks]\n---\nText.")
+
+
+def test_first_lab_says_each_thing_once_and_when_it_matters():
+    with playing("basics-pods") as player:
+        assert " download>" not in column(player, "kubectl run web --image=nginx:1.27", "run 10s")
+        page = column(player, "open predict-delete", "answer back", "next", "kubectl delete pod web")
+        assert page.count("It does not bring back a deleted Pod") == 1
+        page = column(player, "kubectl run db --image=postgres:17", "run 10s", "open manifest")
+        assert page.count('class="mismatch"') == 0
+        page = column(player, "kubectl delete pod db", "kubectl run db --image=postgres:17")
+        assert page.count('class="mismatch"') == 1
+        assert " download>" in column(player, "open summary")
+        player.session.go_to(0)
+        assert 'data-hidden-controls="clock find levels timeline"' in column(player)
+
+
+def test_timeout_that_is_too_short_is_measured_named_and_reset():
+    with playing("operations-cascading-failures") as player:
+        column(player, "open slow", "kubectl set env deployment/payments BANK_DELAY=2s", "run 90s")
+        examples = [each.name for each in example_links(view_of(player), "default/storefront")]
+        page = column(player, "open contain", "run 20s")
+        column(player, "kubectl set env deployment/orders TIMEOUT=1ms", "run 50s")
+        why, _ = asked(view_of(player), "service/default/storefront")
+        later = column(player, "open flood", "run 30s")
+        traffic = recent_traffic(player.session.cluster_view, 0)
+    assert "storefront: 0% of 40 requests/s succeed" in page
+    assert "The caller's timeout ended a request to payments after 1.0 ms" in why
+    assert "catalog: 100% of" in later
+    assert traffic["default/storefront"]["failed"] == 0
+    assert "Typical request" not in examples
+
+
+def test_puzzle_hides_its_cause_until_the_student_moves_on():
+    with playing("operations-resources") as player:
+        column(player, "open autoscale", "kubectl autoscale deployment catalog --cpu-percent=50 --max=4")
+        column(player, "open sale", "run 60s")
+        assert outlook_of(view_of(player)) is None
+        column(player, "open summary")
+        assert outlook_of(view_of(player)) is not None

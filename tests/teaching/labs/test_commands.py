@@ -1,0 +1,91 @@
+"""Whatever a lesson has a student type works in the page, also where the server has no kubectl of its own."""
+
+import re
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.step import Step
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.line import read
+from core.terminal.kubectl.cli.main import LOCAL
+from core.terminal.kubectl.cli.verbs.table import perform
+from tests.support.teaching.labs import words
+from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.web.dashboard.hand import client_of, kubectl
+from tests.support.world import World
+
+pytestmark = pytest.mark.long
+
+BLOCK = re.compile(r"^```\w*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+LINE = re.compile(r"^kubectl (.*<<'?(\w+)'?\n(?:.*\n)*?\2|.*)$", re.MULTILINE)
+INLINE = re.compile(r"`kubectl ([^`]+)`")
+OPERATOR = re.compile(r" (?:\||>|&&?)(?: |$)(?=[^']*(?:'[^']*'[^']*)*$)")  # outside quotes
+FAILURE = re.compile("^error: (?!unable to drain)|built-in kubectl", re.MULTILINE)  # a lab blocks drains on purpose
+ELSEWHERE = "On a real cluster"
+"""How a hint or a paragraph begins when it is not about the page's terminal."""
+
+
+def typed(step: Step) -> list[str]:
+    """The commands that stand in blocks, to be typed as they are."""
+    return [found[1] for block in BLOCK.findall(step.text) for found in LINE.finditer(block)]
+
+
+def named(step: Step) -> list[str]:
+    """Those within sentences, where one may be only begun: `kubectl delete pod`."""
+    texts = (*BLOCK.sub("", step.text).split("\n\n"), *step.hints)
+    return [command for text in texts if not text.startswith(ELSEWHERE) for command in INLINE.findall(text)]
+
+
+def invocations(command: str) -> list[str]:
+    """Split a shell line that starts with kubectl's arguments into the arguments of each kubectl in it."""
+    first, *rest = [command] if "\n" in command else OPERATOR.split(command)
+    return [first, *(part.removeprefix("kubectl ") for part in rest if part.startswith("kubectl "))]
+
+
+def test_commands_are_found_with_the_text_that_belongs_to_them() -> None:
+    steps = {step.title: step for step in read_lab(CATALOGUE / "08-where-does-it-run").steps}
+    assert typed(steps["Taint a node"]) == [
+        "taint node worker-1 dedicated=db:NoSchedule",
+        "create deployment plain --image=nginx --replicas=3",
+    ]
+    assert typed(steps["Taint a node"]) == named(steps["Taint a node"])[:2]
+    apply, describe = typed(steps["Use a node selector"])
+    assert describe == "describe pod fast"
+    assert apply.startswith("apply -f - <<EOF\napiVersion: v1\n")
+    assert apply.endswith("\nEOF")
+
+
+@pytest.mark.django_db(transaction=True)
+def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
+    client = client_of(World(workers=0))
+    assert invocations("get pods -o yaml | grep x | kubectl apply -f - > out") == ["get pods -o yaml", "apply -f -"]
+    for step in (step for folder in builtin_folders() for step in read_lab(folder).steps):
+        for arguments in (each for command in (*named(step), *typed(step)) for each in invocations(command)):
+            command = parse_command(*read(arguments))
+            if command.verb.partition(" ")[0] not in LOCAL:  # those work on files, so the solutions run them
+                perform(client, command)  # raises Refused
+
+
+def needs_shell(folder: Path) -> bool:
+    return folder.name in ("admin-kustomize", "admin-rbac") or "\nssh " in (folder / "lesson.md").read_text()
+
+
+# The commands of the basic labs, and of those that need a shell, depend on the student's files and edits. Their solutions
+# run them in a shell.
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(
+    "folder",
+    [one for one in builtin_folders() if not (one.name.startswith("basics-") or needs_shell(one))],
+    ids=lambda folder: folder.name,
+)
+def test_every_command_of_a_lesson_is_built_in(folder: Path) -> None:
+    with closing(words.Desk(folder)) as desk:
+        words.begin(desk, [], "")
+        for command in (command for step in desk.lab.steps for command in typed(step)):
+            printed = kubectl(desk.on, command)
+            assert not FAILURE.search(printed), f"kubectl {command}\n{printed}"
+            desk.on.run(5)

@@ -1,0 +1,87 @@
+"""Lab expressions keep their released values, and stop at their budget."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from core.lib.apimachinery import cel
+from core.teaching.labs import expressions
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.expressions import BadExpression, Expression, NotYet
+from tests.support.web.dashboard.demo import moment_of
+from tests.support.world import World
+
+# Each line has an expression and what cel-expr-python 0.1.4 gave for it with VALUES. Types are quoted.
+RELEASED = [line.split(" ⇒ ") for line in Path(__file__).with_name("released_values.txt").read_text().splitlines()]
+VALUES = {
+    "now": 600.0,
+    "members": ["etcd-0", "etcd-1"],
+    "roles": {"etcd-0": "leader", "etcd-1": "follower"},
+    "fsync": {"etcd-0": 1.0, "etcd-1": 0.1},
+    "answers": {"n": 3.0, "i": 3, "s": "abc", "none": None, "list": ["a", "b"], "big": 2**62},
+}
+
+
+def outcome(text, values=VALUES):
+    try:
+        return repr(Expression(text).of(values, lambda sender, receiver: [sender, "", receiver]))
+    except NotYet:
+        return "not yet"
+    except BadExpression as error:
+        return f"fails {error}"
+
+
+def test_expressions_keep_their_released_values():
+    assert {text: outcome(text) for text, _ in RELEASED} == dict(RELEASED)
+
+
+@pytest.mark.parametrize("text", ["connect('a', 'b')", "[1, 'a']", "{'a': 1}.`a`", "int(true)"])
+def test_admission_policies_do_not_get_the_dialect(text):
+    with pytest.raises(cel.CompileError):
+        cel.compile(text, [])
+
+
+@pytest.mark.long
+def test_a_long_run_can_be_scanned():
+    journal = [{"kind": "request", "code": 200}] * 150_000
+    assert outcome("journal.filter(e, e.kind != 'fault' && e.code < 400).size()", {"journal": journal}) == "150000"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("doubling", [".map(s, s + s)", ".map(s, [s, s])"])
+def test_a_huge_result_is_stopped(doubling):
+    assert "budget" in outcome(f"['abcdefgh']{doubling * 45}")
+
+
+@pytest.mark.parametrize("text", ["roles.filter(m, roles[m] == 'follower')[0]", "parts.map(p, p)"])
+def test_no_list_is_made_of_a_map(text):
+    with pytest.raises(BadExpression, match="a map has no order"):
+        Expression(text)
+
+
+def test_the_first_follower_is_the_first_of_the_members():
+    roles = {f"etcd-{number}": "follower" if number else "leader" for number in range(7)}
+    first = Expression("members.filter(m, roles[m] == 'follower')[0]")
+    assert first.of({"members": list(roles), "roles": roles}, lambda *_: []) == "etcd-1"
+
+
+def test_a_connection_without_a_result_is_an_error_that_can_be_absorbed():
+    def connect(sender, receiver):
+        raise NotYet
+
+    assert Expression("connect('a', 'b').size() > 0 || true").of({}, connect) is True
+
+
+@pytest.mark.django_db
+def test_an_exceeded_budget_affects_only_that_step_of_that_student(monkeypatch):
+    monkeypatch.setattr(expressions, "STEPS_MAX", 50_000)
+    goal = Expression("answers.words.all(a, answers.words.all(b, a == b))")
+    heavy, light = {"words": ["a"] * 500}, {"words": ["a"]}
+    one, other = (moment_of(World(name, members=1, workers=0)) for name in ("one", "other"))
+    began = mark(one)
+    for answers in (heavy, light):  # the second fails without an evaluation
+        with pytest.raises(BadExpression, match="budget"):
+            CelContext(one, began, answers).ask(goal)
+    assert CelContext(other, began, light).ask(goal) is True
+    assert CelContext(one, replace(began, seq=began.seq + 1), light).ask(goal) is True

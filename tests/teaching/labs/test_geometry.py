@@ -1,0 +1,150 @@
+"""No pane overlaps another and no label is cut off in the steps of the built-in labs, at each viewport.
+
+`make check` checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
+On the same pages, axe-core checks one step of each kind.
+"""
+
+from collections.abc import Iterator
+
+import pytest
+import requests
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Page, expect
+
+from core.lib.kube.objects import is_true
+from core.teaching.labs.drills.steps import DRILL_STEPS
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.steps import KINDS
+from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.soak import IS_SOAK
+from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
+
+pytestmark = pytest.mark.slow
+
+LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
+MATRICES = ("connections", "permissions")
+# Checked in test_aloud.py, and `experiment` in tests/web/dashboard/pictures/test_aloud.py.
+NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
+REDRAWS_MAX = 10
+REDRAWN = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
+
+
+def combinations(lab: Lab) -> dict[object, int]:
+    """Map each combination in a lab to its first step. The layout `editor` hides the diagram, so it counts only once."""
+    found = dict[object, int]()
+    for index, step in enumerate(lab.steps):
+        layout, level = step.presentation.layout, step.presentation.level
+        found.setdefault(
+            layout if layout == "editor" else (lab.beginning.members, lab.beginning.workers, layout, level), index
+        )
+    return found
+
+
+def chosen_steps() -> dict[str, list[int]]:
+    """Map lab names to the indexes of the steps to check. Starting a lab is slow, so prefer labs with many combinations."""
+    if IS_SOAK:
+        return {name: list(range(len(lab.steps))) for name, lab in LABS.items()}
+    seen, chosen = set[object](), dict[str, list[int]]()
+    for lab in sorted(LABS.values(), key=lambda lab: -len(combinations(lab))):
+        if indexes := [index for combination, index in combinations(lab).items() if combination not in seen]:
+            chosen[lab.name] = indexes
+        seen.update(combinations(lab))
+    return chosen
+
+
+def steps_for_axe(chosen: dict[str, list[int]]) -> dict[str, list[int]]:
+    """Map lab names to the indexes of one step of each kind. Prefer the steps and labs that are opened anyway."""
+    steps = [(name, index) for name, indexes in chosen.items() for index in indexes]
+    steps += [(name, index) for name in (*chosen, *LABS) for index in range(len(LABS[name].steps))]
+    missing = KINDS.keys() - NOT_IN_BUILT_IN_LABS
+    found = dict[str, list[int]]()
+    for name, index in steps:
+        if (kind := LABS[name].steps[index].kind) in missing:
+            missing.remove(kind)
+            found.setdefault(name, []).append(index)
+    assert not missing, f"no lab has a step of these kinds: {missing}"
+    return found
+
+
+CHOSEN = chosen_steps()
+FOR_AXE = steps_for_axe(CHOSEN)
+
+
+@pytest.fixture(scope="module")
+def page(empty_machine: Machine, browser: Browser) -> Iterator[Page]:
+    with browser.new_page(viewport=VIEWPORTS["laptop"], reduced_motion="reduce") as opened:
+        yield opened
+
+
+def ready_nodes(cluster: ClusterClient) -> int:
+    return sum(is_true(node, "Ready") for node in cluster.get("/api/v1/nodes").get("items", []))
+
+
+def start(machine: Machine, lab: Lab, skipped: int) -> str:
+    """Start a run, skip its first steps, and pause its cluster when the Pods are ready. Return the URL of its page."""
+    home = f"http://127.0.0.1:{machine.port}"
+    with requests.Session() as session:
+        session.headers["X-CSRFToken"] = session.get(f"{home}/labs/").cookies["csrftoken"]
+        path = session.post(f"{home}/labs/{lab.name}/", allow_redirects=False).headers["Location"]
+        cluster = machine.cluster(path.split("/")[2])
+        machine.control("POST", f"/{cluster.name}/clock/speed", speed=10)
+        replicas = sum(obj.get("spec", {}).get("replicas", 0) for obj in lab.beginning.objects)
+        nodes = lab.beginning.workers + (lab.beginning.members if lab.beginning.layout == "kubeadm" else 0)
+        eventually(lambda: ready_nodes(cluster) == nodes, every=0.3)
+        eventually(lambda: len(cluster.ready_pods()) >= replicas, every=0.3)
+        if lab.steps[skipped].presentation.level == "traffic":  # the map is empty until requests have been counted
+            eventually(
+                lambda: session.get(f"{home}/clusters/{cluster.name}/snapshot.json").json()["traffic"], every=0.3
+            )
+        requests.post(f"{home}/api/clusters/{cluster.name}/clock/pause", json={}, timeout=30).raise_for_status()
+        for _ in range(skipped):
+            session.post(f"{home}{path}do/on", allow_redirects=False).raise_for_status()
+    return home + path
+
+
+def lasting_problems(page: Page) -> list[str]:
+    """The page takes a few frames to follow a new size. Return the problems that remain after that."""
+    for _ in range(REDRAWS_MAX):
+        page.evaluate(REDRAWN)
+        if not (problems := overlapping_panes(page) + cut_off_labels(page)):
+            break
+    return problems
+
+
+def problems_at(page: Page, viewport: str) -> Iterator[str]:
+    """Check the page as the step arranges it. A phone shows one pane at a time, so check the lesson and the diagram."""
+    page.set_viewport_size(VIEWPORTS[viewport])
+    for pane in ("diagram", "lesson") if viewport == "phone" else ("",):
+        if pane:
+            page.locator(f"#pane-bar [data-pane-open={pane}]").click()
+        yield from (f"{viewport}: {problem}" for problem in lasting_problems(page))
+
+
+@pytest.mark.parametrize("name", CHOSEN | FOR_AXE)
+def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
+    lab, problems = LABS[name], []
+    indexes = CHOSEN.get(name, []) + FOR_AXE.get(name, [])
+    first, last = min(indexes), max(indexes)
+    page.goto(start(empty_machine, lab, skipped=first))
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
+    expect(page.locator("#stage svg [data-inspect], #matrix td").first).to_be_attached()
+    for index, step in enumerate(lab.steps[first : last + 1], first):
+        if index > first:
+            page.locator("#lab-on").click()
+        expect(page.locator("#lab h3").first).to_have_text(step.title)
+        if index in FOR_AXE.get(name, []):
+            expect(page.locator("#program-editor .cm-content")).to_have_count(page.locator("[data-code]").count())
+            problems += [f"{step.title}: {violation}" for violation in Axe().run(page).response["violations"]]
+        if index in CHOSEN.get(name, []):
+            expect(page.locator("body")).to_have_attribute("data-level", step.presentation.level)
+            if step.presentation.level in MATRICES:
+                expect(page.locator("#matrix td").first).to_be_attached()
+            problems += [
+                f"{step.title}: {problem}" for viewport in VIEWPORTS for problem in problems_at(page, viewport)
+            ]
+            page.set_viewport_size(VIEWPORTS["laptop"])
+    page.goto("about:blank")
+    empty_machine.delete_clusters()
+    assert not problems, "\n".join(problems)

@@ -1,0 +1,78 @@
+"""The home directory is stored at once, and shared by the clusters of its learner."""
+
+import pytest
+from django.db import OperationalError
+
+from core.models import Exam, Home, HomeFile, StudentHome
+from core.teaching.classroom import assignments, courses, roster, runs
+from core.terminal.workstation.home import HomeDirectory
+from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+from tests.support.terminal.workstation.learner import learner_at
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def stored(path):
+    return [bytes(row.content) for row in HomeFile.objects.filter(path=path)]
+
+
+def test_files_are_stored_before_their_output_and_shared_between_clusters():
+    with learner_at(World("one", workers=0)) as one, learner_at(World("two", workers=0)) as two:
+        one.run("mkdir d; printf '\\377\\0x' > d/ä; chmod 700 d/ä; ln -s d link; echo written; cat", until="written")
+        assert stored("/d/Ã¤") == [b"\xff\0x"]
+        one.interrupt()
+        one.run("kubectl config set-context --current --namespace only-in-one; touch /tmp/own")
+        assert (
+            two.run("stat -c %a link/ä; ls /tmp; mv d e; kubectl get pods").out
+            == "700\nNo resources found in default namespace.\n"
+        )
+        assert one.run("ls -d ?; kubectl get pods").out == "e\nNo resources found in only-in-one namespace.\n"
+        assert (stored("/d/Ã¤"), stored("/e/Ã¤")) == ([], [b"\xff\0x"])
+
+
+def test_a_full_home_directory_says_so_and_keeps_the_old_text():
+    full = "your home directory can hold 2 MiB in 500 files"
+    with learner_at(World(workers=0)) as shell:
+        shell.run("echo old > note")
+        assert full in shell.run(f"truncate -s {HOME_BYTES} big").out
+        assert full in shell.loop.run(shell.terminal.save("note", "x" * HOME_BYTES))
+        assert stored("/note") == [b"old\n"]
+        assert full in shell.run(f"touch $(seq {HOME_FILES})").out
+        assert HomeFile.objects.count() == HOME_FILES
+        assert shell.run("rm *; touch again").status == 0
+
+
+def test_changes_wait_for_the_database_and_the_shell_ends_with_its_home(monkeypatch):
+    def fail(self):
+        raise OperationalError
+
+    with learner_at(World(workers=0)) as shell:
+        with monkeypatch.context() as patch:
+            patch.setattr(HomeDirectory, "save", fail)
+            assert "not stored yet" in shell.run("echo kept > note", until="stored").out
+            assert "not stored yet" in shell.loop.run(shell.terminal.save("other", "text"))
+        shell.run("echo again", until="again")
+        assert stored("/note") == [b"kept\n"]
+        Home.objects.all().delete()
+        assert shell.run("touch late", until="never").status == 137
+        assert not HomeFile.objects.exists()
+
+
+@pytest.mark.parametrize("state", [{"is_paused": True}, {"ended": 1}, {"deadline": 1}], ids=str)
+def test_no_terminal_changes_files_while_an_exam_is_paused_or_not_copied_yet(state):
+    assignment = assignments.add(courses.create(), "exam", "cka", assignments.Schedule())
+    student = runs.work_in(assignment, roster.admit(assignment.course, "Ada"))
+    exam = Exam.objects.create(name="cka", seed=1, student=student, started=0, deadline=1e12)
+    exam.tasks.create(number=1, seed=1)
+    with learner_at(World(workers=0)) as shell:
+        StudentHome.objects.create(student=student.enrollment, home=Home.objects.get())
+        shell.run("echo early > answer")
+        Exam.objects.update(**state)
+        assert "read-only" in shell.loop.run(shell.terminal.save("answer", "late"))
+        assert "read-only" in shell.run("echo late > answer", until="discarded").out
+        shell.run("echo $((6 * 7))", until="42")
+        assert stored("/answer") == [b"early\n"]
+        exam.tasks.update(outcome="waiting")
+        shell.run("echo more >> answer; echo $((7 * 7))", until="49")
+        assert stored("/answer") == [b"early\nmore\n"]

@@ -1,0 +1,11 @@
+"""`kubectl run --rm` shows why the simulator cannot run a command."""
+
+from tests.support.linux.programs.node.shell import on_workstation
+from tests.support.world import World
+
+
+def test_an_attached_run_prints_the_notice_before_it_deletes_the_pod(db):
+    output, status = on_workstation(World(members=1, workers=1), "kubectl run a --attach --rm --image=mysql:8 -- mysql")
+    assert "mysql is not simulated" in output
+    assert "deleted" in output
+    assert status == 125

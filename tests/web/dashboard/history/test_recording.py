@@ -1,0 +1,101 @@
+"""What a recording contains, and who gets one."""
+
+import gzip
+import io
+import re
+from base64 import b64decode, b64encode
+
+import orjson
+import pytest
+from django.core.management import CommandError, call_command
+
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.dashboard.feed import replay
+from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.redaction import redacted
+from tests.support.web.dashboard.history.incident import HOST_PATH, MARKUP, PASSWORD, TOKEN, incident
+from tests.support.web.dashboard.routes.policies import POLICIES
+from tests.support.world import START
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+URL = "/clusters/demo/recording.html"
+
+
+def payload_of(page):
+    return gzip.decompress(b64decode(re.search(r'id="payload">([^<]+)', page)[1])).decode()
+
+
+def test_recording_holds_nothing_confidential(client, settings):
+    incident()
+    assert PASSWORD in client.get("/clusters/demo/replay.json", {"at": 59}).text
+    response = client.get(URL, {"from": "50", "to": "1:10"})
+    assert response.headers["Content-Disposition"] == 'attachment; filename="demo.html"'
+    text = response.text + payload_of(response.text)
+    assert f"{MARKUP}: •••" in text
+    assert 'env[TOKEN].value",null,"•••"' in text
+    paths = HOST_PATH, str(settings.DATA_DIR), str(settings.BASE_DIR)
+    unwanted = PASSWORD, b64encode(PASSWORD.encode()).decode(), TOKEN, *paths, "csrfmiddlewaretoken", "killed by ada"
+    assert [each for each in unwanted if each in text] == []
+    assert POLICIES["recording"].permission == POLICIES["cluster-file"].permission
+
+
+def test_redaction_keeps_names_and_drops_text_that_it_cannot_check():
+    content = [{"word": "info", "say": "informer at info"}, {"k": "request", "message": "x"}, {"error": "/a/b.py"}]
+    expected = [{"word": "info", "say": "informer at •••"}, {"k": "request", "message": ""}, {"error": "•••"}]
+    assert redacted(content, {"info"}) == expected
+
+
+def test_command_writes_the_period_in_a_language(tmp_path):
+    incident()
+    path = tmp_path / "incident.html"
+    call_command("cluster", "record", "demo", str(path), "--from=7:40", "--language=de", stdout=io.StringIO())
+    page = path.read_text()
+    history = orjson.loads(payload_of(page))["content"]["history"]
+    assert (history["start"], history["end"]) == (460, 470)
+    assert "Aufzeichnung von demo" in page
+    assert "Maschine" in {lane["kind"] for lane in history["lanes"]}
+
+
+def test_recording_that_starts_before_the_first_write_has_the_objects(client):
+    cluster = incident().cluster
+    cluster.started -= 1  # on a running clock, the first write comes a moment after the start
+    cluster.save(update_fields=["started"])
+    content = orjson.loads(payload_of(client.get(URL, {"to": "10"}).text))["content"]
+    assert content["snapshot"]["objects"]["nodes"]["key"] == []
+    assert "nodes" in {resource for batch in content["batches"] for resource, *_ in batch["objects"]}
+
+
+def test_bad_period_is_refused(client, tmp_path):
+    incident()
+    for start, message in (("soon", "is not a time"), ("9:00", "between 00:00:00 and 00:07:50")):
+        response = client.get(URL, {"from": start})
+        assert (response.status_code, message in response.text) == (400, True)
+        with pytest.raises(CommandError, match=message):
+            call_command("cluster", "record", "demo", str(tmp_path / "a.html"), "--from", start)
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_no_change_is_lost_between_two_reads(monkeypatch):
+    server = server_of(incident().cluster.pk)
+
+    def last_states():
+        batches = replay.batches_between(server, START + 59, START + 70, 1)
+        return {(resource, key): state for batch in batches for resource, key, state, *_ in batch["objects"]}
+
+    at_once = last_states()
+    monkeypatch.setattr(replay, "AHEAD", 20)  # the rollout has more changes in one instant
+    assert len(at_once) > 10
+    assert last_states() == at_once
+
+
+def test_replay_names_the_new_leader_in_the_batch_of_its_election(client):
+    incident()
+    batches = client.get("/clusters/demo/replay.json", {"at": 110}).json()["batches"]
+    batch, event = next((one, each) for one in batches for each in one["journal"] if each["k"] == "raft.election")
+    assert batch["status"]["etcd"]["leader"] == event["member"]
+
+
+def test_player_refers_to_no_file_outside_the_recording():
+    outside = re.compile(r"""import\.meta\.url|(?:from|import) ?\(?['"`]\.|url\(["']?[./]|@import \"""")
+    assert [path for path, text in assets.player_files().items() if outside.search(text)] == []

@@ -1,0 +1,125 @@
+"""Services: who answers, and where rules may be old."""
+
+from dataclasses import replace
+
+import pytest
+
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.records import Rules
+from core.lib.kube.objects import Key
+from core.web.dashboard.inspect.service import facts, words
+from core.web.dashboard.inspect.service.facts import Endpoint, Service
+from core.web.dashboard.inspect.service.panel import service, services
+from tests.support.builders import make_service, make_slice
+from tests.support.web.dashboard.scene import scene
+
+UP, DOWN = (
+    Endpoint("10.244.1.2", True, "default/web-1", "worker-1"),
+    Endpoint("10.244.1.3", False, "default/web-2", "worker-1"),
+)
+WEB = Service(Key("default", "web"), "ClusterIP", "10.96.0.9", ("80 → 80",), "app=web", endpoints=(UP, DOWN))
+
+WHYS = {
+    "one is ready": (
+        WEB,
+        (
+            "10.96.0.9 is a virtual IP. On every node, iptables rules translate it to the address of the only "
+            "ready endpoint."
+        ),
+        False,
+    ),
+    "several are ready": (
+        replace(WEB, endpoints=(UP, UP)),
+        (
+            "On every node, iptables rules translate it to one of 2 ready endpoints, chosen at random for each "
+            "connection."
+        ),
+        False,
+    ),
+    "none is ready": (
+        replace(WEB, endpoints=(DOWN,)),
+        "Where does traffic go? Nowhere: this Service has no ready endpoints.",
+        False,
+    ),
+    "endpoints of others": (
+        replace(WEB, endpoints=(), selector=""),
+        "This Service has no selector, so its EndpointSlices are not created automatically.",
+        False,
+    ),
+    "headless": (replace(WEB, address="None"), "DNS returns the IP address of its 1 ready Pod.", False),
+    "a name only": (
+        replace(WEB, type="ExternalName", alias="example.com"),
+        "This is an ExternalName Service: DNS returns a CNAME record for example.com.",
+        False,
+    ),
+    "old rules": (
+        replace(WEB, deaf=("worker-1",)),
+        "On worker-1, kube-proxy is not receiving updates, so the rules there may be out of date.",
+        True,
+    ),
+    "by the process itself": (
+        replace(WEB, relayed=("worker-1",)),
+        "On worker-1, kube-proxy runs in userspace mode and proxies the connections itself.",
+        False,
+    ),
+    "old rules on many": (
+        replace(WEB, deaf=("a", "b", "c", "d")),
+        "On a, b, c and others, kube-proxy is not receiving updates, so the rules there may be out of date.",
+        True,
+    ),
+}
+
+
+@pytest.mark.parametrize(("found", "says", "is_wrong"), WHYS.values(), ids=WHYS)
+def test_service_says_who_answers(found: Service, says: str, is_wrong: bool) -> None:
+    assert says in words.why(found).text
+    assert words.why(found).is_wrong is is_wrong
+
+
+WEB_SLICE = make_slice("web").endpoint("10.244.1.2").endpoint("10.244.1.3", ready=False).obj()
+WEB_OBJECT = make_service("web").selects(app="web").port(80, targetPort=8080).at("10.96.0.9").obj()
+
+
+def test_endpoints_come_from_the_slices_of_its_name() -> None:
+    found = facts.read(scene(WEB_OBJECT, WEB_SLICE, make_slice("shop").endpoint("10.244.1.9").obj()), "default", "web")
+    assert [(one.address, one.is_ready) for one in found.endpoints] == [("10.244.1.2", True), ("10.244.1.3", False)]
+    assert (found.ready, found.ports, found.selector) == (1, ("80 → 8080",), "app=web")
+
+
+def test_requests_are_turned_up_by_click_and_off() -> None:
+    quiet = service(scene(WEB_OBJECT, WEB_SLICE), "default/web")
+    assert [(act.verb, act.peer) for act in quiet.acts] == [("load", "20")]
+    fault = {"kind": "load", "target": "service/default/web", "peer": "20", "since": 0.0}
+    loaded = service(scene(WEB_OBJECT, WEB_SLICE, faults=[fault]), "default/web")
+    assert ("added load", "20 requests/s") in loaded.figures
+    assert [(act.verb, act.peer) for act in loaded.acts] == [("load", "100"), ("unload", "")]
+
+
+def test_list_says_how_many_are_behind_each() -> None:
+    panel = services(scene(WEB_OBJECT, WEB_SLICE, make_service("bare").obj()), "")
+    assert panel.why.text.startswith("What is a Service? A stable name and IP address for a changing set of Pods.")
+    assert [row[1:] for row in panel.rows["rows"]] == [
+        (Key("default", "bare"), "ClusterIP", "no endpoints", True),
+        (Key("default", "web"), "ClusterIP", "1 of 2 endpoints", False),
+    ]
+
+
+def test_rules_are_shown_from_a_node_that_hears_of_changes() -> None:
+    declared = "*nat\n:KUBE-SERVICES - [0:0]\n:X - [0:0]\n:Y - [0:0]\n"
+    own = (
+        "-A KUBE-SERVICES -d 10.96.0.9/32 -j X",
+        "-A X -m comment --comment default/web -j DNAT --to-destination 10.244.1.2:80",
+    )
+    text = "\n".join((f"{declared}{own[0]}", own[1], "-A KUBE-SERVICES -d 10.96.0.7/32 -j Y"))
+    disks = [Disk("worker-1"), Disk("worker-2")]
+    disks[1].notes.put(Rules(text, rules=3, services=2, boot=1, synced=0.0))
+    moment = scene(
+        WEB_OBJECT, machines=("worker-1", "worker-2"), states={"kube-proxy/worker-1": "stopped"}, disks=disks
+    )
+    panel = service(moment, "default/web")
+    (shown,) = panel.rows["rules"]
+    assert (shown.node, shown.lines, shown.is_historical) == ("worker-2", own, False)
+    assert [(step.chain, step.end) for step in shown.chains] == [("X", "10.244.1.2:80")]
+    assert panel.facts.deaf == ("worker-1",)
+    for target in ("kube-proxy/worker-1", "node/worker-1"):
+        assert service(scene(WEB_OBJECT, states={target: "stopped"}), "default/web").rows["rules"] == []

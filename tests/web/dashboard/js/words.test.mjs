@@ -1,0 +1,33 @@
+// Numbers, times and names as people read them, and where things of the keyboard are.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { nearest } from '../../../../static/js/keys.js';
+import { moment } from '../../../../static/js/story.js';
+import { clock, letter, podName, span } from '../../../../static/js/words.js';
+
+test('arrows go to the nearest thing in their direction', () => {
+  const spots = [{ x: 10, y: 0, name: 'right' }, { x: 0, y: 10, name: 'below' }, { x: 50, y: 2, name: 'far' }];
+  assert.equal(nearest({ x: 0, y: 0 }, spots, [1, 0]).name, 'right');
+  assert.equal(nearest({ x: 0, y: 0 }, spots, [0, 1]).name, 'below');
+  assert.equal(nearest({ x: 0, y: 0 }, spots, [0, -1]), null);
+});
+
+test('a span is said as in panels', () => {
+  for (const [seconds, words] of JSON.parse(readFileSync('tests/web/dashboard/spans.json'))) assert.equal(span(seconds), words);
+});
+
+test('words', () => {
+  assert.equal(clock(252.38), '00:04:12.3');
+  assert.deepEqual([252.38, 4509.8, 36000].map(moment), ['04:12.3', '1:15:09', '10:00:00']);
+  assert.deepEqual(podName('web-7c9f8d5b4-x2k4p', 'ReplicaSet/web-7c9f8d5b4'), ['web', 'x2k4p']);
+  assert.deepEqual(podName('db-0', 'StatefulSet/db'), ['db', '0']);
+});
+
+
+test('no two roles share a sign', () => {
+  const roles = ['leader', 'follower', 'candidate', 'pre-candidate', 'learner'];
+  const signs = [...roles.map((role) => letter({ state: 'running', role })), letter({ state: 'stopped' }), letter({ state: 'paused' })];
+  assert.equal(new Set(signs).size, signs.length);
+  assert.ok(!signs.includes('?'));
+});

@@ -1,0 +1,56 @@
+"""Every route has a policy, and a route without one is closed."""
+
+from importlib import import_module
+
+import pytest
+from django.core.exceptions import ImproperlyConfigured
+from django.http import HttpResponse
+from django.urls import get_resolver, path, resolve
+
+from core.web.common.access.rights import Permission
+from core.web.common.policies import ENTER, route
+from core.web.dashboard import socket_guard
+from core.web.dashboard.api.operations import OPERATIONS
+from core.web.dashboard.routing import SOCKETS
+from tests.support.web.dashboard.routes.policies import HTTP_ROUTES, POLICIES
+
+
+def view(request):
+    return HttpResponse()
+
+
+def test_every_route_has_its_own_name_and_a_policy():
+    assert len(POLICIES) == len(HTTP_ROUTES) + len(SOCKETS)
+    assert [name for name, policy in POLICIES.items() if policy.permission is None] == []
+
+
+def test_every_path_of_the_control_api_has_a_route():
+    assert OPERATIONS.keys() <= POLICIES.keys()
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("name", [None, "new", "glossary", "admin"])
+def test_a_page_without_a_policy_is_closed_even_to_a_superuser(name, settings, admin_client):
+    settings.ROOT_URLCONF = (path("new/", view, name=name), *get_resolver().url_patterns)
+    assert admin_client.get("/glossary/").status_code == 200
+    assert admin_client.get("/new/").status_code == 403
+
+
+@pytest.mark.django_db
+def test_a_socket_without_a_policy_is_closed_even_on_a_private_server(monkeypatch):
+    monkeypatch.setattr(socket_guard, "SOCKETS", [*SOCKETS, path("ws/new/", view, name="feed")])
+    assert socket_guard.admitted({"path": "/ws/clusters/test/", "cookies": {}})
+    assert socket_guard.admitted({"path": "/ws/new/", "cookies": {}}) is None
+
+
+def test_a_second_declaration_cannot_open_a_route():
+    with pytest.raises(ImproperlyConfigured, match="'classes' already has another policy"):
+        route("new/", resolve("/class/").func, "classes", ENTER)
+
+
+def test_the_released_tables_follow_the_policies():
+    permissions = import_module("core.dashboard.guards.permissions")
+    assert [permissions.BY_ROUTE[name] for name in ("admin", "feed")] == [Permission.TEACH, Permission.LOOK]
+    assert permissions.BY_METHOD["DELETE", "/api/clusters/{name}"] == Permission.KEEP
+    assert import_module("core.dashboard.manual.topics").TOPICS["class-kit"] == "kits/"
+    assert import_module("core.hosting.limits").ROUTES["import-roster"].size == 2 << 20

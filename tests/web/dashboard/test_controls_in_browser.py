@@ -1,0 +1,139 @@
+"""A panel's menus, Find, Skip ahead and a lesson's footer, on a real instance."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.axe import violations
+from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.geometry import VIEWPORTS
+
+pytestmark = pytest.mark.slow
+
+PASTE = """(editor, text) => {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData('text/plain', text);
+  editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+}"""
+
+
+def test_a_node_is_found_broken_and_followed_with_the_keyboard(open_page: Page) -> None:
+    page, press = open_page, open_page.keyboard.press
+    page.evaluate("document.addEventListener('cv:filter', ({ detail }) => { window.filtered = detail.subjects; })")
+    top = page.locator("#stage").evaluate("(stage) => stage.offsetTop")
+    press("/")
+    page.keyboard.type("kind:node worker-2")
+    expect(page.locator("#find a")).to_have_count(1)
+    assert page.evaluate("window.filtered") == ["node/worker-2"]
+    press("ArrowDown")
+    press("Enter")
+    expect(page.locator("#inspector h2")).to_be_focused()
+    expect(page.locator("#action-bar .button")).to_have_text(["Kill", "Break", "Manage"])
+    for key in ("Tab", "Tab", "Enter", "Tab", "Tab"):
+        press(key)
+    expect(page.get_by_role("button", name="Partition from apiserver")).to_be_focused()
+    assert not violations(page)
+    press("Enter")
+    expect(page.get_by_role("button", name="Reconnect to apiserver")).to_be_visible()
+    expect(page.locator("#break-menu > summary")).to_be_focused()
+
+    expect(page.locator("#outlook")).to_contain_text("still reports worker-2 as Ready")
+    with page.expect_response("**/do/clock/skip") as skip:
+        press("s")
+    assert skip.value.ok
+    expect(page.locator("#outlook")).to_contain_text("the next Pod is evicted")
+    expect(page.locator('#pace [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
+    assert page.locator("#stage").evaluate("(stage) => stage.offsetTop") == top
+
+    press("/")
+    press("Escape")
+    assert page.evaluate("window.filtered") is None
+    page.get_by_role("button", name="Reconnect to apiserver").click()
+    expect(page.locator("#outlook-why")).to_be_hidden()
+
+
+def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) -> None:
+    page.clock.install()
+    page.evaluate("location.hash = 'everything/nodes'")
+    link = page.locator('#inspector [data-inspect="node/worker-1"]')
+    for event, is_lit in (("pointerover", False), ("pointermove", True)):
+        link.dispatch_event(event)
+        page.clock.run_for(1000)
+        assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
+
+
+def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machine, page: Page) -> None:
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    cluster = machine.cluster(page.url.split("/")[4])
+    services = f"{cluster.url}/api/v1/namespaces/default/services"
+    spec = {"type": "ExternalName", "externalName": "example.com"}
+    service = {"metadata": {"name": "typo"}, "spec": spec}
+    cluster.session.post(services, json=service).raise_for_status()
+    service["spec"] = {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}
+    cluster.session.put(f"{services}/typo", json=service).raise_for_status()
+    expect(page.locator("#faults")).to_have_text("Incidents · 1", timeout=60_000)
+    expect(page.locator("#fault-list")).to_contain_text("no ready endpoints")
+    expect(page.locator(".incident-cause")).to_contain_text("changed Service typo")
+    expect(page.locator("#story-list")).to_be_hidden()
+    button = page.get_by_role("button", name="Test this cause")
+    button.press("Enter")
+    expect(page.locator(".incident output")).to_contain_text("Confirmed", timeout=120_000)
+    duration = page.locator(".incident > .mute")
+    expect(duration).not_to_have_text(duration.inner_text())
+    expect(button).to_be_focused()
+    expect(page.locator(".incident output")).to_contain_text("Confirmed")
+    assert not violations(page)
+    page.get_by_role("button", name="Event log").press("Enter")
+    expect(page.locator("#story-list")).to_be_visible()
+    page.locator("#incidents").get_by_role("button", name="Incidents · 1").press("Enter")
+    page.get_by_role("button", name="Undo this change").press("Enter")
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")
+    expect(page.get_by_role("button", name="Impact report")).to_be_focused()
+    assert not violations(page)
+
+
+def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) -> None:
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    cluster = machine.cluster(page.url.split("/")[4])
+    namespace = f"{cluster.url}/api/v1/namespaces/default"
+    quota = {"metadata": {"name": "none"}, "spec": {"hard": {"pods": "0"}}}
+    cluster.session.post(f"{namespace}/resourcequotas", json=quota).raise_for_status()
+    eventually(lambda: cluster.session.get(f"{namespace}/resourcequotas/none").json().get("status"))
+    cluster.session.delete(f"{namespace}/pods").raise_for_status()
+    expect(page.locator("#incidents")).to_contain_text("created ResourceQuota none", timeout=60_000)
+    page.once("dialog", lambda dialog: dialog.accept())
+    with page.expect_event("dialog") as question, page.expect_response("**/do/undo-cause"):
+        page.get_by_role("button", name="Undo this change").press("Enter")
+    assert question.value.message == "Delete ResourceQuota none?"
+    assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 404
+
+
+def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
+    open_page.evaluate("location.hash = 'apply/'")
+    editor = open_page.locator("#editor .cm-content")
+    editor.click()
+    open_page.keyboard.press("Control+a")
+    open_page.keyboard.insert_text("  - image: db\n    ")
+    editor.evaluate(PASTE, "    env:\n    - name: A")
+    expect(open_page.locator("#editor textarea[name=text]")).to_have_value("  - image: db\n    env:\n    - name: A")
+
+
+def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine, page: Page) -> None:
+    page.set_viewport_size(VIEWPORTS["laptop"])
+    page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+    page.locator('form[action$="/why-three/"] button').first.click()
+    title = page.locator("#lab article h3")
+    while (before := title.inner_text()) != "Lose the quorum":
+        if before == "What if a second member fails?":
+            expect(page.locator("#outlook")).to_contain_text("This exercise hides what happens next.")
+            page.locator("#lab [value=takes]").check()
+            page.get_by_role("button", name="Save prediction").click()
+            expect(page.locator("#lab-on")).to_have_text("Continue")
+        page.locator("#lab-on").click()
+        expect(title).not_to_have_text(before)
+    for member in ("etcd-0", "etcd-1"):
+        page.evaluate(f"location.hash = 'member/{member}'")
+        page.locator(f"#kill-{member}-").click()
+        expect(page.locator(f"#restart-{member}-")).to_be_visible()
+    for selector in (".findings", ".predictions .wrong strong", "#lab-on"):
+        expect(page.locator(f"#step-footer {selector}")).to_be_in_viewport(ratio=0.95)

@@ -1,0 +1,101 @@
+"""A share link in an iframe of another site, and the diagram as a file."""
+
+import re
+from pathlib import Path
+from urllib.parse import urlsplit
+from xml.etree import ElementTree
+
+import pytest
+from playwright.sync_api import Browser, Page, Request, expect
+
+from core.lib.instance.public import EMBED_ORIGINS
+from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.recorded_site import web_server
+
+pytestmark = pytest.mark.slow
+
+
+def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
+    open_page: Page, machine: Machine, browser: Browser
+) -> None:
+    open_page.evaluate("location.hash = 'sharing/'")
+    open_page.locator("#make-link").click()
+    course_page = {"/": open_page.locator("#embed-code").input_value().encode()}
+    allowed = machine.environment[EMBED_ORIGINS]  # localhost, which is another site than the instance's 127.0.0.1
+    with (
+        web_server(course_page, port=urlsplit(allowed).port or 0),
+        web_server(course_page) as other_port,
+        browser.new_page() as page,
+    ):
+        with page.expect_console_message(lambda message: "frame-ancestors" in message.text):
+            page.goto(f"http://localhost:{other_port}/")
+        frame = page.frame_locator("iframe")
+        expect(frame.locator("#picture")).to_have_count(0)
+
+        requests: list[Request] = []
+        page.on("request", lambda request: requests.append(request))
+        page.goto(allowed)
+        expect(frame.locator("body")).to_have_attribute("data-level", "overview")
+        frame.locator("#picture [data-inspect='member/etcd-1']").first.click()
+        expect(frame.locator("#inspector h2")).to_contain_text("etcd-1")
+        expect(frame.locator("[hx-post]:visible:not([inert] *)")).to_have_count(0)
+        machine.cluster("demo").fault("kill", "etcd-1")
+        expect(frame.locator("#picture .member.down")).to_have_count(1)
+        machine.cluster("demo").fault("restart", "etcd-1")
+        embedded = [request for request in requests if "/embed/" in request.url and request.response()]
+        assert {request.header_value("cookie") for request in embedded} == {None}
+
+        open_page.locator("#take-back").click()
+        expect(frame.locator(".shut-veil")).to_be_visible()
+        expect(frame.locator("#picture")).to_be_hidden()
+        page.reload()
+        expect(frame.locator("h1")).to_have_text("This link is not valid")
+
+
+def saved(page: Page, extension: str, folder: Path) -> Path:
+    page.locator("#menu > summary").click()
+    with page.expect_download() as download:
+        page.get_by_role("button", name=f"Save diagram as {extension.upper()}").click()
+    download.value.save_as(file := folder / download.value.suggested_filename)
+    return file
+
+
+@pytest.mark.parametrize(
+    ("level", "theme", "diagram"), [("objects", "dark", "#object-graph"), ("internals", "light", "#picture")]
+)
+def test_saved_diagram_looks_like_the_page(
+    open_page: Page, level: str, theme: str, diagram: str, tmp_path: Path
+) -> None:
+    open_page.emulate_media(color_scheme=theme)
+    open_page.get_by_role("button", name=level.capitalize(), exact=True).click()
+    pod = open_page.locator(f"{diagram} [data-inspect^='pod/default/web-'] text").first
+    expect(pod).to_be_visible()
+    svg, png = saved(open_page, "svg", tmp_path), saved(open_page, "png", tmp_path)
+    assert (svg.name, png.name) == (f"demo-{level}.svg", f"demo-{level}.png")
+
+    root = ElementTree.parse(svg).getroot()
+    assert pod.text_content() in root.itertext()
+    references = set(re.findall(r'(?:href="|url\((?:&quot;)?)([^")&]+)', svg.read_text()))
+    assert {each for each in references if not each.startswith("data:")} <= {
+        f"#{each.get('id')}" for each in root.iter()
+    }
+    assert not re.search(r"var\(|oklab\(|class=", svg.read_text())
+    background = root.find("{*}rect")
+    assert background is not None
+    assert background.get("fill") == {"light": "#f5f3ef", "dark": "#0e1115"}[theme]
+    header = png.read_bytes()
+    assert [int.from_bytes(header[at : at + 4]) for at in (16, 20)] == [
+        2 * int(root.attrib[side]) for side in ("width", "height")
+    ]
+
+
+def test_saved_diagram_has_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
+    open_page.emulate_media(reduced_motion="reduce")  # the requests of the demo's clients are then lines that stay
+    open_page.get_by_role("button", name="Internals", exact=True).click()
+    open_page.locator("#picture [data-inspect='service/default/web']").click()
+    is_painted = (
+        "(canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)"
+    )
+    eventually(lambda: open_page.locator("#overlay").evaluate(is_painted), every=0.5)
+    (image,) = ElementTree.parse(saved(open_page, "svg", tmp_path)).findall("{*}image")
+    assert image.attrib["{http://www.w3.org/1999/xlink}href"].startswith("data:image/png;base64,")

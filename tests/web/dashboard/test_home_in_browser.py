@@ -1,0 +1,65 @@
+"""The home page's live cluster and the manual, by keyboard."""
+
+from urllib.parse import urljoin
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.machine import Machine, eventually
+
+pytestmark = [pytest.mark.slow, pytest.mark.system]
+
+
+def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: Page) -> None:
+    page.set_viewport_size({"width": 1280, "height": 800})
+    page.goto(f"http://127.0.0.1:{machine.port}/")
+    frame = page.frame_locator("#live-frame")
+    expect(frame.locator("#quorum")).to_contain_text("3 of 3")
+    expect(page.locator("#live")).to_be_in_viewport(ratio=1)
+    frame.locator("body").evaluate("(body) => { body.dataset.kept = 'yes' }")
+
+    page.get_by_role("button", name="Kill the leader").press("Enter")
+    expect(frame.locator("#quorum")).to_contain_text("2 of 3")
+    expect(page.get_by_role("button", name="Restart etcd")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(frame.locator("#quorum")).to_contain_text("3 of 3")
+    expect(frame.locator("body")).to_have_attribute("data-kept", "yes")  # the updates did not reload the frame
+
+    page.locator("[data-theme-button]").press("Enter")
+    expect(frame.locator("html")).to_have_attribute("data-theme", "light")
+    page.locator("#live-frame").hover()
+
+    def has_scrolled() -> bool:
+        page.mouse.wheel(0, 600)  # repeated, because the browser does not confirm that it has handled a wheel event
+        return page.evaluate("scrollY") > 0
+
+    eventually(has_scrolled, 30, 0.5)
+    expect(page.get_by_role("heading", level=1)).not_to_be_in_viewport()
+
+
+def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: Machine, page: Page) -> None:
+    page.set_viewport_size({"width": 1366, "height": 650})
+    page.goto(f"http://127.0.0.1:{machine.port}/")
+    expect(page.locator("form[action='/learn/continue/'] button")).to_be_in_viewport(ratio=1)
+    expect(page.locator("#live")).to_be_in_viewport(ratio=0.95)
+    page.goto(f"http://127.0.0.1:{machine.port}/learn/")
+    expect(page.get_by_role("list", name="Topics")).to_be_in_viewport(ratio=1)
+
+
+def test_the_dashboard_leads_to_the_manual_and_its_search(page: Page) -> None:
+    page.locator("#menu summary").press("Enter")
+    page.get_by_role("link", name="Help for this page").press("Enter")
+    expect(page.get_by_role("heading", level=1)).to_have_text("The dashboard")
+    page.wait_for_load_state()
+    page.keyboard.press("/")
+    page.keyboard.type("deploy an application\n")
+    page.get_by_role("link", name="Use your own kubectl › Deploy an application").press("Enter")
+    expect(page.locator("#deploy-an-application")).to_be_in_viewport()
+    copy = page.locator(".listing button").first
+    expect(copy).to_have_attribute("data-copy", "kubectl get nodes")
+
+
+def test_the_old_address_of_a_heading_leads_to_its_new_page(page: Page) -> None:
+    page.goto(urljoin(page.url, "/manual/etcd/#replace-a-failed-member"))
+    expect(page.get_by_role("heading", level=1)).to_have_text("Operate the control plane")
+    expect(page.locator("#replace-a-failed-member")).to_be_in_viewport()

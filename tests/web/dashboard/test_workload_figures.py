@@ -1,0 +1,24 @@
+"""The figures of an open workload."""
+
+from dataclasses import replace
+
+from core.journal.events import RequestsCounted, UsageSampled
+from core.journal.reading import Entry
+from core.web.dashboard.parts.load import _samples
+from core.web.dashboard.parts.workload import _services
+from tests.support.analysis.why.usage import IDLE, OVERLOADED, edge, pod
+from tests.support.builders import make_service
+from tests.support.web.dashboard.scene import NOW, scene
+
+
+def test_a_slow_service_shows_its_latency():
+    counted = RequestsCounted(NOW - 1, NOW, (), (), (edge(millis=2000),))
+    view = replace(scene(make_service("web").selects(app="web").port(80).obj()), traffic=lambda since: [counted])
+    [card] = _services(view, {"metadata": {"name": "web", "namespace": "default"}, "spec": {"template": pod("web")}})
+    assert card.lines == ["requests take 2.0 s"]
+
+
+def test_pods_keep_their_capacity_while_they_get_no_requests():
+    samples = [UsageSampled("worker-1", 10, 900, rows) for rows in ((OVERLOADED,), (IDLE,), ())]
+    entries = [Entry(number, 5.0 * number, sample) for number, sample in enumerate(samples)]
+    assert [sample.capacity for sample in _samples(entries, IDLE.workload, 0)] == [40, 40, 0]

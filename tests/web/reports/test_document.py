@@ -1,0 +1,106 @@
+"""The wording of a report, comparisons, and the HTML file."""
+
+import re
+from dataclasses import replace
+from html import unescape
+
+import pytest
+
+from core.analysis.resilience import comparison, presentation
+from core.analysis.resilience.faults.registry import FAULTS
+from core.analysis.resilience.results import (
+    Advice,
+    Assumption,
+    Figures,
+    Incident,
+    Options,
+    Report,
+    Row,
+    TimelineEntry,
+    Verdict,
+)
+from core.lib.language import speaking
+from core.teaching.labs.loading.registry import lab_named
+from core.web.reports.document import html
+from core.web.reports.table import LABS
+from tests.support.web.reports.samples import NODE, ONE_REPLICA, QUORUM, SPIKE, THREE_REPLICAS
+
+
+def texts_of(page):
+    return {unescape(text).strip() for text in re.split("<[^>]*>", page)}
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({}, "Service web survives 1 of 2 faults"),
+        ({"services": ("a/b", "a/c")}, "The application survives 1 of 2 faults"),
+        ({"untested": (Assumption("db"),)}, "The tested part survives 1 of 2 faults"),
+        ({"rows": (replace(QUORUM, verdict=Verdict.BLOCKED),)}, "Service web survives 0 of 1 fault "),
+        ({"rows": (SPIKE,)}, "No fault could be judged"),
+        ({"rows": (), "start_incident": Incident("")}, "The application does not start"),
+    ],
+)
+def test_the_headline_counts_only_what_was_judged(changes, expected):
+    assert presentation.headline(replace(ONE_REPLICA, **changes)).startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("figures", "expected"),
+    [
+        (Figures(9, 9, 5, 5, 1.0), "all requests fail"),
+        (Figures(9, 3, 5, None, 1 / 3), "33 % of requests fail"),
+        (Figures(9000, 1, 5, 5, 0.001), "< 1 % of requests fail"),
+        (Figures(9, 9, 5, None, 1.0, is_ongoing=True), "does not recover"),
+    ],
+)
+def test_a_cell_describes_the_outage(figures, expected):
+    assert presentation.cell(replace(NODE, figures=figures)) == ("5 s", expected, "bad")
+
+
+def test_a_comparison_has_the_rows_of_both_runs_and_only_the_changed_fields():
+    texts = texts_of(html(THREE_REPLICAS, ONE_REPLICA))
+    assert {"350 s", "45 s", "Traffic triples", "not run", "1 field changed", "replicas"} <= texts
+    later = replace(ONE_REPLICA, options=Options(rate=10), digest=ONE_REPLICA.digest | {"budget": {"min": "1"}})
+    assert comparison.changed_fields(ONE_REPLICA, later) == [("budget", "min", None, "1")]
+    assert comparison.changed_options(ONE_REPLICA, later) == [("", "rate", "50", "10")]
+
+
+def test_one_reason_spans_both_runs():
+    assert html(ONE_REPLICA, ONE_REPLICA).count('colspan="2"') == 1
+
+
+def test_the_detection_time_explains_only_a_short_outage():
+    assert "What remains" in html(THREE_REPLICAS)
+    assert "What remains" not in html(ONE_REPLICA)
+
+
+def test_the_file_loads_nothing_and_links_only_to_itself():
+    page = html(THREE_REPLICAS, ONE_REPLICA)
+    assert not re.search(r"<script|<form|src=|url\(|@import", page)
+    targets = {f"#{name}" for name in re.findall(r' id="([^"]+)"', page)}
+    assert set(re.findall(r'href="([^"]*)"', page)) - targets == {"data:,"}
+
+
+def test_text_stays_text():
+    text = '"><marquee>{name}%s'
+    incident = Incident(text, text, (text,), (TimelineEntry(0, text),))
+    figures = {text: Figures(), "other": Figures()}
+    advice = Advice(text, text, text, 1, text, Figures(), Figures())
+    row = Row(text, text, Verdict.FAILED, text, text, text, (text,), (text,), Figures(), figures, figures, incident)
+    rows = tuple(replace(row, fault=text + verdict, verdict=verdict, advice=(advice,)) for verdict in Verdict)
+    notes = (Assumption(text, text, 1),)
+    report = Report(Options(), (text,), rows, notes, notes, digest={text: {text: text}})
+    for page in (html(report, ONE_REPLICA), html(Report(Options(), start_incident=incident))):
+        assert "<marquee" not in page
+        assert text in texts_of(page)
+
+
+def test_german():
+    with speaking("de"):
+        assert {"17.469", "Resilienzbericht"} <= texts_of(html(ONE_REPLICA))
+
+
+def test_linked_labs_exist():
+    assert LABS.keys() <= {fault.key for fault in FAULTS}
+    assert [lab_named(name).name for name in LABS.values()] == list(LABS.values())
