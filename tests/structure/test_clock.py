@@ -16,6 +16,7 @@ MEASURES = re.compile(r"\b(time\.(monotonic|perf_counter|process_time|thread_tim
 MACHINE_CLOCK = {
     "core/simulator/engine/clock.py": "the source",
     "core/lib/instance/sockets.py": "compares with the times of the host's files",
+    "core/simulator/jobs/launcher.py": "compares with the times of the source files",
     "core/kubernetes/apiserver/http/certificates.py": "real TLS clients check these certificates",
     "core/web/common/access/sessions.py": "Django sets the expiry",
     "core/simulator/engine/history/clusterfile/reading.py": "stands in for Django's auto_now_add",

@@ -76,6 +76,7 @@ NOT_READ = {
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
     # released, so they stay for callers outside this repository
+    "core/teaching/labs/runner/jobs.py: set_up_slots",
     "core/analysis/incidents/predictions/forecast.py: last_estimate",
     "core/analysis/readmodel/cluster_view.py: Moment",
     "core/web/dashboard/inspect/explaining.py: troubles",
