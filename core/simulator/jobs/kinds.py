@@ -14,6 +14,7 @@ class Kind:
     warm_up      a function that the server calls once, so that its children inherit imports and caches
     cpu_max      the limit on CPU seconds
     can_refuse   whether a full queue or a used-up share refuses the job; otherwise, it waits
+    is_awaited   whether a request stays open for this long job, which therefore goes ahead of reports
     """
 
     function: str
@@ -21,6 +22,7 @@ class Kind:
     warm_up: str = ""
     cpu_max: int = CPU_MAX
     can_refuse: bool = False
+    is_awaited: bool = False
 
     @property
     def is_long(self) -> bool:
@@ -40,9 +42,9 @@ KINDS = {
     "check": Kind(_EXERCISE, 2, _WARM_EXERCISES),
     "prediction": Kind("core.analysis.incidents.predictions.forecast.predict", 2, _WARM_SCHEMAS, can_refuse=True),
     "cause-test": Kind("core.analysis.incidents.undo.try_undo", 2, _WARM_SCHEMAS, can_refuse=True),
-    "replay": Kind("core.web.reports.work.recording", 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True),
+    "replay": Kind("core.web.reports.work.recording", 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True, is_awaited=True),
+    "proofs": Kind(_EXERCISE, 2, _WARM_EXERCISES, PROOFS_CPU_MAX, is_awaited=True),
     "game-day-report": Kind(_APPLICATION, 3, _WARM_SCHEMAS, REPORT_CPU_MAX),
     "report": Kind("core.web.reports.work.report", 4, _WARM_SCHEMAS, REPORT_CPU_MAX, can_refuse=True),
-    "proofs": Kind(_EXERCISE, 4, _WARM_EXERCISES, PROOFS_CPU_MAX),
     "background-check": Kind(_EXERCISE, 5, _WARM_EXERCISES),
 }

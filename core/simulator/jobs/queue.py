@@ -1,7 +1,8 @@
 """Decides which jobs are admitted, and in which order they start.
 
 Jobs start in the order of their arrival, but each step of priority counts as arriving later, and so does each other job
-of the same student. Urgent work therefore goes first, and no job waits forever.
+of the same student. There are two exceptions: grading goes first while it has fewer than half of the slots, and replays
+and proofs go ahead of all waiting reports.
 """
 
 from bisect import insort
@@ -10,7 +11,7 @@ from math import ceil, inf
 from multiprocessing.connection import Connection
 
 from core.lib.language import noted
-from core.simulator.jobs.kinds import KINDS
+from core.simulator.jobs.kinds import KINDS, Kind
 from core.simulator.jobs.protocol import JobRefused, Request
 from core.simulator.processes.cpu_shares import CpuShares
 from core.simulator.processes.sizing import PROCESS_BYTES, usable_cores, usable_memory
@@ -36,6 +37,11 @@ class Job:
     started: float = 0.0
     pid: int = 0
 
+    @property
+    def kind(self) -> Kind:
+        """The job's row in the table of kinds."""
+        return KINDS[self.request.kind]
+
 
 class JobQueue:
     """The waiting and running jobs. The times are wall seconds of a monotonic clock."""
@@ -60,17 +66,23 @@ class JobQueue:
 
     def add(self, job: Job) -> None:
         """Insert a job among the waiting ones."""
-        steps = KINDS[job.request.kind].priority + self._count_own_jobs(job.request)
+        steps = job.kind.priority + self._count_own_jobs(job.request)
         job.rank = job.request.since + steps * STEP_SECONDS
+        if job.kind.is_awaited:
+            reports = [each for each in self.waiting if each.kind.is_long and not each.kind.is_awaited]
+            job.rank = min([job.rank, *(report.rank - 1 for report in reports)])
         insort(self.waiting, job, key=lambda each: each.rank)
 
     def start_next(self, now: float) -> Job | None:
-        """Give a free slot to the first job that may have it. Long jobs get at most two thirds of the slots."""
+        """Give a free slot to the first job that may have it. Long jobs never get all slots."""
         if len(self.running) >= self.slots:
             return None
-        has_long_slot = sum(KINDS[job.request.kind].is_long for job in self.running) < self.slots * 2 // 3
-        for job in self.waiting:
-            if has_long_slot or not KINDS[job.request.kind].is_long:
+        long_jobs = sum(job.kind.is_long for job in self.running)
+        is_grading_first = sum(job.request.kind == "grading" for job in self.running) < self.slots / 2
+        first = [job for job in self.waiting if is_grading_first and job.request.kind == "grading"]
+        for job in first + self.waiting:
+            long_max = self.slots - 1 if job.kind.is_awaited else self.slots * 2 // 3
+            if not job.kind.is_long or long_jobs < long_max:
                 self.waiting.remove(job)
                 self.running.append(job)
                 job.started = now

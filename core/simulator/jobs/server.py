@@ -111,7 +111,7 @@ class Server:
                 _warm_up(KINDS[request.kind].function, KINDS[request.kind].warm_up)
 
     def _start(self, job: Job) -> None:
-        kind = KINDS[job.request.kind]
+        kind = job.kind
         self.poller.modify(job.client, select.POLLHUP)  # the arguments are for the child
         try:
             if child.is_fork_safe():
@@ -137,7 +137,7 @@ class Server:
             if pid:
                 self.queue.finish(job, usage.ru_utime + usage.ru_stime, monotonic())
                 message = OUT_OF_TIME if os.waitstatus_to_exitcode(status) == -signal.SIGXCPU else NO_RESULT
-                self._close(job.client, Reply.ERROR, JobDied(message.format(seconds=KINDS[job.request.kind].cpu_max)))
+                self._close(job.client, Reply.ERROR, JobDied(message.format(seconds=job.kind.cpu_max)))
 
     def _send_positions(self) -> None:
         if is_due := monotonic() >= self.next_heartbeat:
