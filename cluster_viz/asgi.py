@@ -22,6 +22,7 @@ from core.hosting.forwarding import behind_proxy
 from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.servers import server_by_name
+from core.simulator.jobs import launcher
 from core.simulator.processes.request_totals import start_sharing
 from core.simulator.processes.streams.client import open_stream
 from core.simulator.processes.wakeups import start_listening
@@ -33,6 +34,7 @@ Scope = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[Any]]
 Send = Callable[[Any], Awaitable[None]]
 
+launcher.is_web_process = True
 kubernetes = KubernetesApplication(server_by_name, WallClock().wall, streams=open_stream)
 pages = BoundedPages()
 dashboard = behind_proxy(StaticFiles(pages))  # type: ignore[arg-type]  # Django types a scope as a dict

@@ -1,4 +1,7 @@
-"""Connects to the job server of this instance and host. The first process that finds none starts it."""
+"""Connects to the job server of this instance and host. The first web process that finds none starts it.
+
+A command that finds none starts a private one, because jobs inherit the environment and the output of their server.
+"""
 
 import atexit
 import fcntl
@@ -21,6 +24,8 @@ from core.lib.instance.titles import set_title
 from core.simulator.jobs import child, server
 from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL, set_death_signal
 
+is_web_process = False  # the ASGI application sets it
+
 _servers: dict[int, socket.socket] = {}  # by pid; a server exits when its socket is closed
 _standby: list[socket.socket] = []
 
@@ -30,6 +35,8 @@ def connect() -> Connection:
     path = private_directory() / _socket_name()
     with suppress(FileNotFoundError, ConnectionRefusedError):
         return Client(str(path))
+    if not is_web_process:
+        path = path.with_stem(f"{path.stem[:12]}-{os.getpid()}")
     lock = os.open(path.parent, os.O_RDONLY)
     try:
         fcntl.flock(lock, fcntl.LOCK_EX)
