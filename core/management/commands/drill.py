@@ -12,6 +12,7 @@ from core.management.commands._command import ClusterCommand
 from core.management.commands.lab import folder_of
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.lifecycle.addresses import web_url
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.mutants.report import PROGRESS, check_mutants
@@ -53,7 +54,10 @@ class Command(ClusterCommand):
         check.add_argument("--verbose", action="store_true", help="print every command with its output")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        {"list": self.list_drills, "start": self.start, "check": self.prove}[options["verb"]](options)
+        try:
+            {"list": self.list_drills, "start": self.start, "check": self.prove}[options["verb"]](options)
+        except JobStalled as error:
+            raise CommandError(str(error)) from None
 
     def list_drills(self, options: Any) -> None:
         drills, problems = drill_catalog()

@@ -10,6 +10,7 @@ from django.core.management.base import CommandError
 from core.lib.kube.leniencies import CURRENT_RELEASE, leniencies_named
 from core.management.commands._command import ClusterCommand, save
 from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.concepts import concept_problems
@@ -58,7 +59,10 @@ class Command(ClusterCommand):
             "grade": self.grade,
             "compare": self.compare,
         }
-        verbs[options["verb"]](options)
+        try:
+            verbs[options["verb"]](options)
+        except JobStalled as error:
+            raise CommandError(str(error)) from None
 
     def check_labs(self, options: Any) -> None:
         names = options["labs"] or [*(path.name for path in builtin_folders()), SCRIPTS]

@@ -10,7 +10,7 @@ from core.models.turns import turn
 from core.simulator.engine.creation import clusters
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.kinds import CPU_MAX
-from core.simulator.jobs.protocol import JobFailed
+from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.labs.kinds import part_of
 from core.teaching.labs.loading.loader import CARD
 from core.teaching.labs.model.lab import Lab
@@ -39,7 +39,7 @@ class Check:
         return ""
 
     def play(self, folder: Path) -> Iterator[Note]:
-        """Yield the progress and the problems of the lab's solution and set-ups, for `lab check`."""
+        """Yield the progress and the problems of the lab's solution and set-ups, for `lab check`. Raises JobStalled."""
         from core.teaching.labs.solutions import proofs  # it imports the shell, which would delay the start
 
         has_solution = proofs.has_solution(folder)
@@ -48,6 +48,8 @@ class Check:
         if has_solution or any(step.setup for step in self.lab.steps):
             try:
                 yield from JobClient("check").results(lambda: (proofs.prove, folder.resolve()))
+            except JobStalled:
+                raise
             except JobFailed:
                 yield Note(f"{proofs.SOLUTION if has_solution else CARD}:1: {STOPPED}")
 

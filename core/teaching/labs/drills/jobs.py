@@ -7,6 +7,7 @@ from pathlib import Path
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobStalled
 from core.simulator.jobs.work import metered
 from core.teaching.labs.drills import proofs, setup, verdict
 from core.teaching.labs.drills.drill_lab import DrillLab
@@ -36,8 +37,10 @@ def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:
-    """Yield the problems of one variant of a drill, and the transcript of its proofs."""
+    """Yield the problems of one variant of a drill, and the transcript of its proofs. Raises JobStalled."""
     try:
         yield from JobClient("proofs").results(lambda: (proofs.prove, folder.resolve(), seed))
+    except JobStalled:
+        raise
     except JobFailed:
         yield Note("the proofs crashed, or took too much processor time")

@@ -22,6 +22,7 @@ from django.views.decorators.http import require_http_methods
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.lib.language import retold, tr
 from core.models import Cluster
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.authoring.ownership import install_as
 from core.teaching.labs.authoring.uploads import BadPack, zipped
 from core.teaching.labs.drills import jobs
@@ -109,6 +110,8 @@ def _install(request: HttpRequest, found: Capture, form: DrillForm) -> bool:
             )
     except BadPack as error:
         form.add_error(None, str(error))
+    except JobStalled as error:
+        form.add_error(None, retold(str(error)))
     except OSError as error:
         form.add_error(None, NOT_WRITTEN.format(why=error.strerror).said())
     return not form.errors
