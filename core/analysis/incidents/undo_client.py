@@ -1,5 +1,7 @@
 """Tests a cause in a job. Only the calling thread blocks, and the real cluster is only read."""
 
+from collections.abc import Callable
+
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.undo import Result
@@ -11,11 +13,11 @@ from core.simulator.jobs.protocol import JobFailed
 from core.simulator.jobs.requesters import requester_of
 
 
-def request_test(view: ClusterView, incident: Incident) -> Result:
+def request_test(view: ClusterView, incident: Incident, is_wanted: Callable[[], bool] = lambda: True) -> Result:
     """Return what becomes of an incident if its cause is undone now. Raises NoForecast."""
     state = checkpoint.take(view.cluster, without=frozenset({JournalEntry}), past=0)
     subjects = {problem.subject for problem in incident.problems}
-    client = JobClient("cause-test", requester_of(view.cluster))
+    client = JobClient("cause-test", requester_of(view.cluster), is_wanted)
     result: Result
     try:
         (result,) = client.results(lambda: (state, incident.cause, subjects))

@@ -9,8 +9,9 @@ asyncio tasks and the two further thread switches that Django spends on each req
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextvars import copy_context
+from contextvars import ContextVar, copy_context
 from io import BytesIO
+from threading import Event
 from time import monotonic
 from typing import Any
 
@@ -21,6 +22,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import ResolverMatch, set_script_prefix
 
 from core.lib.instance.frame_stack import call_with_reserve
+from core.simulator.jobs.queue import QUEUE_MAX, SLOTS
 from core.simulator.processes.load_monitor import page_waits
 from core.web.common import read_shares
 from core.web.common.routes import route_of
@@ -34,6 +36,8 @@ BODY_HEADERS = (b"content-length", b"transfer-encoding")
 
 ViewFunction = Callable[..., HttpResponseBase]
 _lanes: dict[ViewFunction, ThreadPoolExecutor] = {}
+_job_views: set[ViewFunction] = set()
+_request_ended: ContextVar[Event | None] = ContextVar("request_ended", default=None)
 
 
 def in_a_lane(view: ViewFunction, threads: int = LANE) -> ViewFunction:
@@ -41,6 +45,18 @@ def in_a_lane(view: ViewFunction, threads: int = LANE) -> ViewFunction:
     in turn: forty of them would leave pictures and kubectl a fortieth, and two hundred no thread for the teacher."""
     _lanes[view] = ThreadPoolExecutor(threads, view.__name__)
     return view
+
+
+def waits_for_job(view: ViewFunction) -> ViewFunction:
+    """Give a view its own thread for each job that the queue admits, and one for refusals. It can use `is_connected`."""
+    _job_views.add(view)
+    return in_a_lane(view, SLOTS + QUEUE_MAX + 1)
+
+
+def is_connected() -> bool:
+    """Return whether the client still waits for the response to the current request."""
+    ended = _request_ended.get()
+    return ended is None or not ended.is_set()
 
 
 class Pages(ASGIHandler):
@@ -56,13 +72,25 @@ class Pages(ASGIHandler):
         if scope["type"] != "http":
             raise ValueError(f"pages are HTTP, not {scope['type']}")
         if scope["method"] == "GET" and not any(name in BODY_HEADERS for name, _ in scope["headers"]):
-            await self._get(scope, send)
+            await self._get(scope, receive, send)
         else:
             await self.handle(scope, receive, send)
 
-    async def _get(self, scope: dict[str, Any], send: Any) -> None:
+    async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+        """Run Django's handler, which returns early if the client disconnects, and then notify the view's thread."""
+        ended = Event()
+        _request_ended.set(ended)
+        try:
+            await super().handle(scope, receive, send)
+        finally:
+            ended.set()
+
+    async def _get(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
         request, response = self.create_request(scope, BytesIO())
         if request is not None:
+            if (route := route_of(request)) and route.func in _job_views:
+                await self.handle(scope, receive, send)
+                return
             response = await self.get_response_async(request)
         assert response is not None
         await self.send_response(response, send)

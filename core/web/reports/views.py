@@ -19,7 +19,7 @@ from core.simulator.jobs.protocol import JobFailed, Requester
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.found import cluster_named
-from core.web.common.pages import in_a_lane
+from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
@@ -103,7 +103,7 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
     return HttpResponse(content, headers={"Content-Disposition": f'attachment; filename="{filename}"'})
 
 
-@in_a_lane
+@waits_for_job
 @require_GET
 @never_cache
 def replay(request: HttpRequest, name: str = "") -> HttpResponse:
@@ -114,7 +114,7 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     if run is None or run.baseline is None or experiment is None:
         return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
     baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
-    client = JobClient("replay", _requester(visitor_of(request)))
+    client = JobClient("replay", _requester(visitor_of(request)), is_connected)
     try:
         (content,) = client.results(lambda: (baseline, experiment, language()))
     except JobFailed as error:

@@ -10,6 +10,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import chaos
 from core.simulator.faults.experiments import shipped
 from core.web.common.found import cluster_named
+from core.web.common.pages import is_connected
 from core.web.dashboard.actions import control_experiment, fault_in, person
 from core.web.dashboard.api.answers import body_of
 
@@ -23,7 +24,8 @@ def impact(request: HttpRequest, name: str, seq: int) -> JsonResponse:
 def predict(request: HttpRequest, name: str) -> JsonResponse:
     """Predict the impact of a fault."""
     cluster = cluster_named(name)
-    return JsonResponse(prediction_client.ask(cluster, PlannedFault(*fault_in(cluster, body_of(request)))))
+    fault = PlannedFault(*fault_in(cluster, body_of(request)))
+    return JsonResponse(prediction_client.ask(cluster, fault, is_wanted=is_connected))
 
 
 def every(request: HttpRequest, name: str) -> JsonResponse:

@@ -8,6 +8,7 @@ from django.urls import URLPattern
 from core.lib.language import tr
 from core.web.common.access.rights import Permission
 from core.web.common.body_limits import CLUSTER_FILE
+from core.web.common.pages import waits_for_job
 from core.web.common.policies import (
     COSTLY,
     ENTER,
@@ -29,6 +30,8 @@ METHODS = ("get", "post", "put", "patch", "delete")
 
 def routes() -> list[URLPattern]:
     """Return the routes for the dashboard's `urlpatterns`."""
+    predictions = _operations(paths.PREDICTIONS, WORK_UNLESS_DRILL)
+    waits_for_job(predictions.callback)
     return [
         route(paths.route(paths.DOCS), document.as_page, "api-docs", COSTLY),
         route(paths.route(paths.DOCUMENT), resource({"get": document.as_json}), "api-openapi", COSTLY),
@@ -37,7 +40,7 @@ def routes() -> list[URLPattern]:
         _operations(paths.STATUS, WORK),
         _operations(paths.FAULTS, WORK),
         _operations(paths.IMPACT, WORK_UNLESS_DRILL),
-        _operations(paths.PREDICTIONS, WORK_UNLESS_DRILL),
+        predictions,
         _operations(paths.EXPERIMENTS, WORK_UNLESS_DRILL),
         _operations(paths.ADMISSION, WORK_UNLESS_DRILL),
         _operations(paths.WHY, WORK_UNLESS_DRILL),

@@ -1,7 +1,6 @@
 """Serves the report of what is wrong, and tests or undoes the cause of an incident."""
 
 import re
-from functools import partial
 
 from django.http import HttpRequest, HttpResponse
 from django.utils.html import escape
@@ -10,13 +9,12 @@ from django.views.decorators.http import require_GET
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
-from core.simulator.jobs.queue import QUEUE_MAX, SLOTS
 from core.terminal.kubectl.client import Client
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.notifications import said
-from core.web.common.pages import in_a_lane
+from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import break_or_heal, person
 from core.web.dashboard.views.commands import changed, command
@@ -40,7 +38,7 @@ def outlook(request: HttpRequest, name: str) -> HttpResponse:
     return told(lambda: report_of(requested_view(request, cluster), may_work=may_work, seen=seen), cluster)
 
 
-@partial(in_a_lane, threads=SLOTS + QUEUE_MAX + 1)  # a class that waits for its tests must not block other pages
+@waits_for_job
 @command
 def try_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Undo the cause `target` on a copy, and return the result as text. With `?notify`, it is also a notification."""
@@ -49,7 +47,7 @@ def try_cause(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
     view = ClusterView.of(cluster_named(name))
     incident, _ = undoable_incident(view, request.POST.get("target", ""))
-    text = result_text(request_test(view, incident))
+    text = result_text(request_test(view, incident, is_connected))
     response = HttpResponse(escape(text))
     return said(response, text) if "notify" in request.GET else response
 
