@@ -19,6 +19,7 @@ def read(cluster: Cluster, now: float) -> FaultRecords:
         prediction_client.start_server,
         prediction_requests.is_running,
         ChaosExperiment.running(cluster.pk),
+        prediction_requests.position,
     )
 
 

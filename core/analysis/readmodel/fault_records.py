@@ -21,6 +21,7 @@ class FaultRecords:
     prepare     start the prediction process ahead of a likely request
     is_looking  whether the simulation for a prediction is running
     experiment  the running chaos experiment
+    position    a prediction's position in the job queue, or 0
     """
 
     report: Callable[[int], dict[str, Any] | None] = nothing
@@ -28,6 +29,7 @@ class FaultRecords:
     prepare: Callable[[], None] = nothing
     is_looking: Callable[[int], bool] = bool
     experiment: ChaosExperiment | None = None
+    position: Callable[[int], int] = lambda _: 0
 
     @classmethod
     def of(cls, cluster: Cluster, now: float) -> "FaultRecords":

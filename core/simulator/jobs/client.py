@@ -9,7 +9,7 @@ from multiprocessing.connection import Connection
 from time import monotonic
 from typing import Any
 
-from core.simulator.jobs import launcher
+from core.simulator.jobs import launcher, positions
 from core.simulator.jobs.protocol import (
     LOCAL,
     NO_PROGRESS,
@@ -58,6 +58,7 @@ class JobClient:
                             yield value
                         elif value != position:
                             position = value
+                            positions.publish(position)
                             self.on_position(position)
                             if position == 0:
                                 connection.send(get_arguments())
@@ -66,6 +67,9 @@ class JobClient:
                 if position == 0:
                     raise JobDied(NO_RESULT) from error
                 problem = repr(error)  # the job has not started, so the next server can have it
+            finally:
+                if position:
+                    positions.publish(0)
         logger.warning("Cannot reach the job server: %s", problem)
         raise JobStalled(NO_PROGRESS)
 

@@ -22,9 +22,11 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import ResolverMatch, set_script_prefix
 
 from core.lib.instance.frame_stack import call_with_reserve
+from core.simulator.jobs import positions
 from core.simulator.jobs.queue import QUEUE_MAX, SLOTS
 from core.simulator.processes.load_monitor import page_waits
 from core.web.common import read_shares
+from core.web.common.job_position import browser_key
 from core.web.common.routes import route_of
 
 THREADS = (
@@ -122,7 +124,8 @@ class Pages(ASGIHandler):
         page_waits.note(monotonic() - queued)
         set_script_prefix(request.META["SCRIPT_NAME"])
         close_old_connections()
-        response = call_with_reserve(self.get_response, request)
+        with positions.published_as(browser_key(request)):
+            response = call_with_reserve(self.get_response, request)
         if request.method == "GET" and not response.streaming:
             response.close()  # its content stays readable; the signal `request_finished` reaches this thread's connection
         return response

@@ -6,6 +6,7 @@ from django.views.decorators.http import require_GET
 
 from core.web.common import trouble
 from core.web.common.body_limits import CLUSTER_FILE, MANIFEST
+from core.web.common.job_position import job_position
 from core.web.common.policies import (
     CLUSTER,
     COSTLY,
@@ -49,6 +50,7 @@ urlpatterns = [
     route("glossary/", glossary, "glossary", ENTER),
     route("manual/", manual.index, "manual", ENTER),
     route("manual/<path:address>", manual.page, "manual-page", ENTER),
+    route("job-position", job_position, "job-position", POLLED),
     route("trouble", trouble.banner, "trouble", POLLED),
     route(f"{CLUSTER}/", dashboard, "stage", LOOK, "dashboard/"),
     route(f"{CLUSTER}/delete", commands.delete, "delete", KEEP),

@@ -1,5 +1,6 @@
 // @ts-check
 // The page of resilience reports: uploads, selecting a row, and replays. htmx polls a running report.
+import { showJobPosition } from '../job-position.js';
 import { tr } from '../language.js';
 import { chosen, dropped, needed } from './files.js';
 
@@ -46,6 +47,7 @@ function watch(link) {
   dialog.append(frame);
   dialog.addEventListener('close', () => frame.remove(), { once: true });
   dialog.showModal();
+  showJobPosition(() => frame.isConnected && !status.hidden);
 }
 
 document.addEventListener('click', (event) => {

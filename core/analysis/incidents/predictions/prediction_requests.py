@@ -12,6 +12,7 @@ from core.analysis.incidents.impact.serialization import ImpactReport
 from core.analysis.incidents.predictions import prediction_client, storage
 from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.models import Prediction
+from core.simulator.jobs import positions
 from core.simulator.processes import load_monitor
 from core.simulator.processes.shared_state import shared
 
@@ -45,14 +46,20 @@ def is_running(pk: int) -> bool:
     return is_elsewhere
 
 
+def position(pk: int) -> int:
+    """Return the prediction's position in the job queue, or 0 if it does not wait."""
+    return positions.get(_claim(pk))
+
+
 def _compute(prediction: Prediction) -> None:
     fault = PlannedFault(prediction.verb, prediction.target, prediction.peer)
     report: ImpactReport | None = None
     try:
-        for report in prediction_client.estimates(
-            prediction.cluster, fault, is_wanted=lambda: _is_wanted(prediction.pk)
-        ):
-            storage.store_estimate(prediction, report)
+        with positions.published_as(_claim(prediction.pk)):
+            for report in prediction_client.estimates(
+                prediction.cluster, fault, is_wanted=lambda: _is_wanted(prediction.pk)
+            ):
+                storage.store_estimate(prediction, report)
     except prediction_client.NoForecast as error:
         if report is None:  # otherwise the page keeps the estimate that it already shows
             storage.store_estimate(prediction, {PROBLEM: str(error)} if _is_wanted(prediction.pk) else None)

@@ -14,6 +14,7 @@ from core.teaching.labs.game_days.session import GameDaySession, result_of
 from core.teaching.labs.game_days.step import Experiment
 from core.teaching.labs.game_days.wording import sentences
 from core.teaching.labs.pages.forms import parse_index
+from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.lab_run import LabSession
 
 WIDTH, HEIGHT = 320, 140
@@ -39,6 +40,7 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
         "length": clock(objective.seconds),
         "number": current and current.number,
         "is_live": live is not None,
+        "position": checks.position(session.run.pk),
         "is_measuring": any(run.is_over and run.outcome is None for run in game_day.runs),
         "elapsed": live and clock(len(live.bad)),
         "result": shown,

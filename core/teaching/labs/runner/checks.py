@@ -12,6 +12,7 @@ from functools import cache
 
 from django.db import connections
 
+from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import LOCAL, Requester
 from core.simulator.jobs.queue import SLOTS
@@ -22,10 +23,8 @@ logger = logging.getLogger(__name__)
 
 THREADS_MAX = 200  # for each kind of job
 BATCH_KINDS = ("grading", "background-check")  # they come by the thousand, and each thread loads a cluster
-POSITION_SECONDS = 900  # for which other web processes see a position that does not change
 
 _pending: dict[int, Future[None]] = {}  # by run
-_positions: dict[int, int] = {}  # by run
 _lock = threading.Lock()
 
 
@@ -39,24 +38,17 @@ def submit(
 ) -> None:
     """Queue a check, unless the run already has one. Checks that can take minutes have their own threads."""
 
-    def set_position(position: int) -> None:
-        if position != _positions.get(run_id, 0):
-            _positions[run_id] = position
-            shared().flag(_position_key(run_id), POSITION_SECONDS, position)
-
     def run() -> None:
         try:
-            with jobs.using(JobClient(kind, requester, on_position=set_position)):
+            with jobs.using(JobClient(kind, requester)), positions.published_as(_claim(run_id)):
                 check()
         except Exception:
             logger.exception("The check of run %s failed", run_id)
         finally:
             connections.close_all()
-            set_position(0)
             with _lock:
                 shared().release(_claim(run_id))
                 del _pending[run_id]
-                _positions.pop(run_id, None)
 
     with _lock:
         if run_id not in _pending and shared().claim(_claim(run_id)):
@@ -66,9 +58,8 @@ def submit(
 def position(run_id: int) -> int | None:
     """Return the place of a run's check in the job queue, from 1. Return 0 while it runs, and None if there is none."""
     with _lock:
-        if run_id in _pending:
-            return _positions.get(run_id, 0)
-    return shared().get(_position_key(run_id)) if shared().get(_claim(run_id)) else None
+        is_here = run_id in _pending
+    return positions.get(_claim(run_id)) if is_here or shared().get(_claim(run_id)) else None
 
 
 def wait(run_id: int) -> None:
@@ -84,7 +75,3 @@ def _threads(kind: str, is_slow: bool) -> ThreadPoolExecutor:
 
 def _claim(run_id: int) -> str:
     return f"check:{run_id}"
-
-
-def _position_key(run_id: int) -> str:
-    return f"check:{run_id}:position"

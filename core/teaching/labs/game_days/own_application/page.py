@@ -15,6 +15,7 @@ from core.teaching.labs.game_days.own_application.step import TITLES, Resilience
 from core.teaching.labs.game_days.session import outcome_of
 from core.teaching.labs.game_days.wording import sentences
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.lab_run import LabSession
 
 
@@ -35,6 +36,7 @@ def panel_of(session: LabSession, step: Resilience) -> dict[str, Any]:
     return {
         "template": "game_days/own_application/panel.html",
         **table_of(session.lab, step.max_outage, latest),
+        "position": checks.position(session.run.pk),
         "is_measuring": game_day.is_measuring,
         "problems": sentences(session.lab, game_day.obstacles()),
         "budget": step.budget,

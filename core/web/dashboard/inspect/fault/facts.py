@@ -25,6 +25,7 @@ class Case:
     guess        aspect → answer
     age          seconds since it was done
     started      when the cluster's life began
+    position     the prediction's position in the job queue, or 0
     """
 
     wish: PlannedFault
@@ -35,6 +36,7 @@ class Case:
     guess: Mapping[str, str] = field(default_factory=dict)
     age: float = 0.0
     started: float = 0.0
+    position: int = 0
 
     @property
     def subject(self) -> str:
@@ -97,6 +99,7 @@ def case(view: ClusterView, wish: PlannedFault, happened: ImpactReport | None = 
         foretold=report if report and PROBLEM not in report else None,
         problem=report.get(PROBLEM, ""),
         is_looking=happened is None and trials.is_looking(prediction.pk),
+        position=0 if happened else trials.position(prediction.pk),
         guess=prediction.guess,
         age=age,
         started=view.cluster.started,
