@@ -7,7 +7,7 @@ const EMPTY_MAX = 5; // responses in a row without a position; a form that downl
 /** @param {() => boolean} isOpen whether the request still waits for its response */
 export async function showJobPosition(isOpen) {
   const notice = Object.assign(document.createElement('p'), { className: 'job-position', role: 'status' });
-  for (let empty = 0; empty < EMPTY_MAX; ) {
+  for (let empty = 0; empty < EMPTY_MAX;) {
     await new Promise((resolve) => setTimeout(resolve, INTERVAL));
     if (!isOpen()) break;
     if (!notice.isConnected) (document.querySelector('dialog:modal') ?? document.body).append(notice);
@@ -21,7 +21,9 @@ export async function showJobPosition(isOpen) {
 }
 
 const finished = new WeakSet();
-document.addEventListener('htmx:finally:request', (event) => finished.add(/** @type {CustomEvent} */ (event).detail.ctx));
+document.addEventListener('htmx:finally:request', (event) =>
+  finished.add(/** @type {CustomEvent} */ (event).detail.ctx),
+);
 document.addEventListener('htmx:before:request', (event) => {
   const { ctx } = /** @type {CustomEvent} */ (event).detail;
   if (ctx.request.method === 'POST') showJobPosition(() => !event.defaultPrevented && !finished.has(ctx));

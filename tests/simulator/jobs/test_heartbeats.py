@@ -4,6 +4,7 @@ from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
+from django.core.management import CommandError, call_command
 
 from core.simulator.jobs import child, client, launcher
 from core.simulator.jobs.protocol import TIMEOUT, JobStalled, Reply
@@ -37,3 +38,14 @@ def test_a_job_sends_heartbeats_only_while_it_works(monkeypatch):
     monkeypatch.setattr(child, "time", SimpleNamespace(process_time=lambda: next(used)))
     child.report_progress(SimpleNamespace(poll=lambda _: next(is_closed)), lambda *message: sent.append(message))
     assert sent == [(Reply.POSITION, 0)] * 2
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("command", "name"), [("drill", "service-unreachable"), ("lab", "why-three")])
+def test_a_stalled_job_is_not_the_authors_error(monkeypatch, command, name):
+    def connect():
+        raise OSError
+
+    monkeypatch.setattr(launcher, "connect", connect)
+    with pytest.raises(CommandError, match="the server is too busy"):
+        call_command(command, "check", name)

@@ -30,7 +30,21 @@ def test_every_kind_names_existing_functions():
 def test_grading_goes_first_but_starves_nothing():
     report, check = Request("report"), Request("check")
     grading, later = Request("grading", LOCAL, 5), Request("grading", LOCAL, 60)
-    assert started(queue_of(report, check, grading, later)) == [grading, check, report, later]
+    queue = queue_of(report, check, grading, later, later, slots=4)
+    assert started(queue) == [grading, later, check, report]
+
+
+@pytest.mark.parametrize("kind", ["replay", "proofs"])
+def test_an_awaited_job_overtakes_waiting_reports(kind):
+    first, second = Request(kind, ADA, 100), Request(kind, BOB, 101)
+    assert started(queue_of(*[Request("report")] * 20, first, second, slots=3)) == [first, second]
+
+
+def test_a_replay_gets_a_slot_that_reports_cannot_have():
+    queue = queue_of(*[Request("report")] * 20)
+    started(queue)
+    queue.add(Job(replay := Request("replay", ADA, 100), None))
+    assert started(queue) == [replay]
 
 
 def test_a_students_second_job_waits_for_the_first_of_another():

@@ -35,6 +35,13 @@ os.kill(os.getpid(), 9)
 """
 
 
+@pytest.fixture(scope="module", autouse=True)
+def as_web_process():
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(launcher, "is_web_process", True, raising=False)
+        yield
+
+
 class Holder:
     """A job that keeps its slot until `finish`."""
 
@@ -63,6 +70,15 @@ def test_two_processes_share_the_slots(holders):
         position = other.stdout.readline()
         holders[0].finish()
         assert (position, other.stdout.read()) == ("1\n", f"0\n{holders[0].server}\n")
+
+
+def test_a_command_does_not_serve_other_processes(tmp_path):
+    options = {"cwd": ROOT, "env": os.environ | {"CLUSTER_VIZ_DATA": str(tmp_path)}, "text": True}
+    command = [sys.executable, "-uc", f"{OTHER_CLIENT}os.read(0, 1)"]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, **options) as first:
+        assert first.stdout.readline() == "0\n"
+        server = int(first.stdout.readline())
+        assert int(subprocess.check_output(command, input="", timeout=120, **options).split()[-1]) != server
 
 
 def test_checks_show_their_position_and_grading_overtakes_them(holders):

@@ -1,6 +1,10 @@
 """A panel's menus, Find, Skip ahead and a lesson's footer, on a real instance."""
 
+import subprocess
+import sys
+
 import pytest
+import requests
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
@@ -9,6 +13,17 @@ from tests.support.web.dashboard.geometry import VIEWPORTS
 
 pytestmark = pytest.mark.slow
 
+FILL_SLOTS = """
+import sys
+from core.simulator.jobs import launcher, protocol, queue
+launcher.is_web_process = True
+connections = [launcher.connect() for _ in range(queue.SLOTS)]
+for each in connections:
+    each.send(protocol.Request("check"))
+    each.recv()
+print(flush=True)
+sys.stdin.read()
+"""
 PASTE = """(editor, text) => {
   const clipboardData = new DataTransfer();
   clipboardData.setData('text/plain', text);
@@ -90,6 +105,34 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")
     expect(page.get_by_role("button", name="Impact report")).to_be_focused()
     assert not violations(page)
+
+
+def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine, page: Page) -> None:
+    first = "Your simulation is number 1 in the queue."
+    page.set_viewport_size({"width": 1366, "height": 650})
+    site, _, name = page.url.partition("/clusters/")
+    name = name.split("/")[0]
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    fault = {"verb": "kill", "target": "scheduler"}
+    requests.post(f"{site}/api/clusters/{name}/faults", json=fault, timeout=60).raise_for_status()
+    options = {"cwd": machine.cwd, "env": machine.environment, "stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen([sys.executable, "-c", FILL_SLOTS], **options) as holder:
+        assert holder.stdout.readline()
+        page.get_by_role("button", name="Test this cause").click(timeout=60_000)
+        expect(page.get_by_text(first)).to_be_in_viewport()
+        page.goto(f"{site}/glossary/")
+        eventually(lambda: not page.request.get(f"{site}/job-position").text())
+
+        page.goto(f"{site}/clusters/{name}/#predict/kill/node/worker-1")
+        page.locator("#look").click()
+        expect(page.locator(".looking")).to_have_text(first)
+
+        page.goto(f"{site}/drills/service-unreachable/")
+        # Locators wait for a navigation to end, so the page reports its own text.
+        with page.expect_console_message(lambda message: first in message.text):
+            page.evaluate("setInterval(() => console.debug(document.body.innerText), 500)")
+            page.locator("form.drill-card").evaluate("(form) => setTimeout(() => form.requestSubmit())")
+    page.wait_for_url("**/clusters/**", timeout=60_000)
 
 
 def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) -> None:

@@ -1,14 +1,15 @@
 """However many desks wait for their verdict, other pages are answered."""
 
 import asyncio
-from threading import Event
+from threading import Barrier, Event
 
 import pytest
 from django.http import HttpRequest, HttpResponse
 from django.test import RequestFactory
 from django.urls import reverse
 
-from core.web.common.pages import THREADS, Pages
+from core.web.common.pages import THREADS, Pages, is_connected
+from tests.support.machine import eventually
 
 
 def test_the_teacher_does_not_wait_behind_the_class(rf: RequestFactory, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -30,3 +31,37 @@ def test_the_teacher_does_not_wait_behind_the_class(rf: RequestFactory, monkeypa
 
     monkeypatch.setattr(pages, "_answer", slowly)
     asyncio.run(lesson())
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(
+    ("method", "path"), [("POST", "/api/clusters/ada/predictions"), ("GET", "/resilience/replay.html")]
+)
+def test_requests_wait_for_jobs_in_their_own_threads_until_they_disconnect(monkeypatch, method, path):
+    pages, count, canceled = Pages(), THREADS + 1, []
+    all_wait = Barrier(count + 1, timeout=20)
+
+    def wait_for_job(request, queued):
+        was_connected = is_connected()
+        all_wait.wait()
+        eventually(lambda: not is_connected())
+        canceled.append(was_connected)
+
+    async def visit(left):
+        messages = [{"type": "http.request"}]
+
+        async def receive():
+            if messages:
+                return messages.pop()
+            await left
+            return {"type": "http.disconnect"}
+
+        await pages({"type": "http", "method": method, "path": path, "headers": []}, receive, None)
+
+    async def lesson():
+        left = asyncio.create_task(asyncio.to_thread(all_wait.wait))
+        await asyncio.gather(*(visit(left) for _ in range(count)))
+
+    monkeypatch.setattr(pages, "_answer", wait_for_job)
+    asyncio.run(lesson())
+    eventually(lambda: canceled == [True] * count)

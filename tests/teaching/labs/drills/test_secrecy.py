@@ -53,6 +53,7 @@ LIKE_KUBECTL = {
 """They act through the Kubernetes API or on the whole cluster, and respond with a panel or a confirmation."""
 WITHOUT_CLUSTER_STATE = {
     *("login", "admin-login", "logout", "join", "join-class", "me", "my-labs", "word", "trouble", "glossary"),
+    "job-position",
     *("manual", "manual-page", "demos"),
     *(
         "resilience",

@@ -8,9 +8,11 @@ from queue import Queue
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
+from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobCanceled, Request, Requester
 from core.simulator.jobs.queue import Job, JobQueue
@@ -230,8 +232,10 @@ def test_long_run_delays_no_check_and_stops_when_it_is_deleted(monkeypatch):
     started, finish = Queue(), threading.Event()
 
     def results(client, get_arguments):
+        positions.publish(7)
         started.put(client.is_wanted)
         finish.wait(120)
+        positions.publish(0)
         raise JobCanceled
 
     monkeypatch.setattr(starting, "first_state", lambda *_: hardened())
@@ -243,6 +247,8 @@ def test_long_run_delays_no_check_and_stops_when_it_is_deleted(monkeypatch):
     others = range(-checks.SLOTS, 0)
     try:
         is_wanted = started.get(timeout=120)
+        LabRun.objects.update(step=lab.steps.index(lab.experiment))
+        assert "number 7 in the queue" in Client().get(reverse("lab-step", args=[run.cluster.name])).text
         for other in others:
             checks.submit(other, all_checks.wait)
         assert checks.position(others[-1]) == 0
