@@ -175,7 +175,7 @@ class Site:
         lookups = [
             (middleware, "identify"),
             (Visitor, "role"),
-            (staff, "student_with"),
+            (staff, "work_with"),
             (staff_routes, "role_in"),
             (staff_routes, "_resource_of"),
             (exam_access, "admit"),
