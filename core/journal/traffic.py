@@ -5,6 +5,7 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
+from core.lib.kube.grouping import group_by
 from core.models import JournalEntry
 from core.models.fields import load_json
 from core.models.paging import paged
@@ -70,9 +71,7 @@ def counts_in(entries: Iterable[RequestsCounted], since: float, until: float) ->
 
 def by_service(counts: Iterable[RequestCount]) -> dict[str, list[RequestCount]]:
     """Return the counts of each Service, ordered by name."""
-    found: dict[str, list[RequestCount]] = {}
-    for count in counts:
-        found.setdefault(count.service, []).append(count)
+    found = group_by(counts, lambda count: count.service)
     return dict(sorted(found.items()))
 
 
@@ -117,9 +116,7 @@ def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
 
 def merged_edges(edges: Iterable[EdgeCount]) -> list[EdgeCount]:
     """Add up the request counts with the same caller, proxy and target. Failing ones come first, and then the busiest."""
-    groups: dict[tuple[str, str, str], list[EdgeCount]] = {}
-    for edge in edges:
-        groups.setdefault(edge[:3], []).append(edge)
+    groups = group_by(edges, lambda edge: edge[:3])
     return sorted(map(sum_of_edges, groups.values()), key=lambda edge: (not edge.failed, -edge.requests, edge))
 
 

@@ -20,6 +20,7 @@ from core.journal.events import Effect, Intervened
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.impairments import IMPAIRMENTS, Settings
 from core.lib.impairments.settings import INVALID_SETTINGS, ITEMS_MAX, are_valid
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.kube.services import has_virtual_ip
 from core.lib.language import noted
@@ -196,9 +197,7 @@ def _end(transaction: Transaction, rows: Sequence[Fault], by: str) -> None:
 
 def _record(transaction: Transaction, rows: Sequence[Fault], by: str, *, is_active: bool) -> None:
     """Write one journal event for each kind and owner."""
-    groups: dict[tuple[str, str], list[Fault]] = {}
-    for row in rows:
-        groups.setdefault((row.kind, row.peer), []).append(row)
+    groups = group_by(rows, lambda row: (row.kind, row.peer))
     for group in groups.values():
         transaction.record(_event(group, by, is_active))
     if rows:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from django.db.models import Prefetch
 
+from core.lib.kube.grouping import group_by
 from core.lib.language import tr
 from core.models import Assignment, Exam, ExamTask
 from core.teaching.labs.course.topics import topic_of
@@ -55,9 +56,7 @@ def counted_tasks(assignment: Assignment) -> list[ExamTask]:
 
 def by_task(tasks: Sequence[ExamTask], edition: str) -> list[TaskStatistics]:
     """Return a row for each exercise, the lowest result first."""
-    groups = defaultdict(list)
-    for task in tasks:
-        groups[task.drill].append(task)
+    groups = group_by(tasks, lambda task: task.drill)
     labs = drill_catalog(edition).labs
     rows = (_of_task(group, labs.get(name)) for name, group in groups.items())
     return sorted(rows, key=lambda row: (row.percent, row.title))
@@ -65,10 +64,7 @@ def by_task(tasks: Sequence[ExamTask], edition: str) -> list[TaskStatistics]:
 
 def by_topic(tasks: Sequence[ExamTask]) -> list[TopicStatistics]:
     """Return a row for each topic, the lowest result first. A dropped task does not count."""
-    groups = defaultdict(list)
-    for task in tasks:
-        if not task.is_dropped:
-            groups[_topic(task)].append(task)
+    groups = group_by((task for task in tasks if not task.is_dropped), _topic)
     rows = (TopicStatistics(title, count_students(group), _percent(group)) for title, group in groups.items())
     return sorted(rows, key=lambda row: (row.percent, row.title))
 

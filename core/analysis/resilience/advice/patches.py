@@ -16,6 +16,7 @@ from core.analysis.resilience.advice.rewriting import CannotRewrite, SourceDocum
 from core.analysis.resilience.advice.workloads import namespace_of
 from core.analysis.resilience.manifests import STDIN, BadInput, Document, Manifests, read_files
 from core.lib.kube.go.yaml import dump
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 
@@ -67,9 +68,7 @@ def patch_of(changes: Sequence[Change], manifests: Manifests | None, redact: Cal
 
 
 def _diff(changes: Sequence[Change], manifests: Manifests, redact: Callable[[str], str]) -> PatchText:
-    by_file = defaultdict(list)
-    for change in changes:
-        by_file[manifests.documents[change.source].file].append(change)
+    by_file = group_by(changes, lambda change: manifests.documents[change.source].file)
     texts = [(file, *_rewritten(file, own, manifests)) for file, own in by_file.items()]
     file, old, new = texts[0]
     pairs = zip_longest(old.split("\n"), new.split("\n"))

@@ -11,6 +11,7 @@ from core.analysis.resilience.baseline.plan import Plan, template_of
 from core.analysis.resilience.baseline.replicas import limit_autoscalers
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.measuring.application import RESOURCES
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, clone, is_deleting, key_of
 from core.lib.kube.pods import containers_of, is_finished, is_ready, is_sidecar, phase_of, workload_of
 from core.lib.kube.requests import Request
@@ -48,9 +49,7 @@ class Startup:
         return [document for document, _ in waiting]
 
     def _waiting(self) -> list[tuple[Document, list[Obj]]]:
-        pods: dict[str, list[Obj]] = {}
-        for pod in sorted(self.runner.all("pods"), key=key_of):
-            pods.setdefault(workload_of(pod), []).append(pod)
+        pods = group_by(sorted(self.runner.all("pods"), key=key_of), workload_of)
         workloads = [(document, pods.get(document.key, [])) for document in self.plan.of_kind(*RESOURCES)]
         return [each for each in workloads if not self._is_settled(*each)]
 

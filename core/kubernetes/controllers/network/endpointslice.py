@@ -28,6 +28,7 @@ from core.kubernetes.controllers.network.endpointutil import (
     target_reference,
 )
 from core.lib.kube.errors import ApiError, NotFound
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.requests import Request, service_account
@@ -116,9 +117,7 @@ class EndpointSliceController(Reconciler):
         ready, desired_ready = (sum(each["conditions"].get("ready", True) for each in of) for of in (current, desired))
         counted = (noted("endpoints"), len(current), len(desired)), (noted("ready endpoints"), ready, desired_ready)
         self.compare(str(key_of(service)), *counted)
-        slices: dict[tuple[EndpointPort, ...], list[Obj]] = {}
-        for entry in existing:
-            slices.setdefault(ports_in(entry), []).append(entry)
+        slices = group_by(existing, ports_in)
         if not by_ports:
             by_ports[()] = []  # a Service without endpoints keeps an empty placeholder slice
         requests = []

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from core.kubernetes.controllers.workloads.history import HASH_LABEL, hash_of
 from core.kubernetes.controllers.workloads.replicas import scaled
+from core.lib.kube.grouping import group_by
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, clone, is_deleting, labels_of, owner_reference
 from core.lib.kube.pods import is_finished
@@ -63,9 +64,8 @@ class Plan:
 
 def placements_for(owner: Obj, nodes: Iterable[Obj], pods: Iterable[Obj]) -> list[Placement]:
     """Return a DaemonSet's Pods and eligibility for each node. Deleted nodes that still have Pods come last."""
-    by_node: dict[str, list[Obj]] = {}
-    for pod in sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"])):
-        by_node.setdefault(target_node_name(pod), []).append(pod)
+    oldest_first = sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
+    by_node = group_by(oldest_first, target_node_name)
     spec = owner["spec"]["template"]["spec"]
     tolerations = [*(spec.get("tolerations") or ()), *daemon_tolerations(spec)]
     placements = []

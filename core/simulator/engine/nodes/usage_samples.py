@@ -17,6 +17,7 @@ from core.kubernetes.runtime.cgroups import limits_of
 from core.kubernetes.runtime.processor import counted, periods_of, wanted
 from core.kubernetes.runtime.records import Container, State
 from core.kubernetes.runtime.tasks import Tasks
+from core.lib.kube.grouping import group_by
 from core.lib.kube.pods import containers_of, workload_of
 from core.linux.kernel.capacity import load_of
 from core.linux.kernel.clock import microseconds
@@ -85,9 +86,7 @@ class UsageSamples:
         stats = node_stats(disk, self._tasks.volumes, now)
         running = [each for each in disk.containers if each.boot == disk.boot and each.state(now) is State.RUNNING]
         throttled = self._throttled(node, running, now)
-        by_pod: dict[str, list[Container]] = {}
-        for container in running:
-            by_pod.setdefault(container.pod, []).append(container)
+        by_pod = group_by(running, lambda container: container.pod)
         pods = (self._pod_usage(key, by_pod[key], stats, throttled, now) for key in sorted(by_pod))
         return UsageSampled(node, ceil(stats.cpu_millis), stats.memory.used // MIB, tuple(pods))
 

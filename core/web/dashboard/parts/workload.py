@@ -11,6 +11,7 @@ from core.journal.traffic_text import latency_text
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.controllers.workloads.deployment.sizes import limits
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_finished, is_ready
 from core.lib.language import tr, trn
@@ -100,9 +101,7 @@ def _pod_cards(view: ClusterView, pods: Sequence[Obj], servers: Mapping[str, Ser
 
 def _folded(cards: Sequence[Card]) -> list[Card]:
     """Keep the first Pod of each state, and count the others."""
-    alike: dict[tuple[str, str], list[Card]] = {}
-    for card in cards:
-        alike.setdefault((card.tone, card.lines[0]), []).append(card)
+    alike = group_by(cards, lambda card: (card.tone, card.lines[0]))
     return [
         first._replace(title=tr("{pod} and {count} more", pod=first.title, count=len(rest))) if rest else first
         for first, *rest in alike.values()
