@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 
 from core.analysis.incidents.component_inputs import node_faults, of_static_pod
 from core.analysis.incidents.inputs import (
@@ -29,9 +28,8 @@ from core.analysis.why.preemption import PRIORITY_CLASSES
 from core.analysis.why.reasons import TAINTED
 from core.analysis.why.rollout import SETS
 from core.journal.fault_verbs import REMOVED
-from core.kubernetes.runtime.descriptions.configmaps import SHARED_NAMESPACE
 from core.kubernetes.runtime.descriptions.parser import PREFIX
-from core.kubernetes.runtime.images import PullError, find_description
+from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.lib.kube.quantities import compare
@@ -280,13 +278,7 @@ def _descriptions(pod: Obj) -> Fields:
 
 def _definition(view: ClusterView, pod: Obj, container: Obj) -> str:
     """Return the commands of a container and its probes, and the description of its image."""
-    description = ""
-    with suppress(PullError):
-        description = find_description(
-            container.get("image", ""),
-            lambda resource, name: view.objects.get(resource, key_of(pod).namespace, name),
-            lambda resource, name: view.objects.get(resource, SHARED_NAMESPACE, name),
-        )
+    description = description_for(container.get("image", ""), key_of(pod).namespace, view.objects.get)
     probes = (value.get("exec") or {} for name, value in container.items() if name.endswith("Probe") and value)
     commands = (word for each in (container, *probes) for word in each.get("command") or ())
     return " ".join([description, *commands, *(container.get("args") or ())])

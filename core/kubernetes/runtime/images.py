@@ -7,7 +7,7 @@ Simplified: there is one platform (linux/amd64), the tags of these images never 
 
 import hashlib
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
@@ -17,6 +17,7 @@ from core.kubernetes.runtime.catalog import Entry, catalog_entry, entry_named, r
 from core.kubernetes.runtime.descriptions.configmaps import (
     CLASS,
     LAB,
+    SHARED_NAMESPACE,
     SOURCES,
     Find,
     description_in,
@@ -28,6 +29,7 @@ from core.kubernetes.runtime.descriptions.parser import KEY, configmap_name, ent
 from core.kubernetes.runtime.layers import description_of, filled, release_of
 from core.kubernetes.runtime.references import DOCKER_HUB, REFERENCE_MAX, BadReference, Reference, parse_reference
 from core.kubernetes.runtime.unknown_images import UNKNOWN_BASE, assumed_entry, is_private, may_exist, may_have_tag
+from core.lib.kube.objects import Obj
 from core.lib.kube.remembering import remembered
 from core.linux.kernel.errors import Signal
 from core.linux.kernel.processes import DEFAULT_PATH
@@ -176,6 +178,21 @@ def find_description(reference: str, find: Find, find_shared: Find = nothing_fou
     if resolve(reference).known:
         return exact
     return description_in(find, find_shared, repository, (LAB, CLASS) if exact else SOURCES) or exact
+
+
+def description_for(reference: str, namespace: str, get: Callable[[str, str, str], Obj | None]) -> str:
+    """Return the description that applies to an image in `namespace`, or "" if it has none or cannot be pulled.
+
+    `get` looks up an object by its resource, namespace and name.
+    """
+    try:
+        return find_description(
+            reference,
+            lambda resource, name: get(resource, namespace, name),
+            lambda resource, name: get(resource, SHARED_NAMESPACE, name),
+        )
+    except PullError:
+        return ""
 
 
 def is_simulated(reference: str) -> bool:

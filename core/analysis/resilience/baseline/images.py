@@ -3,11 +3,10 @@
 import re
 
 from core.analysis.resilience.baseline.plan import Template
-from core.kubernetes.runtime.descriptions.configmaps import SHARED_NAMESPACE
 from core.kubernetes.runtime.images import (
     Image,
     PullError,
-    find_description,
+    description_for,
     image_of,
     is_misspelled_official,
     is_stand_in,
@@ -25,15 +24,7 @@ VERSION = re.compile(r"v?(?!99)\d\d?(?:\.(?!99)\d\d?)*(?:-.+)?")
 
 def description_of(runner: Runner, namespace: str, reference: str) -> str:
     """Return the description that applies to an image, if any."""
-    cache = runner.host.server.cache
-    try:
-        return find_description(
-            reference,
-            lambda resource, name: cache.get(resource, namespace, name),
-            lambda resource, name: cache.get(resource, SHARED_NAMESPACE, name),
-        )
-    except PullError:
-        return ""
+    return description_for(reference, namespace, runner.host.server.cache.get)
 
 
 def image_in(runner: Runner, namespace: str, container: Obj) -> Image | None:

@@ -7,7 +7,7 @@ from core.kubernetes.runtime.annotations import ANNOTATION, SETTINGS
 from core.kubernetes.runtime.built.manifest import SCRATCH, Manifest
 from core.kubernetes.runtime.descriptions.configmaps import LAB, SHARED_NAMESPACE, SOURCES
 from core.kubernetes.runtime.descriptions.parser import KEY, PREFIX
-from core.kubernetes.runtime.images import PullError, find_description, full_name, resolve
+from core.kubernetes.runtime.images import PullError, description_for, full_name, resolve
 from core.kubernetes.runtime.records import Config
 from core.lib.kube.leniencies import OWN_PROGRAMS
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, is_deleting, key_of
@@ -58,13 +58,7 @@ class Simulation:
         return self.originals.get(("ConfigMap", Key(namespace, name)))
 
     def _description(self, namespace: str, reference: str) -> str:
-        with suppress(PullError):
-            return find_description(
-                reference,
-                lambda _, name: self._configmap(namespace, name),
-                lambda _, name: self._configmap(SHARED_NAMESPACE, name),
-            )
-        return ""
+        return description_for(reference, namespace, lambda _, within, name: self._configmap(within, name))
 
     def _changed_description(self, key: Key) -> Iterator[Override]:
         current, original = self.cache.get("configmaps", *key), self._configmap(*key)

@@ -1,14 +1,12 @@
 """Finds the images whose behavior the learner has defined. A description could claim that a server costs nothing."""
 
 from collections.abc import Iterator
-from contextlib import suppress
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.resilience.measuring.application import label_of
 from core.kubernetes.runtime.annotations import ANNOTATION, settings_of
 from core.kubernetes.runtime.built.manifest import Manifest
-from core.kubernetes.runtime.descriptions.configmaps import SHARED_NAMESPACE
-from core.kubernetes.runtime.images import PullError, find_description
+from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import annotations_of, key_of
 from core.lib.kube.pods import containers_of, node_of, workload_of
 from core.lib.language import noted
@@ -23,7 +21,7 @@ OWN_SETTING = noted("Remove the annotation {annotation} from the Pods of {worklo
 def problems(view: ClusterView, original: Objects) -> Iterator[str]:
     """Yield what differs from the descriptions with which the game day started."""
     for namespace, image, description in _descriptions(view):
-        if description != _description(original, namespace, image):
+        if description != description_for(image, namespace, original.get):
             yield OWN_DESCRIPTION.format(image=image)
     for pod in application_pods(view.objects):
         for container in containers_of(pod["spec"]):
@@ -37,7 +35,7 @@ def _descriptions(view: ClusterView) -> Iterator[tuple[str, str, str]]:
     for pod in pods.values():
         namespace = key_of(pod).namespace
         for spec in containers_of(pod["spec"]):
-            yield namespace, spec["image"], _description(view.objects, namespace, spec["image"])
+            yield namespace, spec["image"], description_for(spec["image"], namespace, view.objects.get)
     for node in sorted(set(filter(None, map(node_of, pods.values())))):
         for container in view.disk(node).containers:
             if container.pod not in pods:
@@ -46,13 +44,3 @@ def _descriptions(view: ClusterView) -> Iterator[tuple[str, str, str]]:
             yield namespace, config.image, config.image_description
             if config.image_manifest and (built := Manifest.from_text(config.image_manifest)).description:
                 yield namespace, built.base, built.description
-
-
-def _description(objects: Objects, namespace: str, image: str) -> str:
-    with suppress(PullError):
-        return find_description(
-            image,
-            lambda resource, name: objects.get(resource, namespace, name),
-            lambda resource, name: objects.get(resource, SHARED_NAMESPACE, name),
-        )
-    return ""
