@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import containers_of
+from core.lib.kube.pods import container_statuses, containers_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,9 +26,7 @@ class Reported:
 
 def reported(pod: Obj) -> Iterator[Reported]:
     """Of a container that nobody has reported, the spec only."""
-    status = pod.get("status") or {}
-    reports = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    by_name = {report["name"]: report for report in reports}
+    by_name = container_statuses(pod)
     for spec in containers_of(pod["spec"]):
         report = by_name.get(spec["name"], {})
         now, before = report.get("state") or {}, report.get("lastState") or {}

@@ -104,11 +104,17 @@ def serving_containers(spec: Obj) -> list[Obj]:
     return [*(spec.get("containers") or ()), *filter(is_sidecar, spec.get("initContainers") or ())]
 
 
+def container_statuses(pod: Obj) -> dict[str, Obj]:
+    """Return the statuses of a Pod's init containers and regular containers, by name."""
+    status = pod.get("status") or {}
+    lists = (status.get("initContainerStatuses") or (), status.get("containerStatuses") or ())
+    return {state["name"]: state for found in lists for state in found}
+
+
 def lasting_containers(pod: Obj) -> list[tuple[Obj, Obj]]:
     """Those that run as long as the pod does, sidecars first, each with the state that was reported of it or `{}`."""
-    spec, status = pod.get("spec") or {}, pod.get("status") or {}
-    lists = (status.get("initContainerStatuses") or (), status.get("containerStatuses") or ())
-    states = {state["name"]: state for found in lists for state in found}
+    spec = pod.get("spec") or {}
+    states = container_statuses(pod)
     lasting = [*filter(is_sidecar, spec.get("initContainers") or ()), *(spec.get("containers") or ())]
     return [(container, states.get(container["name"], {})) for container in lasting]
 

@@ -6,7 +6,7 @@ Upstream: kubelet `allocation/allocation_manager.go`.
 from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.records import Sandbox
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import containers_of, is_updated
+from core.lib.kube.pods import container_statuses, containers_of, is_updated
 from core.lib.kube.quantities import amounts, write_like
 
 Resources = dict[str, Obj]
@@ -51,8 +51,7 @@ def as_allocated(pod: Obj, disk: Disk) -> Obj:
 def _reported(pod: Obj) -> Resources:
     """Return the resources in a Pod's status, which stand in for the allocation if no sandbox has recorded it."""
     status = pod.get("status") or {}
-    containers = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    reported = {each["name"]: each.get("resources") or {} for each in containers}
+    reported = {name: each.get("resources") or {} for name, each in container_statuses(pod).items()}
     if pod["spec"].get("resources") and status.get("resources"):
         reported[POD_LEVEL] = _pod_level(pod["spec"], status["resources"])
     return reported

@@ -14,7 +14,7 @@ from core.kubernetes.runtime import records as disk
 from core.kubernetes.runtime.logs import last_lines
 from core.lib.kube.events import newest_about
 from core.lib.kube.objects import Obj, condition
-from core.lib.kube.pods import containers_of, is_mirror, node_of
+from core.lib.kube.pods import container_statuses, containers_of, is_mirror, node_of
 from core.lib.kube.storage import by_claim
 from core.web.dashboard.inspect.events import Event, events_of
 from core.web.dashboard.inspect.kin import Owner, owners
@@ -145,9 +145,7 @@ def step(view: ClusterView, entry: Obj) -> Step:
 
 def containers(view: ClusterView, obj: Obj, sync: SyncContext | None = None) -> tuple[Container, ...]:
     """Init containers first, in the order in which they start."""
-    status = obj.get("status") or {}
-    reports = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    by_name = {report["name"]: report for report in reports}
+    by_name = container_statuses(obj)
     records = {info.name: info.record for info in sync.containers if info.record is not None} if sync else {}
     return tuple(
         container(view, obj["spec"].get("nodeName", ""), each, by_name.get(each["name"], {}), records.get(each["name"]))

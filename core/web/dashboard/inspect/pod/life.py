@@ -12,7 +12,7 @@ from core.analysis.readmodel.history import Version
 from core.analysis.readmodel.pod_states import FAILED, tone_of
 from core.lib.kube.events import about, first_seen, times_seen
 from core.lib.kube.objects import Obj, is_deleting, is_true, revision_of
-from core.lib.kube.pods import is_finished, is_ready, node_of, phase_of, serving_containers
+from core.lib.kube.pods import container_statuses, is_finished, is_ready, node_of, phase_of, serving_containers
 from core.lib.kube.podsummary import summary
 from core.lib.language import marked, tr, trc
 from core.web.dashboard.inspect.follow.words import writer
@@ -137,7 +137,9 @@ def _pulled(
             continue
         name = (about(event).get("fieldPath") or "").partition("{")[2].rstrip("}")
         starts = (
-            version.revision for version, pod in states if "running" in (_reports(pod).get(name, {}).get("state") or {})
+            version.revision
+            for version, pod in states
+            if "running" in (container_statuses(pod).get(name, {}).get("state") or {})
         )
         revision = min(revision_of(event), next(starts, revision_of(event)))
         before = min((version.age for version, _ in states if version.revision < revision), default=0.0)
@@ -158,8 +160,8 @@ def _turns(before: Obj, after: Obj, version: Version) -> Iterator[tuple[str, Tur
             tr("sandbox created with IP {address}", address=address) if address else tr("sandbox created"),
             SANDBOX,
         )
-    olds = _reports(before)
-    for name, report in _reports(after).items():
+    olds = container_statuses(before)
+    for name, report in container_statuses(after).items():
         yield from _container(name, olds.get(name, {}), report)
     if is_ready(after) and not (before and is_ready(before)):
         yield tr("ready to receive traffic from Services"), PROBED if _is_probed(after) else READY
@@ -207,7 +209,7 @@ def _is_probed(pod: Obj) -> bool:
 
 def _runs(pod: Obj) -> bool:
     """Whether all its containers do: else it is told that one ended."""
-    return all("running" in (report.get("state") or {}) for report in _reports(pod).values())
+    return all("running" in (report.get("state") or {}) for report in container_statuses(pod).values())
 
 
 def _end(report: Obj) -> Obj | None:
@@ -215,12 +217,6 @@ def _end(report: Obj) -> Obj | None:
         "terminated"
     )
     return found
-
-
-def _reports(pod: Obj) -> dict[str, Obj]:
-    status = pod.get("status") or {}
-    both = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    return {report["name"]: report for report in both}
 
 
 def _became(before: Obj, after: Obj, kind: str) -> bool:
