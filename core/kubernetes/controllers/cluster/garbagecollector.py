@@ -22,10 +22,11 @@ from core.kubernetes.client import Informer, Reconciler, Result
 from core.kubernetes.client.calls import delete_request
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.controllers.pods.ownership import owners_patch
 from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.errors import Conflict, NotFound
 from core.lib.kube.objects import Key, Obj, is_deleting
-from core.lib.kube.requests import PatchType, Request, service_account
+from core.lib.kube.requests import service_account
 from core.lib.kube.resources import CRDS, SERVED, Resource
 from core.lib.kube.wellknown import FOREGROUND, ORPHAN
 from core.lib.language import noted
@@ -283,15 +284,6 @@ class GarbageCollector(Reconciler):
         options: dict[str, Any] = {"propagationPolicy": policy, "preconditions": {"uid": meta["uid"]}}
         with suppress(NotFound, Conflict):  # a conflict means that a new object has taken the name
             await self.client.request(delete_request(resource, meta.get("namespace", ""), meta["name"], **options))
-
-
-def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:
-    """Build the request that replaces an object's owner references. It fails if the object has changed since it was read."""
-    meta = obj["metadata"]
-    precondition = {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
-    patch = {"metadata": precondition | {"ownerReferences": owners or None}}
-    namespace = meta.get("namespace", "")
-    return Request("patch", resource, namespace, meta["name"], body=patch, patch_type=PatchType.MERGE)
 
 
 def by_owner_uid(obj: Obj) -> list[str]:

@@ -8,9 +8,10 @@ Upstream: `pkg/controller/controller_ref_manager.go`.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from core.kubernetes.client import Client
+from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.objects import Obj, controller_of, finalizers_of, is_deleting, labels_of, owner_reference
 from core.lib.kube.requests import PatchType, Request
@@ -55,11 +56,11 @@ async def adopt_and_release(
     """
     requests = []
     for child in claimed.adopt:
-        request = _set_owners(resource, child, [*_other_owners(child, owner), owner_reference(owner)])
+        request = owners_patch(resource, child, [*_other_owners(child, owner), owner_reference(owner)])
         if finalizer and finalizer not in finalizers_of(child):
             request.body["metadata"]["finalizers"] = [*finalizers_of(child), finalizer]
         requests.append(request)
-    requests += [_set_owners(resource, child, _other_owners(child, owner)) for child in claimed.release]
+    requests += [owners_patch(resource, child, _other_owners(child, owner)) for child in claimed.release]
     await send_ignoring_not_found(client, requests)
 
 
@@ -68,13 +69,19 @@ def _other_owners(child: Obj, owner: Obj) -> list[Obj]:
     return [entry for entry in references if entry["uid"] != owner["metadata"]["uid"]]
 
 
-def _set_owners(resource: str, child: Obj, owners: list[Obj]) -> Request:
-    meta = child["metadata"]
+def owners_patch(resource: str, obj: Obj, owners: list[Obj]) -> Request:
+    """Build the request that replaces an object's owner references. It fails if the object has changed since it was read."""
+    meta = obj["metadata"]
     precondition = {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
     patch = {"metadata": precondition | {"ownerReferences": owners or None}}
-    return Request("patch", resource, meta["namespace"], meta["name"], body=patch, patch_type=PatchType.MERGE)
+    namespace = meta.get("namespace", "")
+    return Request("patch", resource, namespace, meta["name"], body=patch, patch_type=PatchType.MERGE)
 
 
 def by_orphan_namespace(obj: Obj) -> list[str]:
     """Index function: return the namespace of an object that has no controller."""
     return [] if controller_of(obj) else [obj["metadata"].get("namespace", "")]
+
+
+OWNER_INDEXES: dict[str, Any] = {"controller_uid": by_controller_uid, "orphan_namespace": by_orphan_namespace}
+"""The informer indexes with which a controller finds the objects that it owns, and those that it can adopt."""

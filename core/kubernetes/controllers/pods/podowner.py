@@ -6,7 +6,12 @@ from typing import ClassVar
 from core.kubernetes.client import Reconciler
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import ClaimResult, Matches, by_orphan_namespace, claim_objects
+from core.kubernetes.controllers.pods.ownership import (
+    OWNER_INDEXES,
+    ClaimResult,
+    Matches,
+    claim_objects,
+)
 from core.lib.kube.objects import Obj, controller_of, labels_of
 from core.lib.kube.selectors import object_selector
 
@@ -23,9 +28,7 @@ class PodOwner(Reconciler):
     def start(self) -> None:
         """Watch the workloads and Pods. Index Pods by their controller's UID, and orphans by namespace."""
         self.sets = self.watch(self.resource, controller_uid=by_controller_uid)
-        self.pods = self.watch(
-            "pods", self.on_pod, controller_uid=by_controller_uid, orphan_namespace=by_orphan_namespace
-        )
+        self.pods = self.watch("pods", self.on_pod, **OWNER_INDEXES)
 
     def selector(self, owner: Obj) -> Matches:
         """Return a function that tests whether labels match the owner's selector."""

@@ -11,9 +11,8 @@ off before it replaces a Pod that succeeded.
 from typing import Any
 
 from core.kubernetes.client import Context, Result, again
-from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import adopt_and_release, by_orphan_namespace
+from core.kubernetes.controllers.pods.ownership import OWNER_INDEXES, adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.pods.podstate import available_in
@@ -47,12 +46,7 @@ class DaemonSetController(PodOwner):
         """Watch DaemonSets, Pods, Nodes and ControllerRevisions."""
         super().start()
         self.nodes = self.watch("nodes", self.on_node)
-        self.revisions = self.watch(
-            history.RESOURCE,
-            self.enqueue_owner(self.kind),
-            controller_uid=by_controller_uid,
-            orphan_namespace=by_orphan_namespace,
-        )
+        self.revisions = self.watch(history.RESOURCE, self.enqueue_owner(self.kind), **OWNER_INDEXES)
 
     def on_node(self, event: WatchEvent) -> None:
         """Enqueue every DaemonSet when a node is added or deleted, or when its labels or taints change."""

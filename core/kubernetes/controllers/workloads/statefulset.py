@@ -17,8 +17,7 @@ from functools import partial
 from typing import Any
 
 from core.kubernetes.client import Result, again
-from core.kubernetes.client.reconciler import by_controller_uid
-from core.kubernetes.controllers.pods.ownership import adopt_and_release, by_orphan_namespace
+from core.kubernetes.controllers.pods.ownership import OWNER_INDEXES, adopt_and_release
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.kubernetes.controllers.pods.podowner import PodOwner
 from core.kubernetes.controllers.pods.podstate import available_in
@@ -51,12 +50,7 @@ class StatefulSetController(PodOwner):
         """Watch StatefulSets, Pods and ControllerRevisions. Claims are only cached, and trigger no reconciliation."""
         super().start()
         self.claims = self.watch(CLAIMS, lambda event: None)
-        self.revisions = self.watch(
-            history.RESOURCE,
-            self.enqueue_owner(self.kind),
-            controller_uid=by_controller_uid,
-            orphan_namespace=by_orphan_namespace,
-        )
+        self.revisions = self.watch(history.RESOURCE, self.enqueue_owner(self.kind), **OWNER_INDEXES)
 
     def can_adopt(self, owner: Obj, pod: Obj) -> bool:
         """Return whether an orphaned Pod can be adopted: its name must be the StatefulSet's name plus an ordinal."""

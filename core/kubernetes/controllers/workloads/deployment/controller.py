@@ -3,7 +3,12 @@
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.reconciler import by_controller_uid
 from core.kubernetes.client.transport import WatchEvent
-from core.kubernetes.controllers.pods.ownership import Matches, adopt_and_release, by_orphan_namespace, claim_objects
+from core.kubernetes.controllers.pods.ownership import (
+    OWNER_INDEXES,
+    Matches,
+    adopt_and_release,
+    claim_objects,
+)
 from core.kubernetes.controllers.workloads.deployment.newset import find_new_replica_set
 from core.kubernetes.controllers.workloads.deployment.progress import is_complete
 from core.kubernetes.controllers.workloads.deployment.revisions import (
@@ -30,12 +35,7 @@ class DeploymentController(Reconciler):
     def start(self) -> None:
         """Watch Deployments, ReplicaSets and Pods. Index ReplicaSets by their controller's UID, and orphans by namespace."""
         self.deployments = self.watch("deployments.apps")
-        self.sets = self.watch(
-            "replicasets.apps",
-            self.on_set,
-            controller_uid=by_controller_uid,
-            orphan_namespace=by_orphan_namespace,
-        )
+        self.sets = self.watch("replicasets.apps", self.on_set, **OWNER_INDEXES)
         self.pods = self.watch("pods", self.on_pod, controller_uid=by_controller_uid)
 
     def on_set(self, event: WatchEvent) -> None:
