@@ -25,15 +25,8 @@ class Duration:
         found = re.fullmatch(f"{NUMBER}(ms|s)", text, re.ASCII)
         seconds = float(found[1]) / (1000 if found[2] == "ms" else 1) if found else 0.0
         if not self.least <= seconds <= self.most:
-            raise BadArgument(
-                noted(
-                    "invalid duration {text!r}; use {least} to {most}, for example {example}",
-                    text=text,
-                    least=self.format(self.least),
-                    most=self.format(self.most),
-                    example=self.example,
-                )
-            )
+            message = noted("invalid duration {text!r}; use {least} to {most}, for example {example}")
+            raise _out_of_range(self, text, message)
         return seconds
 
     def format(self, seconds: float) -> str:
@@ -54,15 +47,8 @@ class Percentage:
         found = re.fullmatch(f"{NUMBER}%", text, re.ASCII)
         share = float(found[1]) / 100 if found else 0.0
         if not self.least <= share <= self.most:
-            raise BadArgument(
-                noted(
-                    "invalid percentage {text!r}; use {least} to {most}, for example {example}",
-                    text=text,
-                    least=self.format(self.least),
-                    most=self.format(self.most),
-                    example=self.example,
-                )
-            )
+            message = noted("invalid percentage {text!r}; use {least} to {most}, for example {example}")
+            raise _out_of_range(self, text, message)
         return share
 
     def format(self, share: float) -> str:
@@ -85,11 +71,16 @@ class Scaled:
         amount = float(found[1]) * dict(self.units).get(found[2], 0) if found else 0.0
         if not self.least <= amount <= self.most:
             message = noted("invalid amount {text!r}; use {least} to {most}, for example {example}")
-            least, most = self.format(self.least), self.format(self.most)
-            raise BadArgument(message.format(text=text, least=least, most=most, example=self.example))
+            raise _out_of_range(self, text, message)
         return amount
 
     def format(self, amount: float) -> str:
         """Return `amount` in the form that `parse` accepts."""
         suffix, factor = next((unit for unit in reversed(self.units) if amount >= unit[1]), self.units[0])
         return f"{round(amount / factor, 3):g}{suffix}"
+
+
+def _out_of_range(quantity: Duration | Percentage | Scaled, text: str, message: str) -> BadArgument:
+    """Build the error for `text` by filling in `message` with the quantity's range and example."""
+    least, most = quantity.format(quantity.least), quantity.format(quantity.most)
+    return BadArgument(message.format(text=text, least=least, most=most, example=quantity.example))
