@@ -49,7 +49,7 @@ from core.linux.programs.control_plane.flags import Flags
 from core.linux.programs.control_plane.formats import ERROR, FATAL, INFO, WARNING, klog, structured
 from core.linux.programs.http import Request, Response
 from core.linux.programs.servers import web
-from core.linux.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
+from core.linux.programs.servers.lifecycle import publish, published, report_ignored, start_running
 
 NAME = "kube-apiserver"
 ETCD_DEADLINE = 20  # seconds after the start
@@ -70,11 +70,7 @@ TIME_IN_ERROR = re.compile(r"(?<=current time )\S+")
 def main(system: System) -> None:
     """Run the API server."""
     flags = component.read_flags(system, NAME)
-    if not is_running(system):
-        try:
-            _start(system, flags)
-        except StartError as error:
-            component.fail(system, error)
+    component.ensure_started(system, lambda _: _start(system, flags))
     component.supervise(system, APISERVER, lambda state: _examine(system, flags, state))
     component.say(system, "controller.go:128", "Shutting down kubernetes service endpoint reconciler")
 

@@ -94,6 +94,15 @@ def notice(system: System, message: str) -> None:
     log(system, f"cluster-viz: {message}")
 
 
+def ensure_started(system: System, start: Callable[[System], None]) -> None:
+    """Call `start` unless the component is already running. Exit if it raises StartError."""
+    if not is_running(system):
+        try:
+            start(system)
+        except StartError as error:
+            fail(system, error)
+
+
 def fail(system: System, error: object) -> NoReturn:
     """End as a Kubernetes component does that cannot start."""
     say(system, "run.go:72", structured("command failed", err=str(error)), ERROR)

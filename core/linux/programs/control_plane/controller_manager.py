@@ -8,7 +8,7 @@ from core.linux.programs.control_plane import api_client, component, credentials
 from core.linux.programs.control_plane.component import StartError
 from core.linux.programs.control_plane.flags import Flags
 from core.linux.programs.control_plane.formats import WARNING, structured
-from core.linux.programs.servers.lifecycle import is_running, publish, published
+from core.linux.programs.servers.lifecycle import publish, published
 
 NAME, PORT = "kube-controller-manager", 10257
 FILES = ("cluster-signing-cert-file", "cluster-signing-key-file", "root-ca-file", "service-account-private-key-file")
@@ -70,11 +70,7 @@ SPELLINGS = {each: name for name, (alias, _) in CONTROLLERS.items() for each in 
 
 def main(system: System) -> None:
     """Run the enabled controllers while the kubeconfig is usable."""
-    if not is_running(system):
-        try:
-            _start(system)
-        except StartError as error:
-            component.fail(system, error)
+    component.ensure_started(system, _start)
     settings = {DISABLED_LOOPS: published(system, "disabled_loops")}
     component.supervise(system, CONTROLLER_MANAGER, lambda _: api_client.examine(system, NAME, settings))
     component.say(system, "secure_serving.go:259", "Stopped listening")

@@ -13,7 +13,7 @@ from core.linux.programs.control_plane.flags import Flags
 from core.linux.programs.control_plane.formats import ERROR, WARNING, klog, structured
 from core.linux.programs.http import Request, Response
 from core.linux.programs.servers import web
-from core.linux.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
+from core.linux.programs.servers.lifecycle import publish, published, report_ignored, start_running
 
 HEALTH_PORT, METRICS_PORT = 10256, 10249
 KIND = "KubeProxyConfiguration"
@@ -22,11 +22,7 @@ MODES = ("", "iptables", "ipvs", "nftables")
 
 def main(system: System) -> None:
     """Write the node's rules until a signal arrives."""
-    if not is_running(system):
-        try:
-            _start(system)
-        except StartError as error:
-            component.fail(system, error)
+    component.ensure_started(system, _start)
     component.supervise(system, KUBE_PROXY, lambda _: _examine(system))
 
 

@@ -8,7 +8,7 @@ from core.linux.programs.control_plane.component import StartError
 from core.linux.programs.control_plane.config_files import KUBECONFIG, read_config, unused_fields
 from core.linux.programs.control_plane.formats import structured
 from core.linux.programs.control_plane.scheduler_profiles import check_profiles
-from core.linux.programs.servers.lifecycle import is_running, report_ignored
+from core.linux.programs.servers.lifecycle import report_ignored
 
 NAME, PORT = "kube-scheduler", 10259
 CONFIG_KIND = "KubeSchedulerConfiguration"
@@ -16,11 +16,7 @@ CONFIG_KIND = "KubeSchedulerConfiguration"
 
 def main(system: System) -> None:
     """Schedule Pods while the kubeconfig is usable."""
-    if not is_running(system):
-        try:
-            _start(system)
-        except StartError as error:
-            component.fail(system, error)
+    component.ensure_started(system, _start)
     component.supervise(system, SCHEDULER, lambda _: api_client.examine(system, NAME, {}))
     component.say(system, "server.go:315", structured("Requested to terminate, exiting"))
 
