@@ -44,6 +44,13 @@ class Call:
     result: Any = None
     error: Exception | None = None
 
+    def resolve(self) -> None:
+        """Pass the result or the error to the waiting coroutine."""
+        if self.error is None:
+            self.future.set_result(self.result)
+        else:
+            self.future.set_exception(self.error)
+
 
 class Runner:
     """`save` ends each slice on its thread, before any caller gets a result. `dispatch` then runs in the event loop."""
@@ -135,10 +142,7 @@ class Runner:
     def _deliver(self) -> None:
         for call in self._calls:
             if call.is_done and not call.future.done():
-                if call.error is None:
-                    call.future.set_result(call.result)
-                else:
-                    call.future.set_exception(call.error)
+                call.resolve()
         self._calls = [call for call in self._calls if not call.future.done()]
 
     async def _wait_for_work(self) -> None:

@@ -47,10 +47,7 @@ class VirtualLoop(asyncio.SelectorEventLoop):
             self.run_forever()
         finished = [call for call in self._calls if not call.future.done() and attempt(call)]
         for call in finished:
-            if call.error is None:
-                call.future.set_result(call.result)
-            else:
-                call.future.set_exception(call.error)
+            call.resolve()
         self._calls = [call for call in self._calls if not call.future.done()]
         return bool(finished)
 
