@@ -5,14 +5,13 @@ typo in a short name fails. Other images are described (`descriptions/`), or con
 Simplified: there is one platform (linux/amd64), the tags of these images never move, and a pinned digest is not checked.
 """
 
-import hashlib
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
 
-from core.kubernetes.runtime.built.manifest import SCRATCH, Manifest
+from core.kubernetes.runtime.built.manifest import SCRATCH, Manifest, digest_of
 from core.kubernetes.runtime.catalog import Entry, catalog_entry, entry_named, read_catalog, repository_of
 from core.kubernetes.runtime.descriptions.configmaps import (
     CLASS,
@@ -332,13 +331,13 @@ def _layers(entry: Entry, of_version: str) -> tuple[Layer, ...]:
     layers = []
     base_size = read_catalog()["bases"][entry["base"]]
     if base_size:
-        layers.append(Layer(_digest(f"base:{entry['base']}"), int(base_size * MB)))
+        layers.append(Layer(digest_of(f"base:{entry['base']}"), int(base_size * MB)))
     # Most of an image's bytes are in one layer (the program), the others add little.
     count = entry["layers"]
     weights = [8 if number == 0 else 1 for number in range(count)]
     for number, weight in enumerate(weights):
         size = int(entry["size"] * MB * weight / sum(weights))
-        layers.append(Layer(_digest(f"{of_version}#{number}"), size))
+        layers.append(Layer(digest_of(f"{of_version}#{number}"), size))
     return tuple(layers)
 
 
@@ -366,7 +365,7 @@ def _build(reference: Reference, entry: Entry, *, known: bool) -> Image:
         base=base,
         release=_release(entry, base, reference.tag),
         family=description_of(base)["family"],
-        digest=reference.digest or _digest(of_version),
+        digest=reference.digest or digest_of(of_version),
         layers=_layers(entry, of_version),
         entrypoint=tuple(entry.get("entrypoint", ())),
         cmd=tuple(entry.get("cmd", ())),
@@ -378,10 +377,6 @@ def _build(reference: Reference, entry: Entry, *, known: bool) -> Image:
         program=entry.get("program", ""),
         application={**entry, **words, "known": known, "tag": reference.tag},
     )
-
-
-def _digest(text: str) -> str:
-    return f"sha256:{hashlib.sha256(text.encode()).hexdigest()}"
 
 
 def _without_tag(name: str) -> str:

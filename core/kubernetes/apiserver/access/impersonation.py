@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from core.kubernetes.apiserver.access.authorization import Attributes, Authorizer, forbidden
 from core.lib.kube.errors import ApiError
 from core.lib.kube.requests import ANONYMOUS, AUTHENTICATED, SERVICE_ACCOUNT, User, service_account
+from core.lib.kube.resources import AUTHENTICATION
 
-AUTHENTICATION = "authentication.k8s.io"
 WITHOUT_USER = "requested {parts} without impersonating a user"
 CONSTRAINED = "impersonate-on:user-info:{verb}"
 

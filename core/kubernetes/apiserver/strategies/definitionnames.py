@@ -6,6 +6,7 @@ Reference: apiextensions-apiserver `pkg/controller/status`, `pkg/controller/esta
 
 from collections.abc import Iterable
 
+from core.lib.apimachinery.validation.definitions import APPROVAL
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.customresources import has_condition
 from core.lib.kube.objects import Obj, annotations_of
@@ -22,7 +23,6 @@ KINDS = ("kind", "listKind")
 Names = set[tuple[bool, str]]
 """Whether a name is a kind, and the name."""
 
-APPROVAL = "api-approved.kubernetes.io"
 APPROVED = "KubernetesAPIApprovalPolicyConformant"
 
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any, NamedTuple
 
+from core.lib.apimachinery.validation.pods.probes import PROBES
 from core.lib.kube.apiservices import METRICS_SERVICE, NOT_PROXIED
 from core.lib.kube.ingress_annotations import invalid_names
 from core.lib.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
@@ -68,7 +69,6 @@ CLAIM = tuple(
 )
 
 CONTAINER_LISTS = ("containers", "initContainers", "ephemeralContainers")
-PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 PROTOCOLS = (
     *(f"containers.*.{handler}.httpGet.protocol" for handler in (*PROBES, "lifecycle.postStart", "lifecycle.preStop")),
     *(f"containers.*.{probe}.grpc.mode" for probe in PROBES),

@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import ProcessInfo
+from core.linux.kernel.jobs import SHELLS
 from core.linux.programs.accounts import read_accounts
 
 COMM_MAX = 15  # bytes of a command's name that Linux keeps
 RESIDENT_KIB, MAPPED_KIB = 1024, 3456  # the least memory of a process, and what it has mapped besides
-SHELLS = ("sh", "ash", "dash", "bash")
 
 
 class Row(NamedTuple):

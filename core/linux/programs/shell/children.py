@@ -1,8 +1,9 @@
 """Starts subshells and commands, and waits for them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
+from core.linux.kernel.calls.processes import Descriptors
 from core.linux.kernel.errors import SIGNALED, Errno, Signal, SystemCallError
 from core.linux.kernel.processes import DEFAULT_PATH
 from core.linux.programs.shell import variables
@@ -11,7 +12,6 @@ from core.linux.programs.shell.limits import JOBS_MAX
 from core.linux.programs.shell.state import Frame, Shell
 from core.linux.programs.shell.syntax.tree import Node, Substitution
 
-Descriptors = Mapping[int, int | None]
 CANNOT_EXECUTE, MISSING = 126, 127
 SUBSTITUTED_FD = 63  # the descriptor of the first `<(…)`
 PRUNE_EVERY = 64  # new jobs, after which the oldest ended ones are forgotten

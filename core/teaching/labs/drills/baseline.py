@@ -7,6 +7,7 @@ from core.kubernetes.apiserver.access.permissions import EVERYTHING, Permissions
 from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.leniencies import ACCESS_RAILS, Allows, allows_nothing
 from core.lib.kube.objects import Obj, is_true, key_of, labels_of
+from core.lib.kube.resources import ADMISSION
 from core.linux.network.objects import POLICIES
 from core.linux.network.policy import Peer
 from core.linux.network.ports import PORT_MAX, Ports
@@ -34,7 +35,6 @@ AUTOMATIC_TAINTS = {
 EVERY_TCP_PORT = Ports.of([("tcp", 1, PORT_MAX)])
 WEBHOOKS = ("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
 TEMPLATED = ("Deployment", "StatefulSet", "DaemonSet")
-ADMISSION = "admissionregistration.k8s.io"
 
 
 class Setting(NamedTuple):

@@ -9,6 +9,7 @@ from core.kubernetes.runtime.trees import is_within
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree, parent_of
+from core.linux.programs.text.inputs import split_lines
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.workstation.kit_files import KitData, original_files
 
@@ -82,7 +83,7 @@ class Worktree:
                 lines.append(f"cluster-viz: git diff compares up to {DIFF_TOTAL_MAX} lines; name fewer files")
                 break
             name, now = path.removeprefix(self.root), self.current.get(path)
-            old, new = _lines(self.original[path].data), _lines(now.data if now else "")
+            old, new = split_lines(self.original[path].data), split_lines(now.data if now else "")
             left -= len(old) + len(new) + self.original[path].size // 100
             lines.append(f"diff --git a{name} b{name}")
             if "\0" in self.original[path].data:
@@ -144,7 +145,3 @@ def _is_same(one: Inode | None, other: Inode | None) -> bool:
     if one is None or other is None:
         return one is other
     return (one.kind, one.data, one.zeros) == (other.kind, other.data, other.zeros)
-
-
-def _lines(text: str) -> list[str]:
-    return text.removesuffix("\n").split("\n") if text else []

@@ -1,10 +1,10 @@
 """The generators of ServiceAccounts, roles and role bindings."""
 
 from core.lib.kube.objects import Obj
+from core.lib.kube.resources import RBAC
 from core.terminal.kubectl.cli.invocation import Failed, Invocation, kind_of
 from core.terminal.kubectl.cli.verbs.generators.common import new_object, non_empty, required
 
-RBAC = "rbac.authorization.k8s.io"
 NO_VERB = "error: at least one verb must be specified"
 NO_RESOURCE = "error: at least one resource must be specified"
 ONE_ROLE = "error: exactly one of clusterrole or role must be specified"
