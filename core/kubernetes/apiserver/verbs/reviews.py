@@ -14,9 +14,10 @@ from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.verbs import ownership
 from core.kubernetes.apiserver.verbs.decoding import decode
 from core.kubernetes.apiserver.verbs.reading import find
+from core.lib.apimachinery.causes import invalid, invalid_value
 from core.lib.apimachinery.fieldselectors import exact_matches
 from core.lib.apimachinery.validation.pods.volumes import bad_token_seconds
-from core.lib.kube.errors import BadRequest, Invalid
+from core.lib.kube.errors import BadRequest
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import MASTERS, Request, User, node_name_of
 from core.lib.kube.resources import Resource
@@ -102,7 +103,7 @@ def request_token(row: Resource, request: Request, batch: Batch) -> Obj:
     if type(seconds) is not int:
         raise BadRequest("spec.expirationSeconds must be a number of seconds")
     if why := bad_token_seconds(seconds):
-        raise _bad_duration(seconds, why)
+        raise invalid(TOKEN_REQUEST, "", [invalid_value("spec.expirationSeconds", seconds, why)])
     audiences = [str(audience) for audience in spec.get("audiences") or AUDIENCES]
     reference = spec.get("boundObjectRef") if isinstance(spec.get("boundObjectRef"), dict) else None
     token = tokens.issue(
@@ -150,20 +151,7 @@ def _spec(obj: Obj) -> dict[str, Any]:
 def _attributes(row: Resource, spec: Obj) -> Attributes:
     resource, path = spec.get("resourceAttributes"), spec.get("nonResourceAttributes")
     if bool(resource) == bool(path) or not isinstance(resource or path, dict):
-        raise Invalid(
-            f'{row.kind}.{row.group} "" is invalid: spec.resourceAttributes: Invalid value: null: {EXACTLY_ONE}',
-            details={
-                "group": row.group,
-                "kind": row.kind,
-                "causes": [
-                    {
-                        "reason": "FieldValueInvalid",
-                        "message": f"Invalid value: null: {EXACTLY_ONE}",
-                        "field": "spec.resourceAttributes",
-                    }
-                ],
-            },
-        )
+        raise invalid(row, "", [invalid_value("spec.resourceAttributes", None, EXACTLY_ONE)])
     asked = {name: str(value) for name, value in dict(resource or path or {}).items()}
     if path:
         return Attributes(asked.get("verb", ""), path=asked.get("path", ""))
@@ -185,18 +173,6 @@ def _selected_node(selector: Obj) -> str:
         if (requirement.get("key"), requirement.get("operator"), len(values)) == (NODE_NAME, "In", 1):
             return str(values[0])
     return exact_matches(selector.get("rawSelector", "")).get(NODE_NAME, "")
-
-
-def _bad_duration(seconds: int, why: str) -> Invalid:
-    message = f"Invalid value: {seconds}: {why}"
-    return Invalid(
-        f'TokenRequest.authentication.k8s.io "" is invalid: spec.expirationSeconds: {message}',
-        details={
-            "group": "authentication.k8s.io",
-            "kind": "TokenRequest",
-            "causes": [{"reason": "FieldValueInvalid", "message": message, "field": "spec.expirationSeconds"}],
-        },
-    )
 
 
 REVIEWS = {

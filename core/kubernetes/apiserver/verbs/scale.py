@@ -9,6 +9,7 @@ from core.kubernetes.apiserver.admission import admit_subresource
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.verbs.reading import find
 from core.kubernetes.apiserver.verbs.writing import check_preconditions, decoded, is_unversioned, patched, replace
+from core.lib.apimachinery.causes import Rendered, invalid, invalid_value
 from core.lib.apimachinery.customresources import prune
 from core.lib.apimachinery.customscale import (
     REPLICAS_MAX,
@@ -21,7 +22,7 @@ from core.lib.apimachinery.customscale import (
 )
 from core.lib.apimachinery.validation.common import NOT_NEGATIVE
 from core.lib.kube.customresources import CustomResource
-from core.lib.kube.errors import Invalid, internal_error
+from core.lib.kube.errors import internal_error
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import Resource
@@ -93,16 +94,7 @@ def _set(row: Resource, request: Request, batch: Batch, old: Obj, scale: Obj) ->
     scale = admit_subresource(row, request, batch, scale, scale_of(old))
     replicas = (scale.get("spec") or {}).get("replicas", 0) if isinstance(scale.get("spec") or {}, dict) else None
     if type(replicas) is not int or not 0 <= replicas <= REPLICAS_MAX:
-        message = f"Invalid value: {replicas}: {NOT_NEGATIVE}"
-        raise Invalid(
-            f'Scale.autoscaling "{request.name}" is invalid: spec.replicas: {message}',
-            details={
-                "name": request.name,
-                "group": "autoscaling",
-                "kind": "Scale",
-                "causes": [{"reason": "FieldValueInvalid", "message": message, "field": "spec.replicas"}],
-            },
-        )
+        raise invalid(SCALE, request.name, [invalid_value("spec.replicas", Rendered(replicas), NOT_NEGATIVE)])
     new = clone(old)
     new["spec"]["replicas"] = replicas
     return scale_of(replace(row, request, batch, old, new))
