@@ -4,7 +4,7 @@ Every container gets these when it starts, so nothing here generates a file befo
 """
 
 from collections import ChainMap
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, lru_cache, partial
 from typing import NamedTuple, cast
@@ -85,28 +85,10 @@ class MountTable:
         """Return the mounts. A volume takes the place of another mount at the same path."""
         config, uid = self.container.config, self.container.pod_uid
         shared_memory = key_of(uid, SHARED_MEMORY.name, in_memory=True)
+        write = self._proc().parameters.write if config.security and config.security.is_privileged else None
         table = [
-            Mount(
-                "/proc",
-                KERNEL,
-                partial(self._generated, "proc"),
-                "proc",
-                "proc",
-                read_only=True,
-                capacity=0,
-                is_generated=True,
-                write=self._proc().parameters.write if config.security and config.security.is_privileged else None,
-            ),
-            Mount(
-                "/sys/fs/cgroup",
-                KERNEL,
-                partial(self._generated, "cgroup"),
-                "cgroup",
-                "cgroup2",
-                read_only=True,
-                capacity=0,
-                is_generated=True,
-            ),
+            self._kernel_mount("/proc", "proc", "proc", write),
+            self._kernel_mount("/sys/fs/cgroup", "cgroup", "cgroup2"),
             self._stored(SHARED_MEMORY, "/dev/shm", "shared memory", shared_memory, "/", device="shm"),
             *(self._file(file, layers) for file in kubelet_files(config, hostname)),
         ]
@@ -175,6 +157,11 @@ class MountTable:
 
         room = counts_of(self.node)["ephemeral-storage"]
         return Mount(mount_point(layers, path), KUBELET, tree, root=path, read_only=read_only, capacity=room)
+
+    def _kernel_mount(self, path: str, name: str, kind: str, write: Callable[[str, str], None] | None = None) -> Mount:
+        """Return a read-only mount of the files that the `ProcFiles` method `name` generates."""
+        tree = partial(self._generated, name)
+        return Mount(path, KERNEL, tree, name, kind, read_only=True, capacity=0, is_generated=True, write=write)
 
     def _proc(self) -> ProcFiles:
         return ProcFiles(self.task, self.volumes.disks[self.node], self.kernel)
