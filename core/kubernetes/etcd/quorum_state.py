@@ -65,11 +65,9 @@ class QuorumState(NamedTuple):
             return noted_n("tolerates one failure", "tolerates {count} failures", self.spare)
         if self.total == 1:
             return noted("one failure blocks all writes")
-        return (
-            noted("one more failure blocks all writes")
-            if self.fatal
-            else noted("one more failure can block all writes")
-        )
+        if self.fatal:
+            return noted("one more failure blocks all writes")
+        return noted("one more failure can block all writes")
 
 
 def quorum_state_of(members: Mapping[int, Voter]) -> QuorumState:

@@ -71,6 +71,7 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
     found = quorum_with_caveat(members, conditions)
     is_ticking = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticker`
     led = {member.id for member in members if member.id in leading or hears_leader(member, members, cut)}
+    in_flight = sorted((envelope for member in members for envelope in member.inbox), key=lambda one: one.id)
     return {
         "quorum": found.quorum,
         "total": found.total,
@@ -83,12 +84,7 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
         "held": conditions.is_held,
         "pre_vote": conditions.pre_vote,
         "slowdown": slowdown(members, conditions),
-        "in_flight": [
-            _message(envelope, names, is_held=conditions.is_held)
-            for envelope in sorted(
-                (envelope for member in members for envelope in member.inbox), key=lambda one: one.id
-            )
-        ],
+        "in_flight": [_message(envelope, names, is_held=conditions.is_held) for envelope in in_flight],
         "members": [
             _member(member, names, keys, votes=member.id not in learners)
             | {

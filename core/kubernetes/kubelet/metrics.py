@@ -116,11 +116,8 @@ def _cpu_totals(scrape: Scrape) -> Iterator[Family]:
     disk, now = scrape.disk, scrape.now
     node = node_cpu_seconds(disk, now) + SYSTEM.cpu_millis / 1000 * (now - scrape.cluster_started)
     yield single("node_cpu_usage_seconds_total", "The CPU time that the node has used.", round(node, 6), "counter")
-    uids = {
-        each.pod: each.pod_uid
-        for each in sorted(disk.sandboxes, key=lambda each: each.created_at)
-        if each.is_ready(now)
-    }
+    oldest_first = sorted(disk.sandboxes, key=lambda each: each.created_at)
+    uids = {each.pod: each.pod_uid for each in oldest_first if each.is_ready(now)}
     pods = [(_split(pod, "pod"), round(pod_cpu_seconds(disk, pod, uid, now), 6)) for pod, uid in sorted(uids.items())]
     yield Family("pod_cpu_usage_seconds_total", "The CPU time that the Pod has used.", pods, "counter")
 

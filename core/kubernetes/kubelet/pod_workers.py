@@ -182,10 +182,8 @@ class PodWorkers(Reconciler):
     async def _sync_pod(self, pod: Obj) -> Result | None:
         uid = pod["metadata"]["uid"]
         if uid not in self.occupancy.pods:
-            demand, is_new = (
-                pod_requests(as_allocated(pod, self.disk)),
-                not is_deleting(pod) and not self._has_sandbox(pod),
-            )
+            demand = pod_requests(as_allocated(pod, self.disk))
+            is_new = not is_deleting(pod) and not self._has_sandbox(pod)
             if is_new and (rejection := self._check_admission(pod, demand)) is not None:
                 return await self._reject(pod, rejection)
             self.occupancy.take(pod, demand)

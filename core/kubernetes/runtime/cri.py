@@ -216,12 +216,8 @@ class Runtime:
             elif self.latencies.bandwidth:
                 done += layer.size / self.latencies.bandwidth
             layers.append(there or StoredLayer(layer.digest, layer.size, done))
-        self.note(
-            "PullImage",
-            wanted.name,
-            noted_n("{count} layer, {size} bytes", "{count} layers, {size} bytes", len(layers), size=wanted.size),
-            done - now,
-        )
+        detail = noted_n("{count} layer, {size} bytes", "{count} layers, {size} bytes", len(layers), size=wanted.size)
+        self.note("PullImage", wanted.name, detail, done - now)
         return self.disk.images.put(
             StoredImage(wanted.name, wanted.id, wanted.size, now, done, tuple(layers), manifest)
         )

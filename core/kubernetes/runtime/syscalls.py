@@ -7,7 +7,7 @@ and the shim is the parent. In their order (containerd `cmd/containerd-shim-runc
 namespace that is the host's, none for a seccomp filter that was not asked for.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from enum import StrEnum
 from posixpath import dirname
 from typing import NamedTuple
@@ -72,29 +72,16 @@ def sequence(config: Obj, mount: Mount, cgroup: str, files: dict[str, str]) -> l
         f"execve([{args}], env[{len(config['process']['env'])}])",
         noted("replace runc init with the container's program"),
     )
-    steps: list[tuple[Who, Iterator[Call]]] = [
+    unblock = noted("open the other end of the pipe, which unblocks runc init")
+    wait = noted("wait as the parent process, forward the output to the log, and report the exit status")
+    steps: list[tuple[Who, Iterable[Call]]] = [
         (Who.CONTAINERD, _bundle(dirname(mount.merged))),
         (Who.SHIM, _handed_on(mount)),
         (Who.CREATE, _limits(cgroup, files)),
         (Who.INIT, _container(config)),
-        (
-            Who.START,
-            iter(
-                [('openat("exec.fifo", O_RDONLY)', noted("open the other end of the pipe, which unblocks runc init"))]
-            ),
-        ),
-        (Who.INIT, iter([program])),
-        (
-            Who.SHIM,
-            iter(
-                [
-                    (
-                        "wait4(pid)",
-                        noted("wait as the parent process, forward the output to the log, and report the exit status"),
-                    )
-                ]
-            ),
-        ),
+        (Who.START, [('openat("exec.fifo", O_RDONLY)', unblock)]),
+        (Who.INIT, [program]),
+        (Who.SHIM, [("wait4(pid)", wait)]),
     ]
     return [Syscall(who, *call) for who, calls in steps for call in calls]
 
@@ -102,22 +89,16 @@ def sequence(config: Obj, mount: Mount, cgroup: str, files: dict[str, str]) -> l
 def _bundle(folder: str) -> Iterator[Call]:
     """What the low level is given: a folder with a file in it."""
     yield f'mkdir("{folder}", 0711)', noted("create the bundle directory for this container")
-    yield (
-        f'write("{folder}/config.json", …)',
-        noted("write the container's configuration in the OCI format, which any low-level runtime reads"),
-    )
-    yield (
-        'sendmsg("/run/containerd/s/…", "Create")',
-        noted("send the request to the Pod's shim, which started with the sandbox"),
-    )
+    call = f'write("{folder}/config.json", …)'
+    yield call, noted("write the container's configuration in the OCI format, which any low-level runtime reads")
+    call = 'sendmsg("/run/containerd/s/…", "Create")'
+    yield call, noted("send the request to the Pod's shim, which started with the sandbox")
 
 
 def _handed_on(mount: Mount) -> Iterator[Call]:
     yield f'mount("overlay", "{mount.merged}", "overlay", 0, "lowerdir=…,upperdir={mount.upper},…")', LAYERS
-    yield (
-        f'execve(["runc", "create", "--bundle", "{dirname(mount.merged)}", …])',
-        noted("run the low-level runtime to create the container"),
-    )
+    call = f'execve(["runc", "create", "--bundle", "{dirname(mount.merged)}", …])'
+    yield call, noted("run the low-level runtime to create the container")
 
 
 def _container(config: Obj) -> Iterator[Call]:
@@ -133,14 +114,10 @@ def _limits(cgroup: str, files: dict[str, str]) -> Iterator[Call]:
     yield f'mkdir("{cgroup}", 0755)', noted("create the container's cgroup")
     for name, value in files.items():
         yield f'write("{cgroup}/{name}", "{value}")', CGROUP_PURPOSES[name]
-    yield (
-        "clone3({flags=CLONE_PARENT, exit_signal=SIGCHLD})",
-        noted("create the child process that becomes the container"),
-    )
-    yield (
-        f'write("{cgroup}/cgroup.procs", pid)',
-        noted("move the child into the cgroup, so the limits apply from the start"),
-    )
+    call = "clone3({flags=CLONE_PARENT, exit_signal=SIGCHLD})"
+    yield call, noted("create the child process that becomes the container")
+    call = f'write("{cgroup}/cgroup.procs", pid)'
+    yield call, noted("move the child into the cgroup, so the limits apply from the start")
 
 
 def _namespaces(namespaces: list[Obj]) -> Iterator[Call]:
@@ -150,15 +127,11 @@ def _namespaces(namespaces: list[Obj]) -> Iterator[Call]:
             purpose = noted("join the {type} namespace that the Pod's pause container holds open", type=each["type"])
             yield f'setns(open("{each["path"]}"), {FLAGS[each["type"]]})', purpose
     own = [each["type"] for each in namespaces if "path" not in each]
-    yield (
-        f"unshare({'|'.join(FLAGS[kind] for kind in own)})",
-        noted("create new namespaces: {names}", names=", ".join(own)),
-    )
+    call = f"unshare({'|'.join(FLAGS[kind] for kind in own)})"
+    yield call, noted("create new namespaces: {names}", names=", ".join(own))
     if "pid" in own:
-        yield (
-            "clone3({flags=CLONE_PARENT})",
-            noted("fork again, because the first child in a new PID namespace becomes PID 1"),
-        )
+        call = "clone3({flags=CLONE_PARENT})"
+        yield call, noted("fork again, because the first child in a new PID namespace becomes PID 1")
     yield "setsid()", noted("start a new session, detached from the runtime's terminal")
 
 
@@ -175,15 +148,11 @@ def _root(config: Obj) -> Iterator[Call]:
     yield f'pivot_root("{root}", "{root}")', noted("make the merged layers the root directory")
     yield 'umount2(".", MNT_DETACH)', noted("unmount the old root, so the host's files are inaccessible")
     if config["process"]["cwd"] != "/":
-        yield (
-            f'mkdirat("{config["process"]["cwd"]}", 0755)',
-            noted("create the working directory if the image lacks it"),
-        )
+        call = f'mkdirat("{config["process"]["cwd"]}", 0755)'
+        yield call, noted("create the working directory if the image lacks it")
     if config["root"]["readonly"]:
-        yield (
-            'mount("", "/", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)',
-            noted("make the root filesystem read-only, even for root"),
-        )
+        call = 'mount("", "/", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)'
+        yield call, noted("make the root filesystem read-only, even for root")
     if any(each["type"] == "uts" and "path" not in each for each in config["linux"]["namespaces"]):
         yield f'sethostname("{config["hostname"]}")', noted("set the hostname to the Pod's name")
 
@@ -193,10 +162,8 @@ def _hidden(linux: Obj) -> Iterator[Call]:
     for path in linux["readonlyPaths"]:
         yield f'mount("{path}", "{path}", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)', noted("make this path read-only")
     for path in linux["maskedPaths"]:
-        yield (
-            f'mount("/dev/null", "{path}", NULL, MS_BIND)',
-            noted("mask a path that exposes information about the host"),
-        )
+        call = f'mount("/dev/null", "{path}", NULL, MS_BIND)'
+        yield call, noted("mask a path that exposes information about the host")
 
 
 def _rights(process: Obj, linux: Obj) -> Iterator[Call]:
@@ -215,10 +182,8 @@ def _rights(process: Obj, linux: Obj) -> Iterator[Call]:
     )
     yield "prctl(PR_CAPBSET_DROP, …)", dropped
     groups = user.get("additionalGids", [])
-    yield (
-        f"setgroups({groups}); setgid({user['gid']}); setuid({user['uid']})",
-        noted("switch to the container's user and groups"),
-    )
+    call = f"setgroups({groups}); setgid({user['gid']}); setuid({user['uid']})"
+    yield call, noted("switch to the container's user and groups")
     yield f'chdir("{process["cwd"]}")', noted("change to the working directory")
     yield "capset({effective, permitted})", noted("keep only the configured capabilities")
     if "seccomp" in linux:

@@ -141,13 +141,10 @@ class Tasks:
         """
         self.disks[disk.node] = disk
         config = container.config
-        container = disk.containers.put(
-            replace(container, started_at=at, task=(state := TaskState(pid_target=config.pid_target)))
-        )
-        task, argv = (
-            self._task(disk, container, state),
-            command_line(container_image(config), config),
-        )
+        state = TaskState(pid_target=config.pid_target)
+        container = disk.containers.put(replace(container, started_at=at, task=state))
+        task = self._task(disk, container, state)
+        argv = command_line(container_image(config), config)
         self.kernel.enter(task.pod, now)
         state.start_order = max((each.state.start_order + 1 for each in task.pod.tasks.values()), default=0)
         try:

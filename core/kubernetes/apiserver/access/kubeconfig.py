@@ -73,20 +73,17 @@ def kubeconfig_with(
 ) -> str:
     """Return a kubeconfig for an existing token. `certified` sets `tls-server-name`."""
     name = f"{user}@{cluster.name}"
+    connection = {
+        "server": f"{server_url.rstrip('/')}/clusters/{cluster.name}",
+        "certificate-authority-data": base64.b64encode(ca_pem).decode(),
+    }
+    if certified:
+        connection["tls-server-name"] = certified
     content = {
         "apiVersion": "v1",
         "kind": "Config",
         "current-context": name,
-        "clusters": [
-            {
-                "name": cluster.name,
-                "cluster": {
-                    "server": f"{server_url.rstrip('/')}/clusters/{cluster.name}",
-                    "certificate-authority-data": base64.b64encode(ca_pem).decode(),
-                    **({"tls-server-name": certified} if certified else {}),
-                },
-            }
-        ],
+        "clusters": [{"name": cluster.name, "cluster": connection}],
         "contexts": [{"name": name, "context": {"cluster": cluster.name, "user": name}}],
         "users": [{"name": name, "user": {"token": token}}],
         "preferences": {},

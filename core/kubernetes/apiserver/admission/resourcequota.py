@@ -79,12 +79,8 @@ class ResourceQuota(Plugin):
                 "hard": dict(hard),
                 "used": {name: write_like(value, hard[name]) for name, value in after.items()},
             }
-            batch.put(
-                REGISTRY[QUOTAS],
-                new,
-                quota,
-                Request("update", QUOTAS, user=attempt.user, cause=BY_INSTRUCTOR if attempt.user.is_instructor else 0),
-            )
+            cause = BY_INSTRUCTOR if attempt.user.is_instructor else 0
+            batch.put(REGISTRY[QUOTAS], new, quota, Request("update", QUOTAS, user=attempt.user, cause=cause))
         return True
 
 

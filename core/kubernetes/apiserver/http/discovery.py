@@ -148,11 +148,9 @@ def _subresources(row: Resource) -> Iterable[str]:
 
 def _response_kind(row: Resource) -> Obj:
     """Return the group and version for `responseKind` in aggregated discovery. They are empty for a built-in resource."""
-    return (
-        {"group": row.group, "version": row.version}
-        if isinstance(row, CustomResource)
-        else {"group": "", "version": ""}
-    )
+    if isinstance(row, CustomResource):
+        return {"group": row.group, "version": row.version}
+    return {"group": "", "version": ""}
 
 
 def _foreign(row: Resource, below: Subresource) -> Obj:

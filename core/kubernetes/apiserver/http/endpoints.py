@@ -230,11 +230,9 @@ def measured(visit: Visit) -> Answer | None:
 
 def status_page(visit: Visit) -> Answer | None:
     """Serve `/statusz`, with the API server's version and uptime."""
-    return (
-        None
-        if visit.rest
-        else zpages.statusz(visit.entry, visit.incoming.header(b"accept"), version_of(visit.entry.cluster))
-    )
+    if visit.rest:
+        return None
+    return zpages.statusz(visit.entry, visit.incoming.header(b"accept"), version_of(visit.entry.cluster))
 
 
 def flags_page(visit: Visit) -> Answer | None:

@@ -67,11 +67,7 @@ class Identities:
             return user
         if any(name.startswith(EXTRA) for name, _ in incoming.headers):
             raise BadRequest(NO_EXTRA)
-        return impersonate(
-            entry.server.authorizer,
-            user,
-            asked,
-            incoming.header(b"impersonate-user"),
-            tuple(incoming.all_headers(b"impersonate-group")),
-            incoming.header(b"impersonate-uid"),
-        )
+        username = incoming.header(b"impersonate-user")
+        groups = tuple(incoming.all_headers(b"impersonate-group"))
+        uid = incoming.header(b"impersonate-uid")
+        return impersonate(entry.server.authorizer, user, asked, username, groups, uid)

@@ -137,12 +137,8 @@ class Router:
             raise
         if not self.rates.allow(entry.cluster):  # after authentication, so rejected clients use no tokens
             return too_many_requests()
-        if (
-            entry.cluster.guest
-            and entry.cluster.paused
-            and not user.is_instructor
-            and is_in_paused_exam(entry.cluster.name)
-        ):
+        is_paused_guest = entry.cluster.guest and entry.cluster.paused
+        if is_paused_guest and not user.is_instructor and is_in_paused_exam(entry.cluster.name):
             raise Forbidden(EXAM_PAUSED)
         if entry.cluster.guest and is_in_ending_exam(entry.cluster.name):
             raise Forbidden(EXAM_ENDING)

@@ -25,15 +25,8 @@ def shown(
         meta = obj["metadata"]
         if items is None:
             meta = {"resourceVersion": meta["resourceVersion"]} if "resourceVersion" in meta else {}
-        return tables.table(
-            resource,
-            [obj] if items is None else items,
-            now,
-            meta,
-            include=include,
-            api_version=version,
-            headers=headers,
-        )
+        objects = [obj] if items is None else items
+        return tables.table(resource, objects, now, meta, include=include, api_version=version, headers=headers)
     if items is None:
         return tables.partial(obj, version)
     return {

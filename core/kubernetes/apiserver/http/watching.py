@@ -129,14 +129,8 @@ class WatchStream:
         if self.form.view and kind != "ERROR":
             # A bookmark is a table without rows: there is no object in it, only how far the watch has come.
             empty = self.form.view == "Table" and kind == "BOOKMARK"
-            obj = shown(
-                {**obj, "items": []} if empty else obj,
-                self.form,
-                self.watch.row,
-                self.now + clock.offset,
-                self.include,
-                many=empty,
-                headers=self.headers_due,
-            )
+            content = {**obj, "items": []} if empty else obj
+            now = self.now + clock.offset
+            obj = shown(content, self.form, self.watch.row, now, self.include, many=empty, headers=self.headers_due)
             self.headers_due = False
         return gojson.dumps({"type": kind, "object": obj}) + b"\n"

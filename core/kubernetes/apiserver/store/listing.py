@@ -149,13 +149,9 @@ def check_revision(text: Any, current: int) -> None:
     """Raise ServerTimeout if the requested resourceVersion is newer than the `current` revision."""
     wanted = parse_revision(text, prefix="")
     if wanted is not None and wanted > current:
-        raise ServerTimeout(
-            TOO_LARGE_REVISION.format(wanted=wanted, current=current),
-            details={
-                "causes": [{"reason": "ResourceVersionTooLarge", "message": "Too large resource version"}],
-            },
-            retry_after=1,
-        )
+        message = TOO_LARGE_REVISION.format(wanted=wanted, current=current)
+        cause = {"reason": "ResourceVersionTooLarge", "message": "Too large resource version"}
+        raise ServerTimeout(message, details={"causes": [cause]}, retry_after=1)
 
 
 def collection(row: Resource, items: list[Obj], revision: int) -> Obj:

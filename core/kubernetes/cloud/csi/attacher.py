@@ -52,11 +52,8 @@ class DiskAttacher(DriverLoop):
         """Return the name of another node that the same disk is attached to, or an empty string."""
         for other in self.attachments:
             is_same = other["spec"]["source"] == attachment["spec"]["source"]
-            if (
-                is_same
-                and other["spec"]["nodeName"] != attachment["spec"]["nodeName"]
-                and FINALIZER in finalizers_of(other)
-            ):
+            is_elsewhere = is_same and other["spec"]["nodeName"] != attachment["spec"]["nodeName"]
+            if is_elsewhere and FINALIZER in finalizers_of(other):
                 return str(other["spec"]["nodeName"])
         return ""
 

@@ -25,7 +25,7 @@ from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.ownership import owners_patch
 from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.errors import Conflict, NotFound
-from core.lib.kube.objects import Key, Obj, is_deleting
+from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.requests import service_account
 from core.lib.kube.resources import CRDS, SERVED, Resource
 from core.lib.kube.wellknown import FOREGROUND, ORPHAN
@@ -79,9 +79,8 @@ class GarbageCollector(Reconciler):
         if before and (new := self.kinds.keys() - before.keys()):
             for name, informer in self.graph.items():
                 for obj in informer:
-                    if any(
-                        (ref["apiVersion"], ref["kind"]) in new for ref in obj["metadata"].get("ownerReferences") or ()
-                    ):
+                    references = obj["metadata"].get("ownerReferences") or ()
+                    if any((ref["apiVersion"], ref["kind"]) in new for ref in references):
                         self._enqueue(name, obj, 0)
 
     @property
@@ -230,8 +229,7 @@ class GarbageCollector(Reconciler):
                 self._enqueue(resource.name, owner, revision)
 
     def _enqueue(self, resource: str, obj: Obj, revision: int) -> None:
-        meta = obj["metadata"]
-        self.enqueue(f"{resource} {Key(meta.get('namespace', ''), meta['name'])}", revision)
+        self.enqueue(f"{resource} {key_of(obj)}", revision)
 
     def _cache_absent_owner(self, uid: str) -> None:
         self.gone[uid] = None

@@ -185,24 +185,16 @@ class NamespaceController(Reconciler):
         finalizers = Counter(
             name for objects in left.values() for obj in objects for name in obj["metadata"].get("finalizers") or ()
         )
-        messages = {
-            "NamespaceDeletionDiscoveryFailure": self._discovery_failure(),
-            "NamespaceContentRemaining": REMAINING.format(
-                what=", ".join(
-                    f"{_with_group(name)} has {len(found)} resource instances" for name, found in sorted(left.items())
-                )
-            )
-            if left
-            else "",
-            "NamespaceFinalizersRemaining": FINALIZERS.format(
-                what=", ".join(f"{name} in {count} resource instances" for name, count in sorted(finalizers.items()))
-            )
-            if finalizers
-            else "",
-            "NamespaceDeletionContentFailure": FAILED.format(count=len(errors), why="; ".join(map(str, errors)))
-            if errors
-            else "",
-        }
+        messages = {"NamespaceDeletionDiscoveryFailure": self._discovery_failure()}
+        if left:
+            counts = [f"{_with_group(name)} has {len(left[name])} resource instances" for name in sorted(left)]
+            messages["NamespaceContentRemaining"] = REMAINING.format(what=", ".join(counts))
+        if finalizers:
+            counts = [f"{name} in {count} resource instances" for name, count in sorted(finalizers.items())]
+            messages["NamespaceFinalizersRemaining"] = FINALIZERS.format(what=", ".join(counts))
+        if errors:
+            why = "; ".join(map(str, errors))
+            messages["NamespaceDeletionContentFailure"] = FAILED.format(count=len(errors), why=why)
         conditions = (namespace.get("status") or {}).get("conditions") or []
         for kind, (reason, text, failure_reason) in CONDITIONS.items():
             message = messages.get(kind, "")

@@ -57,9 +57,7 @@ class PodOwner(Reconciler):
     def claim_pods(self, owner: Obj) -> ClaimResult:
         """Return the Pods that `owner` keeps, should adopt and should release."""
         meta = owner["metadata"]
-        return claim_objects(
-            owner,
-            self.selector(owner),
-            self.pods.by_index("controller_uid", meta["uid"]),
-            [pod for pod in self.pods.by_index("orphan_namespace", meta["namespace"]) if self.can_adopt(owner, pod)],
-        )
+        selector = self.selector(owner)
+        owned = self.pods.by_index("controller_uid", meta["uid"])
+        orphans = self.pods.by_index("orphan_namespace", meta["namespace"])
+        return claim_objects(owner, selector, owned, [pod for pod in orphans if self.can_adopt(owner, pod)])

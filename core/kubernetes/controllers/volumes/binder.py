@@ -161,9 +161,8 @@ class PersistentVolumeController(Reconciler):
         names = [pod["metadata"]["name"] for pod in pods if not node_of(pod)]
         if not names:
             return WAITS_FOR_CONSUMER, FIRST_CONSUMER
-        return "WaitForPodScheduled", (POD_SCHEDULED if len(names) == 1 else PODS_SCHEDULED).format(
-            pods=",".join(names)
-        )
+        message = POD_SCHEDULED if len(names) == 1 else PODS_SCHEDULED
+        return "WaitForPodScheduled", message.format(pods=",".join(names))
 
     async def _provision_claim(self, claim: Obj, provisioner: str) -> None:
         """Request a volume from an external provisioner, by annotating the claim with the provisioner's name."""

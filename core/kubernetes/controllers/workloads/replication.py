@@ -55,11 +55,8 @@ class Replication(PodOwner):
         found = self.claim_pods(owner)
         if not found.is_settled:
             await adopt_and_release(self.client, "pods", owner, found)
-            return Result(
-                note=noted(
-                    "adopted {adopted:d}, released {released:d}", adopted=len(found.adopt), released=len(found.release)
-                )
-            )
+            adopted, released = len(found.adopt), len(found.release)
+            return Result(note=noted("adopted {adopted:d}, released {released:d}", adopted=adopted, released=released))
         active = [pod for pod in found.kept if is_active(pod)]
         changed, failure = 0, None
         if not is_deleting(owner):

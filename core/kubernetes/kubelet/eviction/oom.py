@@ -46,16 +46,12 @@ def victim_of(
 ) -> tuple[Obj, Container] | None:
     """Return the Pod and the running container with the highest OOM score, or None if no container runs."""
     memory = stats.memory.capacity
-    scored = [
-        (
-            1000 * each.containers[container.name].memory_bytes // memory + adjustment_of(container, each.pod, memory),
-            each,
-            container,
-        )
-        for each in candidates
-        for container in disk.containers.of_pod(str(key_of(each.pod)))
-        if container.state(now) is State.RUNNING and container.name in each.containers
-    ]
+    scored = []
+    for each in candidates:
+        for container in disk.containers.of_pod(str(key_of(each.pod))):
+            if container.state(now) is State.RUNNING and container.name in each.containers:
+                share = 1000 * each.containers[container.name].memory_bytes // memory
+                scored.append((share + adjustment_of(container, each.pod, memory), each, container))
     if not scored:
         return None
     _, found, container = max(scored, key=lambda row: row[0])

@@ -73,11 +73,8 @@ def is_service_account(volume: Obj) -> bool:
     """Return whether this is the `kube-api-access-` volume that the ServiceAccount admission plugin adds."""
     if not volume["name"].startswith(ACCOUNT_PREFIX) or "projected" not in volume:
         return False
-    return [kind for each in volume["projected"].get("sources") or () for kind in each] == [
-        TOKEN,
-        "configMap",
-        "downwardAPI",
-    ]
+    kinds = [kind for each in volume["projected"].get("sources") or () for kind in each]
+    return kinds == [TOKEN, "configMap", "downwardAPI"]
 
 
 def mounted_in(pod: Obj) -> list[Obj]:

@@ -46,11 +46,9 @@ class Channels:
         while (message := await self.socket.receive()) is not None:
             if message:
                 try:
-                    return (
-                        (message[0] - ord("0"), b64decode(message[1:]))
-                        if self._is_base64
-                        else (message[0], message[1:])
-                    )
+                    if self._is_base64:
+                        return message[0] - ord("0"), b64decode(message[1:])
+                    return message[0], message[1:]
                 except binascii.Error:
                     break
         return None

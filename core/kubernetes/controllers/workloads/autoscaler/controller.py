@@ -210,12 +210,9 @@ class AutoscalerController(Reconciler):
             sync.set("ScalingActive", False, *NO_SELECTOR)
             raise SyncError(SELECTOR_REQUIRED)
         options: dict[str, Any] = {"labelSelector": selector}
-        pods, metrics = await self.client.batch(
-            [
-                Request("list", resource, sync.namespace, options=dict(options))
-                for resource in ("pods", f"pods.{METRICS}")
-            ]
-        )
+        resources = ("pods", f"pods.{METRICS}")
+        requests = [Request("list", resource, sync.namespace, options=dict(options)) for resource in resources]
+        pods, metrics = await self.client.batch(requests)
         if isinstance(pods, ApiError):
             raise pods
         key = str(key_of(sync.hpa))

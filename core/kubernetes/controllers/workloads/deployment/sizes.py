@@ -71,7 +71,8 @@ def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, in
     total = sum(map(replicas_of, sets))
     missing = replicas_of(new) - available_of(new) if new else 0
     budget = total - limit.min_available - missing
-    sizes = {entry["metadata"]["name"]: replicas_of(entry) for entry in old}
+    current = {entry["metadata"]["name"]: replicas_of(entry) for entry in old}
+    sizes = dict(current)
     if budget <= 0:
         return {}
     ordered = sorted(old, key=by_age)
@@ -86,11 +87,7 @@ def sizes_of_old(limit: Limits, new: Obj | None, old: list[Obj]) -> dict[str, in
         healthy = max(0, min(spare, sizes[name]))
         sizes[name] -= healthy
         spare -= healthy
-    return {
-        entry["metadata"]["name"]: sizes[entry["metadata"]["name"]]
-        for entry in old
-        if sizes[entry["metadata"]["name"]] != replicas_of(entry)
-    }
+    return {name: size for name, size in sizes.items() if size != current[name]}
 
 
 def proportional_sizes(deployment: Obj, limit: Limits, active: list[Obj]) -> dict[str, int]:

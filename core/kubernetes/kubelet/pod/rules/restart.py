@@ -50,12 +50,8 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
     hook_error = hook_result(record, POST_START)
     if (hook_error or record.reason == START_ERROR) and now < record.exits_at + SHOW_ERROR_FOR:
         why = noted("container {container} could not be started", container=info.name)
-        yield Wait(
-            record.exits_at + SHOW_ERROR_FOR,
-            why,
-            info.name,
-            *((HOOK_ERROR, hook_error) if hook_error else (RUN_ERROR, record.message)),
-        )
+        reason, message = (HOOK_ERROR, hook_error) if hook_error else (RUN_ERROR, record.message)
+        yield Wait(record.exits_at + SHOW_ERROR_FOR, why, info.name, reason, message)
         return
     message = WAITING_BACK_OFF.format(delay=go_duration(delay), **words)
     why = noted(
