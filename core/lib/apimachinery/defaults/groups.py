@@ -8,17 +8,13 @@ from core.lib.kube.objects import Obj
 
 def binding(obj: Obj) -> None:
     """The API groups of roles and of those who get them, which nobody likes to write."""
-    _role_ref(obj)
+    if "roleRef" in obj and not obj["roleRef"].get("apiGroup"):
+        obj["roleRef"]["apiGroup"] = "rbac.authorization.k8s.io"
     for subject in obj.get("subjects") or ():
         is_account = subject.get("kind") == "ServiceAccount"
         subject.setdefault("apiGroup", "" if is_account else "rbac.authorization.k8s.io")
         if not subject["apiGroup"]:
             del subject["apiGroup"]
-
-
-def _role_ref(obj: Obj) -> None:
-    if "roleRef" in obj and not obj["roleRef"].get("apiGroup"):
-        obj["roleRef"]["apiGroup"] = "rbac.authorization.k8s.io"
 
 
 def networkpolicy(obj: Obj) -> None:

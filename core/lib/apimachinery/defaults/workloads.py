@@ -33,9 +33,8 @@ def replicaset(obj: Obj) -> None:
 
 def replicationcontroller(obj: Obj) -> None:
     """One replica, selected by the labels of its template."""
-    spec = section(obj, "spec")
-    spec.setdefault("replicas", 1)
-    template(spec)
+    replicaset(obj)
+    spec = obj["spec"]
     labels = (spec["template"].get("metadata") or {}).get("labels")
     if labels:
         if not spec.get("selector"):

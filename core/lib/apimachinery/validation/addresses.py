@@ -10,7 +10,7 @@ from typing import Any
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, invalid_value, required
-from core.lib.apimachinery.validation.common import TWO_VALUES, checked, immutable
+from core.lib.apimachinery.validation.common import TWO_VALUES, checked, formatted, immutable
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.kube.objects import Obj
 
@@ -28,10 +28,7 @@ def address(obj: Obj) -> Iterator[Cause]:
     if reference.get("group"):
         yield from checked(f"{field}.group", reference["group"], formats.dns_subdomain)
     for name in ("resource", "name"):
-        if not reference.get(name):
-            yield required(f"{field}.{name}")
-        else:
-            yield from checked(f"{field}.{name}", reference[name], formats.path_segment)
+        yield from formatted(f"{field}.{name}", reference.get(name), formats.path_segment)
     if reference.get("namespace"):
         yield from checked(f"{field}.namespace", reference["namespace"], formats.path_segment)
 

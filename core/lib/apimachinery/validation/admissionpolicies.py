@@ -12,7 +12,7 @@ from core.lib.apimachinery.admissioncel import Environment
 from core.lib.apimachinery.causes import Cause, duplicate, forbidden, invalid_value, not_supported, required
 from core.lib.apimachinery.structural.rulechecks import NOT_EMPTY, ONE_LINE
 from core.lib.apimachinery.validation.admission import FAILURE_POLICIES, MATCH_POLICIES, REINVOCATIONS, resource_rule
-from core.lib.apimachinery.validation.common import checked, label_selector, optional_one_of
+from core.lib.apimachinery.validation.common import checked, formatted, label_selector, one_of, optional_one_of
 from core.lib.apimachinery.validation.expressions import NOT_COMPILED, expression, match_conditions
 from core.lib.kube.objects import Obj
 
@@ -58,10 +58,7 @@ def mutating(obj: Obj) -> Iterator[Cause]:
         yield required("spec.mutations", "mutations must contain at least one item")
     for index, mutation in enumerate(spec.get("mutations") or ()):
         yield from _mutation(mutation, f"spec.mutations[{index}]", environment)
-    if not spec.get("reinvocationPolicy"):
-        yield required("spec.reinvocationPolicy")
-    else:
-        yield from optional_one_of("spec.reinvocationPolicy", spec["reinvocationPolicy"], REINVOCATIONS)
+    yield from one_of("spec.reinvocationPolicy", spec.get("reinvocationPolicy"), REINVOCATIONS)
 
 
 def _policy(spec: Obj, environment: Environment, *, is_mutating: bool) -> Iterator[Cause]:
@@ -75,9 +72,8 @@ def _policy(spec: Obj, environment: Environment, *, is_mutating: bool) -> Iterat
         yield from _match_resources(spec["matchConstraints"], "spec.matchConstraints", is_mutating=is_mutating)
         if not spec["matchConstraints"].get("resourceRules"):
             yield required("spec.matchConstraints.resourceRules")
-    yield from match_conditions(
-        spec.get("matchConditions") or (), "spec.matchConditions", has_params="paramKind" in spec
-    )
+    conditions = spec.get("matchConditions") or ()
+    yield from match_conditions(conditions, "spec.matchConditions", has_params="paramKind" in spec)
     for index, variable in enumerate(spec.get("variables") or ()):
         field, name, source = f"spec.variables[{index}]", variable.get("name", ""), variable.get("expression", "")
         if not name.strip():
@@ -165,23 +161,20 @@ def _annotations(annotations: list[Obj], policy: str, environment: Environment) 
 def _mutation(mutation: Obj, field: str, environment: Environment) -> Iterator[Cause]:
     patch_type = mutation.get("patchType")
     if patch_type not in PATCHES:
-        path = f"{field}.patchType"
-        yield not_supported(path, patch_type, PATCHES) if patch_type else required(path)
+        yield from one_of(f"{field}.patchType", patch_type, PATCHES)
         return
     name, wanted = PATCHES[patch_type]
     if name not in mutation:
         yield required(f"{field}.{name}", f"must be specified when patchType is {patch_type}")
     elif source := mutation[name].get("expression", "").strip():
-        yield from expression(
-            f"{field}.{name}.expression", source, partial(environment.compile, is_mutation=True), wanted
-        )
+        compiler = partial(environment.compile, is_mutation=True)
+        yield from expression(f"{field}.{name}.expression", source, compiler, wanted)
     else:
         yield required(f"{field}.{name}.expression")
     for other, _ in PATCHES.values():
         if other != name and other in mutation:
-            yield invalid_value(
-                f"{field}.{other}", f"{{{other}}}", f"must not be specified when patchType is {patch_type}"
-            )
+            detail = f"must not be specified when patchType is {patch_type}"
+            yield invalid_value(f"{field}.{other}", f"{{{other}}}", detail)
 
 
 def mutating_binding(obj: Obj) -> Iterator[Cause]:
@@ -207,10 +200,7 @@ def validating_binding(obj: Obj) -> Iterator[Cause]:
 
 
 def _binding(spec: Obj, *, is_mutating: bool) -> Iterator[Cause]:
-    if not spec.get("policyName"):
-        yield required("spec.policyName")
-    else:
-        yield from checked("spec.policyName", spec["policyName"], formats.dns_subdomain)
+    yield from formatted("spec.policyName", spec.get("policyName"), formats.dns_subdomain)
     if "paramRef" in spec:
         yield from _param_ref(spec["paramRef"], "spec.paramRef")
     if "matchResources" in spec:
@@ -228,7 +218,4 @@ def _param_ref(reference: Obj, field: str) -> Iterator[Cause]:
         yield forbidden(f"{field}.selector", EXCLUSIVE)
     if not name and selector is None:
         yield required(field, "one of name or selector must be specified")
-    if action := reference.get("parameterNotFoundAction"):
-        yield from optional_one_of(f"{field}.parameterNotFoundAction", action, ("Deny", "Allow"))
-    else:
-        yield required(f"{field}.parameterNotFoundAction")
+    yield from one_of(f"{field}.parameterNotFoundAction", reference.get("parameterNotFoundAction"), ("Deny", "Allow"))

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, invalid_value, required
+from core.lib.apimachinery.validation.common import checked, required_names
 from core.lib.kube.objects import Obj
 
 PRIORITIES_MAX = {"groupPriorityMinimum": 20000, "versionPriority": 1000}
@@ -19,8 +20,7 @@ def api_service(obj: Obj) -> Iterator[Cause]:
         yield required("spec.group", "only v1 may have an empty group and it better be legacy kube")
     if group and (problem := formats.dns_subdomain(group)):
         yield invalid_value("spec.group", group, problem)
-    if problem := formats.dns_1035_label(version):
-        yield invalid_value("spec.version", version, problem)
+    yield from checked("spec.version", version, formats.dns_1035_label)
     for field, most in PRIORITIES_MAX.items():
         if not 0 < spec.get(field, 0) <= most:
             yield invalid_value(f"spec.{field}", spec.get(field, 0), f"must be positive and less than {most}")
@@ -37,7 +37,7 @@ def _local(spec: Obj) -> Iterator[Cause]:
 
 def _remote(spec: Obj) -> Iterator[Cause]:
     service = spec["service"]
-    yield from (required(f"spec.service.{field}") for field in ("namespace", "name") if not service.get(field))
+    yield from required_names("spec.service", service, ("namespace", "name"))
     if problem := formats.port_number(service.get("port")):
         yield invalid_value("spec.service.port", service.get("port"), f"port is not valid: {problem}")
     if spec.get("insecureSkipTLSVerify") and spec.get("caBundle"):

@@ -8,7 +8,14 @@ from typing import Any
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import ABOVE_ZERO, POSITIVE, at_least_zero, checked
+from core.lib.apimachinery.validation.common import (
+    ABOVE_ZERO,
+    POSITIVE,
+    at_least_zero,
+    checked,
+    formatted,
+    optional_one_of,
+)
 from core.lib.apimachinery.validation.pods.resources import container_resource
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import parse
@@ -40,11 +47,9 @@ AVERAGE_NEEDED = "must specify a positive target averageValue"
 VALUE_OR_AVERAGE = "must set either a target value for metric or a per-pod target"
 VALUE_OR_EACH = "must set either a target value or averageValue"
 VALUE_AND_EACH = "may not set both a target value for metric and a per-pod target"
-RESOURCE_NAME, METRIC_NAME, CONTAINER = (
-    "must specify a resource name",
-    "must specify a metric name",
-    "must specify a container",
-)
+RESOURCE_NAME = "must specify a resource name"
+METRIC_NAME = "must specify a metric name"
+CONTAINER = "must specify a container"
 WINDOW_NEGATIVE = "must be greater than or equal to zero"
 AT_MOST = "must be less than or equal to {most}"
 POLICY_NEEDED = "must specify at least one Policy"
@@ -81,10 +86,7 @@ def create(obj: Obj) -> Iterator[Cause]:
 
 def _scaled(reference: Obj, field: str) -> Iterator[Cause]:
     for name in ("kind", "name"):
-        if not reference.get(name):
-            yield required(f"{field}.{name}")
-        else:
-            yield from checked(f"{field}.{name}", reference[name], formats.path_segment)
+        yield from formatted(f"{field}.{name}", reference.get(name), formats.path_segment)
 
 
 def _metric(metric: Obj, field: str) -> Iterator[Cause]:
@@ -191,9 +193,7 @@ def _speed(rules: Obj, field: str) -> Iterator[Cause]:
         yield invalid_value(f"{field}.stabilizationWindowSeconds", window, WINDOW_NEGATIVE)
     if window is not None and window > WINDOW_MAX:
         yield invalid_value(f"{field}.stabilizationWindowSeconds", window, AT_MOST.format(most=WINDOW_MAX))
-    choice = rules.get("selectPolicy")
-    if choice is not None and choice not in SELECT_POLICIES:
-        yield not_supported(f"{field}.selectPolicy", choice, SELECT_POLICIES)
+    yield from optional_one_of(f"{field}.selectPolicy", rules.get("selectPolicy"), SELECT_POLICIES)
     if not rules.get("policies"):
         yield required(f"{field}.policies", POLICY_NEEDED)
     for index, policy in enumerate(rules.get("policies") or ()):

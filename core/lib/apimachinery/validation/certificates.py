@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, duplicate, forbidden, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import checked
+from core.lib.apimachinery.validation.common import checked, one_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import LEGACY_SIGNER
 
@@ -91,9 +91,7 @@ def _signer(name: str) -> Iterator[Cause]:
     yield from checked(field, domain, formats.dns_subdomain)
     if len(domain.split(".")) < 2:
         yield invalid_value(field, domain, formats.TWO_SEGMENTS)
-    fault = formats.dns_subdomain(path)
-    if fault:
-        yield invalid_value(field, path, fault)
+    yield from checked(field, path, formats.dns_subdomain)
 
 
 def _conditions(obj: Obj) -> Iterator[Cause]:
@@ -102,13 +100,8 @@ def _conditions(obj: Obj) -> Iterator[Cause]:
         path, kind, status = f"status.conditions[{index}]", condition.get("type", ""), condition.get("status", "")
         if not kind:
             yield required(f"{path}.type")
-        if not status:
-            yield required(f"{path}.status")
-        elif kind in ("Approved", "Denied", "Failed"):
-            if status != "True":
-                yield not_supported(f"{path}.status", status, ("True",))
-        elif status not in ("True", "False", "Unknown"):
-            yield not_supported(f"{path}.status", status, ("False", "True", "Unknown"))
+        supported = ("True",) if kind in ("Approved", "Denied", "Failed") else ("False", "True", "Unknown")
+        yield from one_of(f"{path}.status", status, supported)
         if {"Approved": "Denied", "Denied": "Approved"}.get(kind) in seen:
             yield invalid_value(f"{path}.type", kind, BOTH_DECISIONS)
         if kind in seen:

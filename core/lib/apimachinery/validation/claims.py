@@ -14,8 +14,9 @@ from core.lib.apimachinery.validation.common import (
     label_selector,
     labels,
     optional_one_of,
+    required_names,
 )
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.quantities import compare, parse
 from core.lib.kube.storage import BETA_CLASS
 
@@ -93,9 +94,7 @@ def claim_spec(spec: Obj, field: str) -> Iterator[Cause]:
 
 
 def _data_source(source: Obj, field: str) -> Iterator[Cause]:
-    for name in ("name", "kind"):
-        if not source.get(name):
-            yield required(f"{field}.{name}")
+    yield from required_names(field, source, ("name", "kind"))
     group = source.get("apiGroup") or ""
     if not group and source.get("kind") != "PersistentVolumeClaim":
         yield invalid_value(field, source.get("kind", ""), CLAIM_SOURCE)
@@ -119,7 +118,7 @@ def _sources_agree(spec: Obj, field: str) -> Iterator[Cause]:
 def claim_update(new: Obj, old: Obj) -> Iterator[Cause]:
     """A claim, once made, may only grow, and that when it has its volume; an unbound one gets the volume's name."""
     after, before = dict(new["spec"]), dict(old["spec"])
-    annotation, was = (_annotation(obj) for obj in (new, old))
+    annotation, was = (annotations_of(obj).get(BETA_CLASS) for obj in (new, old))
     yield from immutable(f"metadata.annotations.{BETA_CLASS}", annotation or "", was or "")
     if not before.get("volumeName"):
         before["volumeName"] = after.get("volumeName")
@@ -149,11 +148,6 @@ def class_kept(new: Obj, old: Obj) -> Iterator[Cause]:
         yield forbidden("spec.volumeAttributesClassName", CLASS_GONE)
     elif was is not None and name == "" and was != "":
         yield forbidden("spec.volumeAttributesClassName", CLASS_EMPTY)
-
-
-def _annotation(obj: Obj) -> str | None:
-    found: str | None = (obj["metadata"].get("annotations") or {}).get(BETA_CLASS)
-    return found
 
 
 def _without_storage(resources: Any) -> Any:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, duplicate, forbidden, invalid_value
 from core.lib.apimachinery.validation import common
-from core.lib.apimachinery.validation.common import NOT_NEGATIVE, POSITIVE, checked, immutable, labels, one_of
+from core.lib.apimachinery.validation.common import NOT_NEGATIVE, POSITIVE, checked, immutable, labels, one_of, unique
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.apimachinery.validation.pods import PREEMPTION_POLICIES
 from core.lib.apimachinery.validation.pods.resources import amount, requirements, resource_name
@@ -41,9 +41,7 @@ def node(obj: Obj) -> Iterator[Cause]:
         families = [ipaddress.ip_network(value, strict=False).version for value in ranges]
         if len(ranges) > 2 or len(set(families)) < 2:
             yield invalid_value("spec.podCIDRs", ranges, ONE_CIDR)
-        for index, value in enumerate(ranges):
-            if value in ranges[:index]:
-                yield duplicate(f"spec.podCIDRs[{index}]", value)
+        yield from unique((f"spec.podCIDRs[{index}]", value) for index, value in enumerate(ranges))
 
 
 def _taints(taints: list[Obj]) -> Iterator[Cause]:

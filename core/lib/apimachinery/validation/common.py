@@ -190,10 +190,8 @@ def metadata(meta: Obj, name_check: Check, *, any_finalizer: bool = False) -> It
             yield invalid_value("metadata.generateName", prefix, fault)
     if not name:
         yield required("metadata.name", NAME_REQUIRED)
-    else:
-        fault = name_check(name)
-        if fault:
-            yield invalid_value("metadata.name", name, fault)
+    elif fault := name_check(name):
+        yield invalid_value("metadata.name", name, fault)
     yield from decorations(meta, any_finalizer=any_finalizer)
 
 

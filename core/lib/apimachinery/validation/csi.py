@@ -7,7 +7,13 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, duplicate, forbidden, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import IMMUTABLE, NOT_NEGATIVE, checked, immutable, optional_one_of
+from core.lib.apimachinery.validation.common import (
+    IMMUTABLE,
+    at_least_zero,
+    checked,
+    immutable,
+    optional_one_of,
+)
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.apimachinery.validation.pods.volumes import TOKEN_SECONDS_MAX, TOKEN_SECONDS_MIN
 from core.lib.apimachinery.validation.volumesources import csi_driver_name
@@ -57,9 +63,7 @@ def csinode(obj: Obj) -> Iterator[Cause]:
             yield required(f"{path}.nodeID")
         if len(node) > NODE_ID_MAX:
             yield invalid_value(f"{path}.nodeID", node, LONG_NODE_ID)
-        count = (driver.get("allocatable") or {}).get("count")
-        if count is not None and count < 0:
-            yield invalid_value(f"{path}.allocatable.count", count, NOT_NEGATIVE)
+        yield from at_least_zero(f"{path}.allocatable.count", (driver.get("allocatable") or {}).get("count"))
         if name in seen:
             yield duplicate(f"{path}.name", name)
         seen.add(name)

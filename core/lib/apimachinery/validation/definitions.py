@@ -70,9 +70,7 @@ def _spec(spec: Obj, old: Obj | None) -> Iterator[Cause]:
 
 
 def _names(names: Obj) -> Iterator[Cause]:
-    for name in ("plural", "singular", "kind", "listKind"):
-        if not names.get(name):
-            yield required(f"spec.names.{name}")
+    yield from common.required_names("spec.names", names, ("plural", "singular", "kind", "listKind"))
     for name in ("plural", "singular"):
         if names.get(name):
             yield from common.checked(f"spec.names.{name}", names[name], formats.dns_1035_label)
@@ -146,9 +144,8 @@ def _approval(obj: Obj) -> Iterator[Cause]:
     if not approval:
         yield required(field, f"{detail}, {APPROVAL_RULES}")
     elif not approval.startswith("unapproved") and not _is_url(approval):
-        yield invalid_value(
-            field, approval, f'{detail} with either a URL or a reason starting with "unapproved", {APPROVAL_RULES}'
-        )
+        detail += ' with either a URL or a reason starting with "unapproved"'
+        yield invalid_value(field, approval, f"{detail}, {APPROVAL_RULES}")
 
 
 def _is_url(text: str) -> bool:

@@ -7,7 +7,15 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required, too_long
-from core.lib.apimachinery.validation.common import ABSOLUTE_PATH, NAME_NOT_IP, checked, domain_path, immutable
+from core.lib.apimachinery.validation.common import (
+    ABSOLUTE_PATH,
+    NAME_NOT_IP,
+    checked,
+    domain_path,
+    formatted,
+    immutable,
+    optional_one_of,
+)
 from core.lib.apimachinery.validation.services import load_balancer
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import INGRESS_CLASS
@@ -97,11 +105,8 @@ def _backend(backend: Obj, field: str) -> Iterator[Cause]:
     elif service is None:
         yield invalid_value(field, "", NEITHER_BACKEND)
     else:
-        name, port = service.get("name", ""), service.get("port") or {}
-        if not name:
-            yield required(f"{field}.service.name")
-        else:
-            yield from checked(f"{field}.service.name", name, formats.dns_label)
+        yield from formatted(f"{field}.service.name", service.get("name"), formats.dns_label)
+        port = service.get("port") or {}
         if port.get("name") and port.get("number"):
             yield invalid_value(field, "", BOTH_PORTS)
         elif port.get("name"):
@@ -116,11 +121,7 @@ def _resource(reference: Obj, field: str) -> Iterator[Cause]:
     if reference.get("apiGroup"):
         yield from checked(f"{field}.apiGroup", reference["apiGroup"], formats.dns_subdomain)
     for name in ("kind", "name"):
-        value = reference.get(name, "")
-        if not value:
-            yield required(f"{field}.{name}")
-        else:
-            yield from checked(f"{field}.{name}", value, formats.path_segment)
+        yield from formatted(f"{field}.{name}", reference.get(name), formats.path_segment)
 
 
 def ingress_create(obj: Obj) -> Iterator[Cause]:
@@ -152,8 +153,7 @@ def _class_parameters(reference: Obj, field: str) -> Iterator[Cause]:
     if scope is None:
         yield required(f"{field}.scope")
         return
-    if scope not in ("Cluster", "Namespace"):
-        yield not_supported(f"{field}.scope", scope, ("Cluster", "Namespace"))
+    yield from optional_one_of(f"{field}.scope", scope, ("Cluster", "Namespace"))
     if namespace:
         yield from checked(f"{field}.namespace", namespace, formats.dns_label)
     if scope == "Namespace" and not namespace:

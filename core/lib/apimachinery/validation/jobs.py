@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, invalid_value, not_supported, required, too_long
 from core.lib.apimachinery.validation import pods
-from core.lib.apimachinery.validation.common import at_least_zero, domain_path, label_selector
+from core.lib.apimachinery.validation.common import at_least_zero, domain_path, label_selector, optional_one_of
 from core.lib.apimachinery.validation.golang import selector as shown_selector
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.apimachinery.validation.jobpolicies import failure_policy, success_policy
@@ -127,11 +127,8 @@ def _spec(spec: Obj, field: str) -> Iterator[Cause]:
             yield invalid_value(f"{field}.successPolicy", struct("SuccessPolicy", spec["successPolicy"]), INDEXED_ONLY)
         else:
             yield from success_policy(spec, f"{field}.successPolicy")
-    replacement = spec.get("podReplacementPolicy")
-    if replacement is not None:
-        supported = ("Failed",) if "podFailurePolicy" in spec else REPLACEMENT_POLICIES
-        if replacement not in supported:
-            yield not_supported(f"{field}.podReplacementPolicy", replacement, supported)
+    supported = ("Failed",) if "podFailurePolicy" in spec else REPLACEMENT_POLICIES
+    yield from optional_one_of(f"{field}.podReplacementPolicy", spec.get("podReplacementPolicy"), supported)
     pod_template = spec.get("template") or {}
     yield from pods.template(pod_template, f"{field}.template")
     yield from _restart_policy(pod_template, spec, f"{field}.template.spec.restartPolicy")

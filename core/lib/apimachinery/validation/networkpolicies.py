@@ -9,7 +9,7 @@ from typing import Any
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import checked, label_selector
+from core.lib.apimachinery.validation.common import checked, label_selector, optional_one_of
 from core.lib.apimachinery.validation.pods.probes import port as port_or_name
 from core.lib.kube.objects import Obj
 
@@ -46,8 +46,7 @@ def networkpolicy(obj: Obj) -> Iterator[Cause]:
 
 def _policy_port(entry: Obj, field: str) -> Iterator[Cause]:
     protocol, port, end = entry.get("protocol"), entry.get("port"), entry.get("endPort")
-    if protocol is not None and protocol not in PROTOCOLS:
-        yield not_supported(f"{field}.protocol", protocol, PROTOCOLS)
+    yield from optional_one_of(f"{field}.protocol", protocol, PROTOCOLS)
     if port is None:
         if end is not None:
             yield invalid_value(f"{field}.endPort", end, END_OF_NOTHING)

@@ -141,22 +141,22 @@ def limitrange(obj: Obj) -> Iterator[Cause]:
 
 def _limit(path: str, kind: str, parts: dict[str, dict[str, str]]) -> Iterator[Cause]:
     check = container_resource if kind in ("Pod", "Container") else resource_name
-    for part in ("max", "min"):
+
+    def check_names(part: str) -> Iterator[Cause]:
         for name in parts[part]:
             for fault in check(name):
                 yield invalid_value(f"{path}.{part}[{name}]", name, fault)
+
+    yield from check_names("max")
+    yield from check_names("min")
     for part in ("default", "defaultRequest"):
         if kind == "Pod" and parts[part]:
             yield forbidden(f"{path}.{part}", NOT_OF_PODS)
-            continue
-        for name in parts[part]:
-            for fault in check(name):
-                yield invalid_value(f"{path}.{part}[{name}]", name, fault)
+        else:
+            yield from check_names(part)
     if kind == "PersistentVolumeClaim" and "storage" not in {**parts["min"], **parts["max"]}:
         yield required(f"{path}.limits", STORAGE_LIMIT)
-    for name in parts["maxLimitRequestRatio"]:
-        for fault in check(name):
-            yield invalid_value(f"{path}.maxLimitRequestRatio[{name}]", name, fault)
+    yield from check_names("maxLimitRequestRatio")
     for name in dict.fromkeys(name for amounts in parts.values() for name in amounts):
         yield from _amounts(path, name, {part: amounts.get(name) for part, amounts in parts.items()})
 

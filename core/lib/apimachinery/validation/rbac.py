@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import checked, label_selector
+from core.lib.apimachinery.validation.common import checked, formatted, label_selector
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.kube.objects import Obj
 
@@ -71,10 +71,7 @@ def _binding(obj: Obj, kinds: tuple[str, ...], *, is_namespaced: bool) -> Iterat
         yield not_supported("roleRef.apiGroup", reference.get("apiGroup", ""), (GROUP,))
     if reference.get("kind") not in kinds:
         yield not_supported("roleRef.kind", reference.get("kind", ""), kinds)
-    if not reference.get("name"):
-        yield required("roleRef.name")
-    else:
-        yield from checked("roleRef.name", reference["name"], formats.path_segment)
+    yield from formatted("roleRef.name", reference.get("name"), formats.path_segment)
     for index, subject in enumerate(obj.get("subjects") or ()):
         yield from _subject(subject, f"subjects[{index}]", is_namespaced=is_namespaced)
 

@@ -200,12 +200,11 @@ def _source_ranges(spec: Obj, notes: dict[str, str], kind: str) -> Iterator[Caus
 def _traffic(spec: Obj, kind: str) -> Iterator[Cause]:
     policy, health = spec.get("externalTrafficPolicy", ""), spec.get("healthCheckNodePort", 0)
     is_external = kind in ("LoadBalancer", "NodePort") or (kind == "ClusterIP" and bool(spec.get("externalIPs")))
-    if not is_external:
-        if policy:
-            yield invalid_value("spec.externalTrafficPolicy", policy, EXTERNAL_ONLY)
-    else:
+    if is_external:
         # Behind external IPs alone the server fills the policy in; here it may be absent.
         yield from optional_one_of("spec.externalTrafficPolicy", policy or None, POLICIES)
+    elif policy:
+        yield invalid_value("spec.externalTrafficPolicy", policy, EXTERNAL_ONLY)
     needs_health = kind == "LoadBalancer" and policy == "Local"
     if health and not needs_health:
         yield invalid_value("spec.healthCheckNodePort", health, HEALTH_ONLY)

@@ -11,6 +11,7 @@ from core.lib.apimachinery.causes import Cause, duplicate, forbidden, invalid_va
 from core.lib.apimachinery.validation.common import (
     NOT_NEGATIVE,
     checked,
+    formatted,
     immutable,
     label_selector,
     optional_one_of,
@@ -28,10 +29,7 @@ ONE_PARAMETER = "must contain at least one key/value pair"
 
 def storageclass(obj: Obj) -> Iterator[Cause]:
     """Who provisions, when, and where volumes of it can be."""
-    name = obj.get("provisioner", "")
-    if not name:
-        yield required("provisioner")
-    yield from _qualified("provisioner", name)
+    yield from formatted("provisioner", (obj.get("provisioner") or "").lower(), formats.qualified_name)
     yield from _parameters(obj.get("parameters") or {})
     policy = obj.get("reclaimPolicy")
     yield from optional_one_of("reclaimPolicy", policy or None, ("Delete", "Retain"))
@@ -45,21 +43,14 @@ def storageclass(obj: Obj) -> Iterator[Cause]:
         seen.append(places)
 
 
-def _qualified(field: str, name: str) -> Iterator[Cause]:
-    fault = formats.qualified_name(name.lower()) if name else None
-    if fault:
-        yield invalid_value(field, name.lower(), fault)
-
-
 def _parameters(parameters: dict[str, str], *, is_needed: bool = False) -> Iterator[Cause]:
     if is_needed and not parameters:
         yield required("parameters", ONE_PARAMETER)
     if len(parameters) > PARAMETERS_MAX:
         yield too_long("parameters", PARAMETERS_MAX)
         return
-    for name in parameters:
-        if not name:
-            yield invalid_value("parameters", name, KEY_EMPTY)
+    if "" in parameters:
+        yield invalid_value("parameters", "", KEY_EMPTY)
     if sum(len(name) + len(value) for name, value in parameters.items()) > PARAMETERS_BYTES_MAX:
         yield too_long("parameters", PARAMETERS_BYTES_MAX)
 
@@ -96,10 +87,7 @@ def _kept(new: Obj, old: Obj, names: tuple[str, ...]) -> Iterator[Cause]:
 
 def attributesclass(obj: Obj) -> Iterator[Cause]:
     """A driver, and at least one attribute for it."""
-    name = obj.get("driverName", "")
-    if not name:
-        yield required("driverName")
-    yield from _qualified("driverName", name)
+    yield from formatted("driverName", (obj.get("driverName") or "").lower(), formats.qualified_name)
     yield from _parameters(obj.get("parameters") or {}, is_needed=True)
 
 

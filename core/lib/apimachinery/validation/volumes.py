@@ -12,6 +12,7 @@ from core.lib.apimachinery.validation.common import (
     ABOVE_ZERO,
     BAD_AMOUNT,
     checked,
+    formatted,
     immutable,
     optional_one_of,
     required_names,
@@ -108,30 +109,22 @@ def _capacity(capacity: Obj) -> Iterator[Cause]:
 
 
 def _sources(spec: Obj) -> Iterator[Cause]:
-    first = ""
-    for kind in SOURCES:
-        if kind not in spec:
-            continue
-        if first:
-            yield forbidden(f"spec.{kind}", MANY_SOURCES)
-            continue
-        first, source = kind, spec[kind]
-        if kind == "local":
-            yield from _local(source, spec)
-        elif kind == "csi":
-            yield from _csi(source, "spec.csi")
-        else:
-            yield from shared_source(kind, source, "spec")
-    if not first:
+    kinds = [kind for kind in SOURCES if kind in spec]
+    if not kinds:
         yield required("spec", NO_SOURCE)
+    elif kinds[0] == "local":
+        yield from _local(spec["local"], spec)
+    elif kinds[0] == "csi":
+        yield from _csi(spec["csi"], "spec.csi")
+    else:
+        yield from shared_source(kinds[0], spec[kinds[0]], "spec")
+    for kind in kinds[1:]:
+        yield forbidden(f"spec.{kind}", MANY_SOURCES)
 
 
 def _local(source: Obj, spec: Obj) -> Iterator[Cause]:
     """A disk of one node: everybody must know which."""
-    if not source.get("path"):
-        yield required("spec.local.path")
-    else:
-        yield from checked("spec.local.path", source["path"], formats.no_backsteps)
+    yield from formatted("spec.local.path", source.get("path"), formats.no_backsteps)
     if "nodeAffinity" not in spec:
         yield required("spec.nodeAffinity", LOCAL_NEEDS_NODES)
 

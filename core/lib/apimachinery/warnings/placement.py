@@ -9,10 +9,8 @@ from core.lib.apimachinery.formats import label_value
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import BETA_ARCH, BETA_OS, BETA_REGION, BETA_ZONE
 
-REQUIRED, PREFERRED = (
-    "requiredDuringSchedulingIgnoredDuringExecution",
-    "preferredDuringSchedulingIgnoredDuringExecution",
-)
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 NULL_SELECTOR = "{path}.labelSelector: a null labelSelector results in matching no pod"
 DEPRECATED_LABELS = {
     BETA_ARCH: 'deprecated since v1.14; use "kubernetes.io/arch" instead',

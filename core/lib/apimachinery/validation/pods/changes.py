@@ -6,14 +6,13 @@ ValidatePodStatusUpdate). The real messages end with a diff of the two specs; he
 """
 
 from collections.abc import Iterator
-from typing import Any
 
 from core.lib.apimachinery import formats
-from core.lib.apimachinery.causes import NULL, Cause, duplicate, forbidden, invalid_value
-from core.lib.apimachinery.validation.common import ONE_PER_FAMILY, checked, immutable
+from core.lib.apimachinery.causes import NULL, Cause, forbidden, invalid_value
+from core.lib.apimachinery.validation.common import ONE_PER_FAMILY, checked, immutable, unique
 from core.lib.apimachinery.validation.golang import struct
 from core.lib.apimachinery.validation.pods.scheduling import REQUIRED
-from core.lib.kube.objects import Obj, clone, take_over
+from core.lib.kube.objects import Obj, annotations_of, clone, take_over
 from core.lib.kube.pods import containers_of, is_sidecar, qos_class, with_current_account
 from core.lib.kube.wellknown import MIRROR
 
@@ -141,14 +140,12 @@ def metadata(new: Obj, old: Obj) -> Iterator[Cause]:
 def resize(new: Obj, old: Obj) -> Iterator[Cause]:
     """cpu and memory of running containers: more or less, but nothing that makes another class of service."""
     after, before = new["spec"], old["spec"]
-    refusals = (
-        (MIRROR in (old["metadata"].get("annotations") or {}), STATIC_SIZE),
-        ((before.get("os") or {}).get("name") == "windows", WINDOWS_SIZE),
-    )
-    for is_so, why in refusals:
-        if is_so:
-            yield forbidden("", why)
-            return
+    if MIRROR in annotations_of(old):
+        yield forbidden("", STATIC_SIZE)
+        return
+    if (before.get("os") or {}).get("name") == "windows":
+        yield forbidden("", WINDOWS_SIZE)
+        return
     quality = (old.get("status") or {}).get("qosClass") or qos_class(before)
     faults = [invalid_value("spec", quality, QUALITY_FIXED)] if qos_class(after) != quality else []
     for kind in ("initContainers", "containers"):
@@ -236,15 +233,10 @@ def _addresses(kind: str, status: Obj) -> Iterator[Cause]:
         yield invalid_value(f"{field}[0].ip", addresses[0], HOST_IP_FIRST)
     if len(addresses) == 1 and formats.ip_address(addresses[0]) is None:
         return
-    faults = [
-        cause for index, ip in enumerate(addresses) for cause in checked(f"{field}[{index}]", ip, formats.ip_address)
-    ]
+    entries = [(f"{field}[{index}]", ip) for index, ip in enumerate(addresses)]
+    faults = [cause for path, ip in entries for cause in checked(path, ip, formats.ip_address)]
     yield from faults
-    seen: set[Any] = set()
-    for index, ip in enumerate(addresses):
-        if ip in seen:
-            yield duplicate(f"{field}[{index}]", ip)
-        seen.add(ip)
+    yield from unique(entries)
     families = [":" in ip for ip in addresses]
     if not faults and len(families) != len(set(families)):
         yield invalid_value(field, addresses, ONE_PER_FAMILY)

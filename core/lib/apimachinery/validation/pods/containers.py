@@ -18,7 +18,13 @@ from core.lib.apimachinery.causes import (
     required,
     too_many,
 )
-from core.lib.apimachinery.validation.common import EXIT_CODES_MAX, EXIT_OPERATORS, PULL_POLICIES, one_of
+from core.lib.apimachinery.validation.common import (
+    EXIT_CODES_MAX,
+    EXIT_OPERATORS,
+    PULL_POLICIES,
+    one_of,
+    optional_one_of,
+)
 from core.lib.apimachinery.validation.pods import environment, mounts, probes, resources, security
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import is_sidecar
@@ -115,10 +121,9 @@ def debugging(spec: Obj, field: str, pod: Surroundings) -> Iterator[Cause]:
 
 def _common(container: Obj, field: str, pod: Surroundings) -> Iterator[Cause]:
     name = container.get("name", "")
-    fault = formats.dns_label(name) if name else None
     if not name:
         yield required(f"{field}.name")
-    elif fault:
+    elif fault := formats.dns_label(name):
         yield invalid_value(f"{field}.name", name, fault)
     if not container.get("image"):
         yield required(f"{field}.image")
@@ -212,11 +217,9 @@ def _restarts(container: Obj, field: str) -> Iterator[Cause]:
     """A container's own restart policy, and its exceptions by exit code."""
     policy: Any = container.get("restartPolicy")
     rules = container.get("restartPolicyRules") or []
-    if policy is None:
-        if rules:
-            yield required(f"{field}.restartPolicy", POLICY_FOR_RULES)
-    elif policy not in RESTART_POLICIES:
-        yield not_supported(f"{field}.restartPolicy", policy, RESTART_POLICIES)
+    if policy is None and rules:
+        yield required(f"{field}.restartPolicy", POLICY_FOR_RULES)
+    yield from optional_one_of(f"{field}.restartPolicy", policy, RESTART_POLICIES)
     if len(rules) > RULES_MAX:
         yield too_many(f"{field}.restartPolicyRules", len(rules), RULES_MAX)
     for index, rule in enumerate(rules):

@@ -56,10 +56,8 @@ def variables(entries: list[Obj], field: str) -> Iterator[Cause]:
         name = entry.get("name", "")
         if not name:
             yield required(f"{field}[{index}].name")
-        else:
-            fault = formats.env_name(name)
-            if fault:
-                yield invalid_value(f"{field}[{index}].name", name, fault)
+        elif fault := formats.env_name(name):
+            yield invalid_value(f"{field}[{index}].name", name, fault)
         if "valueFrom" in entry:
             yield from _source(entry["valueFrom"], entry.get("value"), f"{field}[{index}].valueFrom")
 

@@ -23,14 +23,12 @@ SAME_PORT = "must match `containerPort` when `hostNetwork` is true"
 
 def dns(config: Obj | None, policy: str | None, field: str) -> Iterator[Cause]:
     """With the policy None the pod must say itself whom to ask."""
-    if policy == "None":
-        if config is None:
-            yield required(field, CONFIG_NEEDED)
-            return
-        if not config.get("nameservers"):
-            yield required(f"{field}.nameservers", SERVER_NEEDED)
-            return
     if config is None:
+        if policy == "None":
+            yield required(field, CONFIG_NEEDED)
+        return
+    if policy == "None" and not config.get("nameservers"):
+        yield required(f"{field}.nameservers", SERVER_NEEDED)
         return
     servers, searches = config.get("nameservers") or [], config.get("searches") or []
     if len(servers) > NAMESERVERS_MAX:

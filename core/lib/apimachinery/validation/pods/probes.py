@@ -8,7 +8,7 @@ from typing import Any
 
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required
-from core.lib.apimachinery.validation.common import NOT_NEGATIVE, POSITIVE
+from core.lib.apimachinery.validation.common import NOT_NEGATIVE, POSITIVE, checked
 from core.lib.kube.objects import Obj
 
 SCHEMES = ("HTTP", "HTTPS")
@@ -75,9 +75,7 @@ def _action(kind: str, action: Obj, field: str, grace: int) -> Iterator[Cause]:
             if action.get("scheme") not in SCHEMES:
                 yield not_supported(f"{field}.scheme", action.get("scheme", ""), SCHEMES)
             for header in action.get("httpHeaders") or ():
-                fault = formats.http_header(header.get("name", ""))
-                if fault:
-                    yield invalid_value(f"{field}.httpHeaders", header.get("name", ""), fault)
+                yield from checked(f"{field}.httpHeaders", header.get("name", ""), formats.http_header)
 
 
 def port(port: Any, field: str) -> Iterator[Cause]:

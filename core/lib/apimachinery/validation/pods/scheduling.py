@@ -61,9 +61,7 @@ def tolerations(entries: Iterable[Obj], field: str) -> Iterator[Cause]:
         elif operator not in ("", "Equal"):
             yield not_supported(f"{field}[{index}].operator", operator, TOLERATION_OPERATORS)
         elif value:
-            fault = formats.label_value(value)
-            if fault:
-                yield invalid_value(f"{field}[{index}].operator", value, fault)
+            yield from checked(f"{field}[{index}].operator", value, formats.label_value)
         if effect and effect not in EFFECTS:
             yield not_supported(f"{field}[{index}].effect", effect, EFFECTS)
 

@@ -128,13 +128,11 @@ def _apparmor(profile: Obj, field: str) -> Iterator[Cause]:
     elif kind != "Localhost":
         if local is not None:
             yield invalid_value(f"{field}.localhostProfile", local, LOCAL_ONLY.format(kind="AppArmor"))
-    elif local is None:
+    elif not local:
         yield required(f"{field}.localhostProfile", LOCAL_NEEDED.format(kind="AppArmor"))
     else:
         if local != local.strip():
             yield invalid_value(f"{field}.localhostProfile", local, PADDED)
-        elif not local:
-            yield required(f"{field}.localhostProfile", LOCAL_NEEDED.format(kind="AppArmor"))
         if len(local) > PROFILE_PATH_MAX:
             yield too_long(f"{field}.localhostProfile", PROFILE_PATH_MAX)
 
