@@ -118,9 +118,8 @@ class Invocation:
     @property
     def nothing_found(self) -> Notice:
         """What kubectl reports for an empty list."""
-        return Notice(
-            f"No resources found in {self.namespace} namespace.\n" if self.namespace else "No resources found\n"
-        )
+        scope = f" in {self.namespace} namespace." if self.namespace else ""
+        return Notice(f"No resources found{scope}\n")
 
     def with_names(self, names: Iterable[str]) -> "Invocation":
         """Return a copy with other positional arguments."""
@@ -285,12 +284,8 @@ def kind_of(word: str, registry: Registry) -> Resource:
     """Look up `po`, `pod`, `Pods`, `deployments.apps` or `deployments.v1.apps`. Raises Failed."""
     name, _, tail = word.lower().partition(".")
     for row in registry.served:
-        if name in (row.plural, row.singular, row.kind.lower(), *row.short_names) and tail in (
-            "",
-            row.group,
-            row.group.partition(".")[0],
-            f"{row.version}.{row.group}",
-        ):
+        is_named = name in (row.plural, row.singular, row.kind.lower(), *row.short_names)
+        if is_named and tail in ("", row.group, row.group.partition(".")[0], f"{row.version}.{row.group}"):
             return row
     raise Failed(NO_KIND.format(word=word))
 

@@ -48,9 +48,8 @@ def rule_rows(rules: Iterable[Obj]) -> list[list[str]]:
     for (group, resource, name), allowed in sorted(verbs.items(), key=lambda pair: sort_key(pair[1], *pair[0])):
         plural, slash, subresource = resource.partition("/")
         rows.append([qualified(plural, group) + slash + subresource, "[]", f"[{name}]", go_text(allowed)])
-    return rows + [
-        ["", f"[{url}]", "[]", f"[{verb}]"] for verb, url in sorted(urls, key=lambda pair: f"[{pair[0]}],[{pair[1]}]")
-    ]
+    urls.sort(key=lambda pair: f"[{pair[0]}],[{pair[1]}]")
+    return rows + [["", f"[{url}]", "[]", f"[{verb}]"] for verb, url in urls]
 
 
 def sort_key(verbs: list[str], group: str, resource: str, name: str) -> str:
@@ -65,6 +64,5 @@ def describe_binding(context: Context, binding: Obj) -> Lines:
     yield f"Role:\n  Kind:\t{binding['roleRef']['kind']}\n  Name:\t{binding['roleRef']['name']}"
     yield "Subjects:"
     yield from heading("  ", "Kind", "Name", "Namespace")
-    yield from (
-        f"  {each['kind']}\t{each['name']}\t{each.get('namespace', '')}" for each in binding.get("subjects") or ()
-    )
+    for subject in binding.get("subjects") or ():
+        yield f"  {subject['kind']}\t{subject['name']}\t{subject.get('namespace', '')}"

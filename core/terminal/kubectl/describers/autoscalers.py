@@ -44,11 +44,9 @@ def metric_line(metric: Obj, status: Obj) -> str:
     if "averageUtilization" not in target:
         key = "averageValue" if "averageValue" in target else "value"
         return f"  {name}:\t{current.get(key, UNKNOWN)} / {target[key]}"
-    used = (
-        f"{current['averageUtilization']}% ({current.get('averageValue')})"
-        if "averageUtilization" in current
-        else UNKNOWN
-    )
+    used = UNKNOWN
+    if "averageUtilization" in current:
+        used = f"{current['averageUtilization']}% ({current.get('averageValue')})"
     return f"  {name}  (as a percentage of request):\t{used} / {target['averageUtilization']}%"
 
 

@@ -59,9 +59,8 @@ class Context:
         ordered = sorted(found, key=describe_order)
         self.client.unverified_if(len(found) > STABLE_SORT_MAX and ordered != found)
         yield "Events:"
-        yield from heading(
-            "  ", "Type", "Reason", "Age", "From", "Message", rule=("----", "------", "----", "----", "-------")
-        )
+        rule = ("----", "------", "----", "----", "-------")
+        yield from heading("  ", "Type", "Reason", "Age", "From", "Message", rule=rule)
         for event in ordered:
             source = at(event, "source", "component") or event.get("reportingComponent", "")
             cells = (event.get("type", ""), event.get("reason", ""), event_age(event, now), source)
@@ -137,6 +136,16 @@ def conditions(obj: Obj) -> Lines:
         yield "Conditions:"
         yield from heading("  ", "Type", "Status", "Reason")
         yield from (f"  {each['type']} \t{each['status']}\t{each.get('reason', '')}" for each in found)
+
+
+def timed_conditions(status: Obj, title: str, field: str) -> Lines:
+    """Yield the conditions of a Node or a claim. `title` and `field` name the first of their two time columns."""
+    if found := status.get("conditions"):
+        yield "Conditions:"
+        yield from heading("  ", "Type", "Status", title, "LastTransitionTime", "Reason", "Message")
+    for each in found or ():
+        times = (time_text(each.get(name)) for name in (field, "lastTransitionTime"))
+        yield "  " + " \t".join((each["type"], each["status"], *times, each.get("reason", ""), each.get("message", "")))
 
 
 def time_text(timestamp: str | None) -> str:

@@ -106,9 +106,8 @@ def describe_environment(container: Obj, pod: Obj | None) -> Lines:
     if container.get("envFrom"):
         yield "Environment Variables from:"
     for source in container.get("envFrom") or ():
-        kind, reference = (
-            ("Secret", source["secretRef"]) if "secretRef" in source else ("ConfigMap", source["configMapRef"])
-        )
+        kind, field = ("Secret", "secretRef") if "secretRef" in source else ("ConfigMap", "configMapRef")
+        reference = source[field]
         prefix = f" with prefix '{source['prefix']}'" if source.get("prefix") else ""
         yield f"  {reference['name']}\t{kind}{prefix}\tOptional: {go_text(bool(reference.get('optional')))}"
     yield "Environment:" if container.get("env") else f"Environment:\t{NONE}"

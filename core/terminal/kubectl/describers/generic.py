@@ -36,6 +36,5 @@ def field_label(name: str) -> str:
     """Return `Pod IP` for podIP. A key with other characters is returned unchanged."""
     if not (name.isascii() and name.isalpha()):
         return name
-    return " ".join(
-        word.upper() if word.upper() in ACRONYMS else word[0].upper() + word[1:] for word in WORD.findall(name)
-    )
+    words = WORD.findall(name)
+    return " ".join(word.upper() if word.upper() in ACRONYMS else word[0].upper() + word[1:] for word in words)

@@ -56,9 +56,8 @@ def limits_table(ranges: Iterable[Obj], indent: str) -> Lines:
     yield from heading(indent, *LIMITS_HEADER)
     for limit in (limit for each in ranges for limit in at(each, "spec", "limits", default=())):
         for resource in sorted({resource for field in LIMITS for resource in limit.get(field, ())}):
-            yield indent + "\t".join(
-                (limit["type"], resource, *(at(limit, field, resource, default="-") for field in LIMITS))
-            )
+            amounts = (at(limit, field, resource, default="-") for field in LIMITS)
+            yield indent + "\t".join((limit["type"], resource, *amounts))
 
 
 def describe_quota(context: Context, quota: Obj) -> Lines:

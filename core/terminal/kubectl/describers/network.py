@@ -56,9 +56,8 @@ def describe_service(context: Context, service: Obj) -> Lines:
 def endpoints_text(context: Context, service: Obj, port_name: str) -> str:
     """Return the first ready endpoints of one port of a Service."""
     key = key_of(service)
-    slices = context.related(
-        "endpointslices.discovery.k8s.io", key.namespace, labelSelector=f"{SERVICE_NAME}={key.name}"
-    )
+    selector = f"{SERVICE_NAME}={key.name}"
+    slices = context.related("endpointslices.discovery.k8s.io", key.namespace, labelSelector=selector)
     found = [
         f"{endpoint['addresses'][0]}:{port.get('port')}"
         for each in slices
@@ -107,10 +106,7 @@ def backend_text(context: Context, namespace: str, backend: Obj) -> str:
     name, port = backend["service"]["name"], backend["service"]["port"]
     number = port.get("number") or port.get("name")
     for service in context.related("services", namespace, fieldSelector=f"metadata.name={name}"):
-        ports = [
-            each.get("name", "")
-            for each in service["spec"].get("ports", ())
-            if number in (each["port"], each.get("name"))
-        ]
-        return f"{name}:{number} ({endpoints_text(context, service, ports[0] if ports else '')})"
+        ports = service["spec"].get("ports", ())
+        names = [each.get("name", "") for each in ports if number in (each["port"], each.get("name"))]
+        return f"{name}:{number} ({endpoints_text(context, service, names[0] if names else '')})"
     return f'{name}:{number} (<error: services "{name}" not found>)'

@@ -12,7 +12,16 @@ from core.lib.kube.quantities import Amounts, amounts, increase
 from core.lib.kube.resources import LEASES
 from core.lib.kube.taints import taints_of
 from core.lib.kube.wellknown import NODE_LEASES
-from core.terminal.kubectl.describers.common import Context, Lines, heading, listing, metadata, optional, time_text
+from core.terminal.kubectl.describers.common import (
+    Context,
+    Lines,
+    heading,
+    listing,
+    metadata,
+    optional,
+    time_text,
+    timed_conditions,
+)
 
 SYSTEM_INFO = {
     "Machine ID": "machineID",
@@ -44,12 +53,7 @@ def describe_node(context: Context, node: Obj) -> Lines:
     )
     yield f"Unschedulable:\t{str(bool(spec.get('unschedulable'))).lower()}"
     yield from describe_lease(context, name)
-    if status.get("conditions"):
-        yield "Conditions:"
-        yield from heading("  ", "Type", "Status", "LastHeartbeatTime", "LastTransitionTime", "Reason", "Message")
-    for each in status.get("conditions") or ():
-        times = (time_text(each.get(field)) for field in ("lastHeartbeatTime", "lastTransitionTime"))
-        yield "  " + " \t".join((each["type"], each["status"], *times, each.get("reason", ""), each.get("message", "")))
+    yield from timed_conditions(status, "LastHeartbeatTime", "lastHeartbeatTime")
     yield "Addresses:"
     yield from (f"  {each['type']}:\t{each['address']}" for each in status.get("addresses") or ())
     for field in ("capacity", "allocatable"):
@@ -62,9 +66,8 @@ def describe_node(context: Context, node: Obj) -> Lines:
     yield from optional("PodCIDRs", ",".join(spec.get("podCIDRs", ())))
     yield from optional("ProviderID", spec.get("providerID"))
     selector = f"spec.nodeName={name},status.phase!=Succeeded,status.phase!=Failed"
-    yield from describe_usage(
-        context, context.related("pods", fieldSelector=selector), amounts(status.get("allocatable"))
-    )
+    pods = context.related("pods", fieldSelector=selector)
+    yield from describe_usage(context, pods, amounts(status.get("allocatable")))
     yield from context.events(node)
 
 
@@ -92,9 +95,8 @@ def describe_usage(context: Context, pods: list[Obj], allocatable: Amounts) -> L
             for name in ("cpu", "memory")
             for field in FIELDS
         ]
-        yield "  " + "\t".join(
-            (*key_of(pod), "", *cells, since(pod["metadata"]["creationTimestamp"], context.client.now))
-        )
+        age = since(pod["metadata"]["creationTimestamp"], context.client.now)
+        yield "  " + "\t".join((*key_of(pod), "", *cells, age))
         for field in FIELDS:
             increase(totals[field], own[field])
     yield "Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)"

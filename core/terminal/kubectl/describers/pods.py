@@ -53,9 +53,8 @@ def describe_pod(context: Context, pod: Obj) -> Lines:
     for field, title in CONTAINERS.items():
         yield from describe_containers(title, spec[field], pod) if spec.get(field) else ()
     conditions = {each["type"]: each["status"] for each in status.get("conditions") or ()}
-    gates = {
-        gate["conditionType"]: conditions.get(gate["conditionType"], NONE) for gate in spec.get("readinessGates", ())
-    }
+    gate_types = [gate["conditionType"] for gate in spec.get("readinessGates", ())]
+    gates = {kind: conditions.get(kind, NONE) for kind in gate_types}
     for title, rows in (("Readiness Gates", gates), ("Conditions", conditions)):
         if rows:
             yield f"{title}:\n  Type\tStatus"

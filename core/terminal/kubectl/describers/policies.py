@@ -55,12 +55,10 @@ def describe_rule(rule: Obj, field: str, end: str) -> Lines:
     if not rule.get("ports"):
         yield "To Port: <any> (traffic allowed to all ports)"
     for port in rule.get("ports") or ():
-        ports = (
-            f"Port Range: {port['port']}-{port['endPort']}"
-            if "endPort" in port
-            else f"Port: {port.get('port', '<nil>')}"
-        )
-        yield f"To {ports}/{port['protocol']}"
+        if "endPort" in port:
+            yield f"To Port Range: {port['port']}-{port['endPort']}/{port['protocol']}"
+        else:
+            yield f"To Port: {port.get('port', '<nil>')}/{port['protocol']}"
     if not rule.get(field):
         yield f"{field.title()}: <any> (traffic not restricted by {end})"
     for peer in rule.get(field) or ():

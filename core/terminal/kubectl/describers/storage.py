@@ -10,13 +10,12 @@ from core.lib.kube.wellknown import IS_DEFAULT_CLASS
 from core.terminal.kubectl.describers.common import (
     Context,
     Lines,
-    heading,
     identity,
     indented,
     listing,
     metadata,
     optional,
-    time_text,
+    timed_conditions,
 )
 from core.terminal.kubectl.describers.volumes import describe_source
 
@@ -35,12 +34,7 @@ def describe_claim(context: Context, claim: Obj) -> Lines:
     yield from optional("VolumeMode", spec.get("volumeMode"))
     pods = context.related("pods", key.namespace)
     yield from listing("Used By", [key_of(pod).name for pod in pods if key.name in claims_of(pod).values()])
-    if status.get("conditions"):
-        yield "Conditions:"
-        yield from heading("  ", "Type", "Status", "LastProbeTime", "LastTransitionTime", "Reason", "Message")
-    for each in status.get("conditions") or ():
-        times = (time_text(each.get(field)) for field in ("lastProbeTime", "lastTransitionTime"))
-        yield "  " + " \t".join((each["type"], each["status"], *times, each.get("reason", ""), each.get("message", "")))
+    yield from timed_conditions(status, "LastProbeTime", "lastProbeTime")
     yield from context.events(claim)
 
 

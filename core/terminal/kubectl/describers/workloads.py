@@ -40,9 +40,8 @@ def describe_deployment(context: Context, obj: Obj) -> Lines:
     yield f"CreationTimestamp:\t{time_text(obj['metadata']['creationTimestamp'])}"
     yield from metadata(obj)
     yield f"Selector:\t{selector_text(spec['selector'])}"
-    counts = [
-        f"{status.get(field, 0)} {title}" for title, field in (COUNTS | {"unavailable": "unavailableReplicas"}).items()
-    ]
+    fields = COUNTS | {"unavailable": "unavailableReplicas"}
+    counts = [f"{status.get(field, 0)} {title}" for title, field in fields.items()]
     yield f"Replicas:\t{spec['replicas']} desired | {' | '.join(counts)}"
     yield f"StrategyType:\t{spec['strategy']['type']}"
     yield f"MinReadySeconds:\t{spec.get('minReadySeconds', 0)}"

@@ -76,9 +76,8 @@ def apply(call: Invocation) -> Output:
         else:
             current = stored(call, path, target)
             if current and LAST_APPLIED not in annotations_of(current):
-                yield Notice(
-                    NO_ANNOTATION.format(resource=target.row.plural, name=target.name, annotation=LAST_APPLIED)
-                )
+                warning = NO_ANNOTATION.format(resource=target.row.plural, name=target.name, annotation=LAST_APPLIED)
+                yield Notice(warning)
             obj = with_configuration(obj)
             try:
                 result, operation = apply_on_client(call, path, target, obj, current)

@@ -117,11 +117,9 @@ def stateful_set_status(name: str, obj: Obj, state: Obj) -> Progress:
         raise Failed(ONLY_ROLLING)
     if is_unobserved(obj, state):
         return "Waiting for statefulset spec update to be observed...", False
-    ready, updated, revision = (
-        state.get("readyReplicas", 0),
-        state.get("updatedReplicas", 0),
-        state.get("updateRevision"),
-    )
+    ready = state.get("readyReplicas", 0)
+    updated = state.get("updatedReplicas", 0)
+    revision = state.get("updateRevision")
     if ready < desired:
         return f"Waiting for {desired - ready} pods to be ready...", False
     if "rollingUpdate" in strategy:

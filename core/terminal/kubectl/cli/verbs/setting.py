@@ -78,12 +78,8 @@ def set_image(call: Invocation) -> Output:
             for container in containers:
                 container["image"] = image
 
-    yield from update_pod_specs(
-        call.with_names(word for word in words if "=" not in word),
-        change,
-        "image updated",
-        "image update to pod template: ",
-    )
+    resources = [word for word in words if "=" not in word]
+    yield from update_pod_specs(call.with_names(resources), change, "image updated", "image update to pod template: ")
     raise_all(errors)
 
 

@@ -14,12 +14,8 @@ NO_PAIR = "error: invalid {what} {word}, expected key=value"
 def new_object(name_of_resource: str, name: str, labels: dict[str, str] | None = None, **parts: Any) -> Obj:
     """Return an object with the given top-level fields."""
     row = resource(name_of_resource)
-    return {
-        "apiVersion": row.api_version,
-        "kind": row.kind,
-        "metadata": new_metadata(name=name, labels=labels),
-        **parts,
-    }
+    metadata = new_metadata(name=name, labels=labels)
+    return {"apiVersion": row.api_version, "kind": row.kind, "metadata": metadata, **parts}
 
 
 def new_metadata(**fields: Any) -> Obj:

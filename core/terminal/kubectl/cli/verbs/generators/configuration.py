@@ -52,17 +52,15 @@ def registry_secret(name: str, call: Invocation) -> Obj:
     if not user or not password:
         raise Failed(NO_LOGIN)
     login = non_empty(username=user, password=password, email=email, auth=encoded(f"{user}:{password}".encode()))
-    config = json.dumps(
-        {"auths": {call.command.value("docker-server", DEFAULT_REGISTRY): login}}, separators=(",", ":")
-    )
+    server = call.command.value("docker-server", DEFAULT_REGISTRY)
+    config = json.dumps({"auths": {server: login}}, separators=(",", ":"))
     return secret(name, {".dockerconfigjson": config.encode()}, REGISTRY_SECRET)
 
 
 def secret(name: str, data: dict[str, bytes], kind: str) -> Obj:
     """Return a Secret of a type."""
-    return new_object(
-        "secrets", name, **non_empty(data={key: encoded(value) for key, value in data.items()}, type=kind)
-    )
+    encoded_data = {key: encoded(value) for key, value in data.items()}
+    return new_object("secrets", name, **non_empty(data=encoded_data, type=kind))
 
 
 def entries(name: str, call: Invocation, kind: str) -> dict[str, bytes]:

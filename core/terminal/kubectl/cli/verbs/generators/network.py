@@ -81,10 +81,8 @@ def exposed_ports(obj: Obj, call: Invocation) -> list[Obj]:
     if not known and command.value("cluster-ip") != "None":
         raise Failed(NO_PORT)
     target = int_or_string(command.value("target-port"))
-    ports = [
-        {"port": port, "protocol": command.value("protocol") or own, "targetPort": target or port}
-        for port, own in known
-    ]
+    protocol = command.value("protocol")
+    ports = [{"port": port, "protocol": protocol or own, "targetPort": target or port} for port, own in known]
     return [{"name": f"port-{number}", **port} for number, port in enumerate(ports, 1)] if ports[1:] else ports
 
 
@@ -98,9 +96,8 @@ def ingress(name: str, call: Invocation) -> Obj:
             raise Failed(BAD_RULE.format(rule=rule))
         host, path, target, tls, secret = found.groups("")
         kind = "Prefix" if path.endswith("*") else "Exact"
-        paths.setdefault(host, []).append(
-            {"backend": backend(target), "path": path.removesuffix("*"), "pathType": kind}
-        )
+        entry = {"backend": backend(target), "path": path.removesuffix("*"), "pathType": kind}
+        paths.setdefault(host, []).append(entry)
         if tls:
             secured.setdefault(host, non_empty(hosts=[host] * bool(host), secretName=secret))
     default = command.value("default-backend")
