@@ -26,7 +26,7 @@ from core.lib.kube.definitions import VERSION
 from core.lib.kube.holders import leader_of
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.nodes import pressures, word_of
-from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, is_true
+from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, is_true, labels_of
 from core.lib.kube.pods import held_by
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
@@ -69,7 +69,7 @@ def node(obj: Obj) -> Compact:
     status = obj.get("status", {})
     ready = condition(obj, "Ready") or {}
     room = status.get("allocatable") or status.get("capacity") or {}
-    zone = (obj["metadata"].get("labels") or {}).get(ZONE)
+    zone = labels_of(obj).get(ZONE)
     version = status.get("nodeInfo", {}).get("kubeletVersion") or VERSION
     return {
         "word": word_of(obj),
@@ -160,10 +160,9 @@ def service(obj: Obj) -> Compact:
 def endpointslice(obj: Obj) -> Compact:
     """Which pods are behind its Service, how many endpoints there are, and how many of them get connections."""
     endpoints = obj.get("endpoints") or ()
-    labels = obj["metadata"].get("labels") or {}
     unready = [entry for entry in endpoints if (entry.get("conditions") or {}).get("ready") is False]
     return {
-        "service": labels.get(SERVICE_NAME, ""),
+        "service": labels_of(obj).get(SERVICE_NAME, ""),
         "ready": len(endpoints) - len(unready),
         "total": len(endpoints),
         "pods": pod_names(endpoints),

@@ -66,11 +66,7 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
         return ()
     target = found.machine.target
     joins = (Act("heal", target, end, tr("Reconnect to {peer}", peer=end.removeprefix("node/"))) for end in found.cuts)
-    cut = (
-        ()
-        if APISERVER in found.cuts
-        else (Act("partition", target, APISERVER, tr("Partition from {peer}", peer=APISERVER)),)
-    )
+    cut = () if APISERVER in found.cuts else (_partition(target, APISERVER),)
     empty = Act("drain", target, STOP, tr("Stop draining")) if found.drain else Act("drain", target, label=tr("Drain"))
     leave = empty, Act("terminate", target, label=tr("Terminate instance"))
     lacks = (
@@ -90,11 +86,11 @@ def wires(found: facts.Node) -> list[Act]:
     """Those to other nodes that can be cut; what is cut is joined above."""
     if found.machine is None:
         return []
-    whole = (end for end in found.neighbours if end not in found.cuts)
-    return [
-        Act("partition", found.machine.target, end, tr("Partition from {peer}", peer=end.removeprefix("node/")))
-        for end in whole
-    ]
+    return [_partition(found.machine.target, end) for end in found.neighbours if end not in found.cuts]
+
+
+def _partition(target: str, peer: str) -> Act:
+    return Act("partition", target, peer, tr("Partition from {peer}", peer=peer.removeprefix("node/")))
 
 
 class Row(NamedTuple):
