@@ -107,14 +107,7 @@ def lookup(sender: Obj, service: Obj, *, has_dns_pods: bool = False) -> Hop | No
     if found is None:
         return None
     tried = names[: names.index(found[0].name)]
-    text = (NOT_ASKED if has_dns_pods else NO_COREDNS).format(
-        address=", ".join(record.data for record in found), asked=asked
-    )
-    return Hop(
-        sender["spec"]["nodeName"],
-        RESOLVER,
-        text,
-        found[0].name,
-        tuple(noted("{name}: no such name", name=name) for name in tried),
-        pod=str(key_of(sender)),
-    )
+    address = ", ".join(record.data for record in found)
+    text = (NOT_ASKED if has_dns_pods else NO_COREDNS).format(address=address, asked=asked)
+    misses = tuple(noted("{name}: no such name", name=name) for name in tried)
+    return Hop(sender["spec"]["nodeName"], RESOLVER, text, found[0].name, misses, pod=str(key_of(sender)))

@@ -72,9 +72,8 @@ def hidden_etcd(etcd: Status, why: str) -> Status:
     numbers = dict.fromkeys(("term", "commit", "applied", "last_index", "snapshot_index"), 0)
     empty: Status = {"tally": {}, "match": {}, "next": {}, "sending": {}, "runs": [], "groups": [], "log": []}
     unknown = dict.fromkeys(("follows", "vote", "timer", "client_url"))
-    member = (
-        numbers | empty | unknown | {"role": "follower", "blank": False, "votes": True, "hears": names, "fsync": 0.0}
-    )
+    follower: Status = {"role": "follower", "blank": False, "votes": True, "hears": names, "fsync": 0.0}
+    member = numbers | empty | unknown | follower
     return etcd | {
         **dict.fromkeys(("total", "alive", "together"), len(names)),
         "quorum": True,

@@ -124,13 +124,8 @@ def control_experiment(cluster: Cluster, body: Mapping[str, Any], *, by: str) ->
 def turn_clock(cluster: Cluster, action: str, body: Mapping[str, Any], *, by: str) -> str:
     """Perform one of `CLOCK_ACTIONS`."""
     if action not in CLOCK_ACTIONS:
-        raise UnknownAction(
-            tr(
-                "unknown clock action {action!r}; choose from: {actions}",
-                action=action,
-                actions=", ".join(CLOCK_ACTIONS),
-            )
-        )
+        known = ", ".join(CLOCK_ACTIONS)
+        raise UnknownAction(tr("unknown clock action {action!r}; choose from: {actions}", action=action, actions=known))
     return CLOCK_ACTIONS[action](cluster, body, author(cluster, by))
 
 

@@ -98,6 +98,5 @@ def explains_etcd(made: Batch, since: Position) -> bool:
     kinds = {event["k"] for event in made["journal"]}
     if not kinds <= ROUTINE or (made["at"][0] > since.revision and Committed.kind not in kinds):
         return False
-    return Dropped.kind not in kinds or all(
-        event["k"] != Dropped.kind or event["of"] != Committed.kind for event in made["journal"]
-    )
+    dropped = (event["of"] for event in made["journal"] if event["k"] == Dropped.kind)
+    return Dropped.kind not in kinds or Committed.kind not in dropped

@@ -87,9 +87,8 @@ PARTS = ("profile", "without", "etcd", "components", "faults", "failures")
 def status_of(cluster: Cluster) -> dict[str, Any]:
     """The cluster's status without what moves by itself, so that equal means unchanged, and without the nodes: the picture
     has their objects, and to read those of a thousand nodes for every batch would take longer than a batch."""
-    return parts_of(status_shown(cluster, nodes=False) | {"programme": experiment_status(cluster.pk)}) | {
-        "clock": clock_of(cluster)
-    }
+    status = status_shown(cluster, nodes=False) | {"programme": experiment_status(cluster.pk)}
+    return parts_of(status) | {"clock": clock_of(cluster)}
 
 
 def parts_of(status: Status) -> Status:

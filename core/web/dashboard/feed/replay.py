@@ -71,10 +71,8 @@ def _next_slices(
     changes, entries = objects.since(then.revision), after(present.pk, then.seq, AHEAD)
     hidden = hidden_in(present.pk)
     known = min([now, *(found[-1].time for found in (changes, entries) if len(found) == AHEAD)])
-    happened: list[Happened] = [
-        *changes,
-        *(redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden)),
-    ]
+    disclosed = (redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden))
+    happened: list[Happened] = [*changes, *disclosed]
     happened = sorted((one for one in happened if one.time <= known), key=lambda one: one.time)
     slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - then.time) / step))]
     revision = max((change.revision for change in changes if change.time <= known), default=then.revision)
@@ -92,12 +90,10 @@ def _batches(
         entries = [one for one in happened if isinstance(one, Entry)]
         changes = [one for one in happened if not isinstance(one, Entry)]
         lineage.follow(map(link_of, changes))
-        then = Then(
-            happened[-1].time,
-            changes[-1].revision if changes else then.revision,
-            entries[-1].seq if entries else then.seq,
-        )
-        at = Position(then.revision, then.seq)
+        revision = changes[-1].revision if changes else then.revision
+        seq = entries[-1].seq if entries else then.seq
+        then = Then(happened[-1].time, revision, seq)
+        at = Position(revision, seq)
         made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, registry) | {"now": then.time}
         before = status
         if any(not (entry.event.fine or isinstance(entry.event, RequestsCounted)) for entry in entries):

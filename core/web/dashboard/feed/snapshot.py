@@ -69,13 +69,11 @@ def snapshot_then(server: ApiServer, time: float) -> Picture:
     then = position_at(present, time)
     cluster, objects = cluster_then(present, then), RetainedObjects(server.cache, then.revision)
     hidden = hidden_in(cluster.pk)
-    made = picture(
-        cluster,
-        time,
-        objects,
-        lambda: lineage_then(cluster),
-        lambda _: parts_of(as_shown(status_then(present, then), hidden)),
-    )
+
+    def past_status(_: Cluster) -> dict[str, Any]:
+        return parts_of(as_shown(status_then(present, then), hidden))
+
+    made = picture(cluster, time, objects, lambda: lineage_then(cluster), past_status)
     return made | {"steps": steps(cluster, time), "noted": was_watched(cluster)}
 
 

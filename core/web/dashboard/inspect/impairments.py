@@ -82,10 +82,8 @@ def active_faults(view: ClusterView, target: str = "") -> Iterator[ActiveFault]:
     for row in view.status["faults"]:
         is_affected = target in ("", row["target"], row["peer"]) or (target == ETCD and row["target"].startswith(ETCD))
         if is_affected and (impairment := IMPAIRMENTS.get(row["kind"])):
-            text = tr(
-                "{fault} on {place}",
-                fault=retold(impairment.describe(row["amount"])),
-                place=retold(impairment.place(row["target"], row["peer"])),
-            )
+            fault = retold(impairment.describe(row["amount"]))
+            place = retold(impairment.place(row["target"], row["peer"]))
+            text = tr("{fault} on {place}", fault=fault, place=place)
             cure = Act("clear", row["target"], f"{row['kind']} {row['peer']}".strip(), tr("Clear"))
             yield ActiveFault(capitalized(text), cure)

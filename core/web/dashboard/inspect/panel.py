@@ -114,9 +114,8 @@ class Act:
     @property
     def order(self) -> str:
         """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
-        message = capitalized(
-            tr(ORDERS.get(self.verb) or FAULT_VERBS[self.verb].to_do)
-        )  # unfilled, for a name stays small
+        template = ORDERS.get(self.verb) or FAULT_VERBS[self.verb].to_do
+        message = capitalized(tr(template))  # unfilled, for a name stays small
         order = message.format(target=self.target, peer=self.peer).strip()
         return f"{order} {self.peer}" if self.verb in WITH_ARGUMENT and self.peer else order
 

@@ -49,9 +49,8 @@ def observed(view: ClusterView, namespace: str, pod_name: str, name: str) -> Obs
     key, pod = f"{namespace}/{pod_name}", view.find("pods", namespace, pod_name)
     node = pod["spec"].get("nodeName", "")
     for part in view.parts.values():
-        if (
-            part.node == node and part.kind == "node" and part.hidden_reason
-        ):  # the processes would tell whether it has power
+        # The processes would reveal whether a hidden machine has power.
+        if part.node == node and part.kind == "node" and part.hidden_reason:
             raise NothingThere(tr("this component is {hidden}", hidden=retold(part.hidden_reason)))
     if node:
         disk = view.disk(node)

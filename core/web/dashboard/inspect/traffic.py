@@ -69,12 +69,9 @@ def of_service(view: ClusterView, service: str) -> ServiceRequests | None:
     recent = [count for count in counts if count.second >= int(view.now - RECENT)]
     outcomes = (_figures(tr(word), [one for one in recent if one.outcome == key]) for key, word in OUTCOMES.items())
     pieces = (Piece(one.start, one.end, *period_text(*one)) for one in periods(counts, since, view.now))
-    return ServiceRequests(
-        _figures(service, recent),
-        [row for row in outcomes if row.requests],
-        strip(service, pieces, since, view.now),
-        view.now - since,
-    )
+    rows = [row for row in outcomes if row.requests]
+    history = strip(service, pieces, since, view.now)
+    return ServiceRequests(_figures(service, recent), rows, history, view.now - since)
 
 
 def of_cluster(view: ClusterView) -> tuple[list[Figures], list[Path]]:
@@ -111,9 +108,8 @@ def period_text(start: float, end: float, requests: int, failed: int) -> tuple[s
     """Return the tone and the description of a period with counted requests."""
     span = duration(end - start)
     if not failed:
-        return "ok", trn(
-            "{count} request succeeded in {span}", "{count} requests succeeded in {span}", requests, span=span
-        )
+        text = trn("{count} request succeeded in {span}", "{count} requests succeeded in {span}", requests, span=span)
+        return "ok", text
     text = trn(
         "{failed} of {count} request failed in {span}",
         "{failed} of {count} requests failed in {span}",

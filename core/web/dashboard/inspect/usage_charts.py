@@ -49,9 +49,8 @@ def usage_charts(view: ClusterView, obj: Obj | None) -> Charts | None:
     seconds = min(max(view.now - series[0][0], 1.0), HISTORY)
     first = max((i for i, (time, _) in enumerate(series) if time <= view.now - seconds), default=0)
     xs = [0.0, *(WIDTH * (1 - (view.now - time) / seconds) for time, _ in series[first + 1 :])]
-    cpu, throttled, memory, cpu_request, cpu_limit, memory_request, memory_limit = zip(
-        *(totals for _, totals in series[first:]), strict=True
-    )
+    samples = (totals for _, totals in series[first:])
+    cpu, throttled, memory, cpu_request, cpu_limit, memory_request, memory_limit = zip(*samples, strict=True)
     limit = trc("in a chart", "allocatable") if obj["kind"] == "Node" else trc("in a chart", "limit")
     names = {"request": trc("in a chart", "request"), "limit": limit}
     charts = [_chart("CPU", "{}m".format, xs, cpu, {"request": cpu_request, "limit": cpu_limit}, names)]

@@ -118,11 +118,8 @@ def is_watching(view: ClusterView, part: Part) -> bool:
     """Whether it is a process that watches, and there is one. One that is paused still has its watches; one that waits to
     lead has none; of the past nobody knows."""
     machine = view.parts.get(f"node/{part.node}")
-    if (
-        view.is_past
-        or part.kind not in CONTROL_LOOPS
-        or State.STOPPED in (part.state, machine.state if machine else "")
-    ):
+    is_stopped = State.STOPPED in (part.state, machine.state if machine else "")
+    if view.is_past or part.kind not in CONTROL_LOOPS or is_stopped:
         return False
     rivals = ALONE if part.node else replicas(view, part.kind)
     return len(rivals.processes) < 2 or rivals.leader == part.target
@@ -136,11 +133,9 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
         for name in past.event.watchers:
             told.setdefault(name, past.event.revision)
     for part in parts:
-        role, informers, silence = (
-            role_of(part.node),
-            watches_of(part.kind, part.node),
-            silence_of(view, part.target),
-        )
+        role = role_of(part.node)
+        informers = watches_of(part.kind, part.node)
+        silence = silence_of(view, part.target)
         newest = told.get(part.target, 0)
         heard, is_known = max(watching.seen.get(role, 0), newest), True
         if silence is not None and silence.age is not None:
@@ -219,8 +214,6 @@ def acts(watcher: Watcher | None) -> tuple[Act, ...]:
     """What can be done to its watch."""
     if watcher is None:
         return ()
-    return (
-        Act("relist", watcher.name, label=tr("Relist"))
-        if watcher.drift
-        else Act("drop", watcher.name, label=tr("Drop next watch event")),
-    )
+    if watcher.drift:
+        return (Act("relist", watcher.name, label=tr("Relist")),)
+    return (Act("drop", watcher.name, label=tr("Drop next watch event")),)

@@ -36,18 +36,15 @@ def gauges_of(server: Server, *, has_queue: bool) -> Iterator[Gauge]:
         yield _queue(server)
     cpu = _resource("CPU", "{}m".format, usage.cpu, usage.cpu_request, usage.cpu_limit)
     if usage.throttled >= THROTTLED and (server.lacks_cpu or not server.is_throttled_below_limit):
-        cpu = cpu._replace(
-            text=tr("{usage}, throttled", usage=cpu.text), tone="bad" if server.is_overloaded else "wait"
-        )
+        tone = "bad" if server.is_overloaded else "wait"
+        cpu = cpu._replace(text=tr("{usage}, throttled", usage=cpu.text), tone=tone)
     yield cpu
-    memory = _resource(
-        tr("Memory"),
-        lambda mebibytes: write_size(mebibytes << 20),
-        usage.memory,
-        usage.memory_request,
-        usage.memory_limit,
-    )
+    memory = _resource(tr("Memory"), _size, usage.memory, usage.memory_request, usage.memory_limit)
     yield memory._replace(tone="wait" if 0 < FULL * usage.memory_limit <= usage.memory else "")
+
+
+def _size(mebibytes: int) -> str:
+    return write_size(mebibytes << 20)
 
 
 def _queue(server: Server) -> Gauge:
@@ -59,11 +56,9 @@ def _queue(server: Server) -> Gauge:
     if usage.refused:
         text, filled, tone = tr("queue full: {time} wait", time=wait), QUEUE_CELLS, "bad"
     elif server.is_overloaded:
-        text, filled, tone = (
-            tr("queue: {time} wait", time=wait),
-            min(QUEUE_CELLS - 1, ceil(usage.wait / LONG_WAIT)),
-            "wait",
-        )
+        text = tr("queue: {time} wait", time=wait)
+        filled = min(QUEUE_CELLS - 1, ceil(usage.wait / LONG_WAIT))
+        tone = "wait"
     else:
         text, filled, tone = tr("queue: {time} wait", time=wait) if usage.wait else tr("queue empty"), 0, ""
     return Gauge(text, cells(["used"] * filled, QUEUE_CELLS), tone=tone, note=workers)

@@ -10,6 +10,7 @@ from core.analysis.why.node import leave_in
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.taints import no_execute_taints
 from core.lib.language import retold, tr, trn
 from core.web.dashboard.inspect.node import facts as nodes
 from core.web.dashboard.inspect.pod.brief import Brief
@@ -28,8 +29,7 @@ def node(view: ClusterView, name: str) -> Detail:
     """Raises NothingThere."""
     view = replace(view, disk=cache(view.disk))
     facts = nodes.read(view, name)
-    taints = ((view.objects.get("nodes", "", name) or {}).get("spec") or {}).get("taints") or []
-    evicting = [taint for taint in taints if taint["effect"] == "NoExecute"]
+    evicting = no_execute_taints(view.objects.get("nodes", "", name) or {})
     pods = [(row, view.find("pods", *row.key.split("/"))) for row in facts.pods]
     pods.sort(key=lambda each: (is_ready(each[1]) or is_finished(each[1]), each[0].key.startswith("kube-system/")))
     cards = [_pod(view, row, pod, evicting) for row, pod in pods[:ROWS]]
@@ -67,9 +67,8 @@ def _lease(facts: nodes.Node) -> Card:
     tone = "bad" if facts.beat >= GRACE else "wait" if facts.silence else ""
     text = tr("heartbeat {time} ago", time=lasting(facts.beat))
     note = tr("After {grace:g} s without one, the node becomes NotReady.", grace=GRACE)
-    return Card(
-        "Lease", subject, gauges=[Gauge(text, stacked(GRACE, (facts.beat, "used")), [100], tone, note)], tone=tone
-    )
+    gauge = Gauge(text, stacked(GRACE, (facts.beat, "used")), [100], tone, note)
+    return Card("Lease", subject, gauges=[gauge], tone=tone)
 
 
 def _pod(view: ClusterView, row: Brief, pod: Obj, taints: list[Obj]) -> Card:
@@ -79,9 +78,8 @@ def _pod(view: ClusterView, row: Brief, pod: Obj, taints: list[Obj]) -> Card:
     if is_finished(pod):
         return Card(short_name(pod), f"pod/{row.key}", lines, tone="bad" if row.tone == "bad" else "")
     tone = "bad" if row.tone == "bad" else "" if is_ready(pod) and row.is_heard else "wait"
-    return Card(
-        short_name(pod), f"pod/{row.key}", lines, [_steps(pod), *_probes(view, pod), *_timers(view, pod, taints)], tone
-    )
+    gauges = [_steps(pod), *_probes(view, pod), *_timers(view, pod, taints)]
+    return Card(short_name(pod), f"pod/{row.key}", lines, gauges, tone)
 
 
 def _steps(pod: Obj) -> Gauge:

@@ -57,14 +57,12 @@ def _node(view: ClusterView, node: Considered, scores: Board, pods: Sequence[Obj
     subject = f"node/{node.name}"
     if node.reason:
         plugin, _, reason = node.reason.partition(": ")
-        return Card(
-            node.name, subject, [tr("filtered out")], [*gauges, Gauge(plugin, tone="wait", note=reason)], "wait"
-        )
+        gauges.append(Gauge(plugin, tone="wait", note=reason))
+        return Card(node.name, subject, [tr("filtered out")], gauges, "wait")
     index = [column.node for column in scores.columns].index(node.name)
-    line = tr("selected") if scores.columns[index].wins else tr("passes the filters")
-    return Card(
-        node.name, subject, [line], [*gauges, _score(scores, index)], "selected" if scores.columns[index].wins else ""
-    )
+    wins = scores.columns[index].wins
+    line = tr("selected") if wins else tr("passes the filters")
+    return Card(node.name, subject, [line], [*gauges, _score(scores, index)], "selected" if wins else "")
 
 
 def _score(scores: Board, index: int) -> Gauge:
@@ -81,12 +79,8 @@ def requests_gauge(resource: str, requested: int, capacity: int, added: int = 0)
     total = max(capacity, requested + added)
     amount = _amount(resource, requested) + (f" + {_amount(resource, added)}" if added else "")
     name = "CPU" if resource == "cpu" else tr("Memory")
-    text = tr(
-        "{resource}: {amount} of {capacity} requested",
-        resource=name,
-        amount=amount,
-        capacity=_amount(resource, capacity),
-    )
+    allocatable = _amount(resource, capacity)
+    text = tr("{resource}: {amount} of {capacity} requested", resource=name, amount=amount, capacity=allocatable)
     bars = stacked(total, (requested, "used"), (added, "pending" if total > capacity else "added"))
     return Gauge(text, bars, [percent(capacity, total)])
 

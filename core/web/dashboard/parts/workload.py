@@ -125,11 +125,11 @@ def _replicas(view: ClusterView, resource: str, obj: Obj, pods: Sequence[Obj]) -
     facts = workloads.read(view, resource, obj)
     title, subject = f"{facts.kind} {key_of(obj).name}", f"object/{resource}/{facts.key}"
     if facts.schedule or facts.is_job:
-        return Card(
-            title, subject, [facts.schedule or tr("{count} of {total} succeeded", count=facts.ready, total=facts.want)]
-        )
+        line = facts.schedule or tr("{count} of {total} succeeded", count=facts.ready, total=facts.want)
+        return Card(title, subject, [line])
     active = [pod for pod in pods if not is_deleting(pod) and not is_finished(pod)]
     ready = sum(map(is_ready, active))
+    unready = len(active) - ready
     bounds, note = [], ""
     if facts.kind == "Deployment" and obj["spec"].get("strategy", {}).get("type") != "Recreate":
         replicas, surge, unavailable = limits(obj)
@@ -141,18 +141,12 @@ def _replicas(view: ClusterView, resource: str, obj: Obj, pods: Sequence[Obj]) -
         )
     total = max(1, facts.want, len(active), *bounds)
     if total > CELLS_MAX:
-        bars = stacked(total, (ready, "used"), (len(active) - ready, "pending"))
+        bars = stacked(total, (ready, "used"), (unready, "pending"))
     else:
-        bars = cells(["used"] * ready + ["pending"] * (len(active) - ready), total)
-    text = tr(
-        "{ready} ready, {unready} not ready, {desired} desired",
-        ready=ready,
-        unready=len(active) - ready,
-        desired=facts.want,
-    )
-    return Card(
-        title, subject, gauges=[Gauge(text, bars, [percent(bound - 0.11, total) for bound in bounds], note=note)]
-    )
+        bars = cells(["used"] * ready + ["pending"] * unready, total)
+    text = tr("{ready} ready, {unready} not ready, {desired} desired", ready=ready, unready=unready, desired=facts.want)
+    marks = [percent(bound - 0.11, total) for bound in bounds]
+    return Card(title, subject, gauges=[Gauge(text, bars, marks, note=note)])
 
 
 def _is_delayed(facts: autoscalers.Autoscaler) -> bool:

@@ -57,16 +57,11 @@ def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any
             with suppress(UnknownSubject, NothingThere):
                 if subject and subject not in chains and (chain := explain(view, subject)):
                     chains[subject] = chain
-        answers = {
-            subject: {
-                "question": chain.question,
-                "reasons": [
-                    *({"verdict": clause.verdict, "text": clause.text} for clause in chain.clauses),
-                    *({"verdict": "next", "text": step.said} for step in chain.next),
-                ],
-            }
-            for subject, chain in chains.items()
-        }
+        answers = {}
+        for address, explanation in chains.items():
+            reasons = [{"verdict": clause.verdict, "text": clause.text} for clause in explanation.clauses]
+            upcoming = [{"verdict": "next", "text": step.said} for step in explanation.next]
+            answers[address] = {"question": explanation.question, "reasons": [*reasons, *upcoming]}
         yield {"at": at, "caption": caption, "health": health, "answers": answers}
 
 

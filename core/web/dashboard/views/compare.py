@@ -95,9 +95,8 @@ def state(side: Side) -> tuple[Mapping[str, str], Objects]:
         then = position_at(cluster, cluster.started + side.at)
     except Forgotten as error:
         then = position_at(cluster, error.earliest)
-    return states(as_shown(status_then(cluster, then), hidden_in(cluster.pk))), objects_in(
-        RetainedObjects(cache, then.revision)
-    )
+    status = as_shown(status_then(cluster, then), hidden_in(cluster.pk))
+    return states(status), objects_in(RetainedObjects(cache, then.revision))
 
 
 def states(status: Status) -> Mapping[str, str]:

@@ -53,10 +53,8 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
         return gone(request, str(error), subject or kind)
     template, panel = found
     was = view.now - cluster.started if view.is_past else None
-    templates = [
-        f"{TEMPLATES}/{template}.html",
-        f"{TEMPLATES}/panel.html",
-    ]  # the second for what has no part of its own
+    fallback = f"{TEMPLATES}/panel.html"  # for a panel without a template of its own
+    templates = [f"{TEMPLATES}/{template}.html", fallback]
     context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
     context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
     context["buttons"] = action_bar(panel)

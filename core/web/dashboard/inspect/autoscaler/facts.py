@@ -94,9 +94,8 @@ def metrics(obj: Obj) -> Iterator[Metric]:
         name = source.get("name") or source["metric"]["name"]
         if "averageUtilization" in target:
             wanted, now = target["averageUtilization"], current.get("averageUtilization")
-            yield Metric(
-                name, f"{now}%" if now is not None else "", f"{wanted}%", None if now is None else now / wanted
-            )
+            ratio = None if now is None else now / wanted
+            yield Metric(name, "" if now is None else f"{now}%", f"{wanted}%", ratio)
         else:
             value = target.get("averageValue") or target["value"]
             seen = current.get("averageValue")

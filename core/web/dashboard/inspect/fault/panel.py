@@ -96,6 +96,7 @@ def row(found: Case, aspect: Aspect) -> Row:
     """What there is to say of it by now."""
     guess = found.guess.get(aspect.key, "")
     is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.foretold is None
+    choices = aspect.choices if is_asked else {}
     report = found.happened
     at = aspect.at(report) if report else None
     time = 0.0 if report is None or at is None else report["fault"]["at"] + at
@@ -103,9 +104,7 @@ def row(found: Case, aspect: Aspect) -> Row:
         key=aspect.key,
         label=tr(aspect.label),
         ask=tr(aspect.ask) if is_asked else "",
-        choices=tuple(Choice(value, tr(text), value == guess) for value, text in aspect.choices.items())
-        if is_asked
-        else (),
+        choices=tuple(Choice(value, tr(text), value == guess) for value, text in choices.items()),
         guessed=tr(aspect.choices.get(guess, "")),
         was_right=aspect.answer(report) == guess if report and guess and is_over(report, aspect) else None,
         foretold=aspect.say(found.foretold) if found.foretold else "",

@@ -110,9 +110,8 @@ def _is_secret(found: Observed, path: str) -> bool:
         return True
     spec, mount = found.pod["spec"], found.task.overlay.mount_of(path)
     volumes = {volume["name"] for volume in spec.get("volumes") or () if _holds_secrets(volume)}
-    containers = (
-        each for kind in ("containers", "initContainers", "ephemeralContainers") for each in spec.get(kind) or ()
-    )
+    kinds = ("containers", "initContainers", "ephemeralContainers")
+    containers = (each for kind in kinds for each in spec.get(kind) or ())
     mounts = (one for each in containers if each["name"] == found.record.name for one in each.get("volumeMounts") or ())
     paths = (from_text(one["mountPath"]) for one in mounts if one["name"] in volumes)
     return mount is not None and any(_real(found, each) == mount.path for each in paths)

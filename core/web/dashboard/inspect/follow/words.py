@@ -98,11 +98,8 @@ def did(what: Activity, state: State | None = None, steps: Steps = UNSEEN) -> st
         return wrote(kind_of(what), short(what.name), what.version)
     if state.is_marked:
         return tr("marked {subject} for deletion", subject=subject)
-    if (
-        what.resource == "pods"
-        and state.seen["node"]
-        and components().get(what.actor, Author("", "")).place == SCHEDULER
-    ):
+    is_bound = what.resource == "pods" and state.seen["node"]
+    if is_bound and components().get(what.actor, Author("", "")).place == SCHEDULER:
         return tr("bound {subject} to {node}", subject=subject, node=state.seen["node"])
     if steps.request is not None and steps.request.subresource == "status":
         return tr("updated the status of {subject}", subject=subject) + now(state)
@@ -117,12 +114,8 @@ def now(state: State) -> str:
     if "want" in seen and "ready" in seen:
         return ": " + tr("{ready} of {wanted} ready", ready=seen["ready"], wanted=seen["want"])
     if "total" in seen:
-        return ": " + trn(
-            "{ready} of {count} endpoint ready",
-            "{ready} of {count} endpoints ready",
-            seen["total"],
-            ready=seen["ready"],
-        )
+        ready, total = seen["ready"], seen["total"]
+        return ": " + trn("{ready} of {count} endpoint ready", "{ready} of {count} endpoints ready", total, ready=ready)
     return ""
 
 

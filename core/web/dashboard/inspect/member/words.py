@@ -34,19 +34,13 @@ def payload(entry: Entry) -> str:
     """What an entry writes."""
     if entry.voters:
         vote = tr("membership change, voters: {members}", members=", ".join(map(retold, entry.voters)))
-        learn = trn(
-            "learner: {members}",
-            "learners: {members}",
-            len(entry.learners),
-            members=", ".join(map(retold, entry.learners)),
-        )
+        learners = ", ".join(map(retold, entry.learners))
+        learn = trn("learner: {members}", "learners: {members}", len(entry.learners), members=learners)
         return f"{vote}; {learn}" if entry.learners else vote
     if entry.key is None:
-        return (
-            tr("no longer on record: it changed no key")
-            if entry.is_committed
-            else tr("discarded: the other members have a different entry at this index")
-        )
+        if entry.is_committed:
+            return tr("no longer on record: it changed no key")
+        return tr("discarded: the other members have a different entry at this index")
     return entry.key or tr("no-op that starts the term")
 
 
@@ -195,11 +189,10 @@ def election(member: Member) -> Iterator[str]:
 
 def isolation(member: Member) -> Iterator[str]:
     """Whom it hears, who are too few, sentence by sentence."""
-    heard = (
-        tr("It can reach only {members}", members=", ".join(member.hears))
-        if member.hears
-        else tr("It cannot reach any other member")
-    )
+    if member.hears:
+        heard = tr("It can reach only {members}", members=", ".join(member.hears))
+    else:
+        heard = tr("It cannot reach any other member")
     yield tr("Why does it have no leader?")
     if member.follows:
         yield tr(

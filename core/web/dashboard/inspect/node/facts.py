@@ -124,10 +124,8 @@ def read(view: ClusterView, name: str) -> Node:
 
 def newcomer(view: ClusterView) -> str:
     """The name of the next node: after the highest number, also of Nodes whose machine is gone."""
-    names = [
-        *(part.node for part in view.parts.values()),
-        *(key_of(node).name for node in view.objects.all("nodes")),
-    ]
+    names = [part.node for part in view.parts.values()]
+    names += [key_of(node).name for node in view.objects.all("nodes")]
     numbers = [int(found[1]) for name in names if not is_control_plane(name) and (found := re.search(r"-(\d+)$", name))]
     taken = {ordinal(name) for name in names if not is_control_plane(name)}
     return next(f"worker-{number}" for number in itertools.count(max(numbers, default=0) + 1) if number not in taken)

@@ -98,13 +98,9 @@ def life(versions: Sequence[Version], events: Sequence[Obj], age_of: Callable[[s
     first, last = (line[:FIRST_SHOWN], line[-LAST_SHOWN:]) if cut else (line, [])
     pieces = _pieces(states)
     seconds = window_seconds([-piece.start for piece in pieces[1:]], states[0][0].age)
-    return Life(
-        tuple(first),
-        len(line) - len(first) - len(last),
-        tuple(last),
-        seconds,
-        strip(tr("status"), pieces, -seconds, 0.0),
-    )
+    left_out = len(line) - len(first) - len(last)
+    status = strip(tr("status"), pieces, -seconds, 0.0)
+    return Life(tuple(first), left_out, tuple(last), seconds, status)
 
 
 def _own(versions: Sequence[Version]) -> list[State]:
@@ -156,10 +152,8 @@ def _turns(before: Obj, after: Obj, version: Version) -> Iterator[tuple[str, Tur
         yield tr("scheduled to {node}", node=node_of(after)), SCHEDULED
     if _became(before, after, "PodReadyToStartContainers"):
         address = after["status"].get("podIP")
-        yield (
-            tr("sandbox created with IP {address}", address=address) if address else tr("sandbox created"),
-            SANDBOX,
-        )
+        what = tr("sandbox created with IP {address}", address=address) if address else tr("sandbox created")
+        yield what, SANDBOX
     olds = container_statuses(before)
     for name, report in container_statuses(after).items():
         yield from _container(name, olds.get(name, {}), report)
@@ -168,18 +162,15 @@ def _turns(before: Obj, after: Obj, version: Version) -> Iterator[tuple[str, Tur
     elif before and is_ready(before) and not is_ready(after) and _runs(after):
         who = writer(version.actor)
         is_kubelet = who.place.startswith("node/")
-        yield (
-            tr("no longer ready") if is_kubelet else tr("marked not ready by the {who}", who=who.name),
-            UNREADY,
-        )
+        what = tr("no longer ready") if is_kubelet else tr("marked not ready by the {who}", who=who.name)
+        yield what, UNREADY
     if is_deleting(after) and not (before and is_deleting(before)):
         yield tr("deletion requested by {who}", who=writer(version.actor).name), ASKED
     if is_finished(after) and not (before and is_finished(before)):
-        yield (
-            (trc("of a pod", "completed"), DONE)
-            if phase_of(after) == "Succeeded"
-            else (tr("failed permanently"), FAILS)
-        )
+        if phase_of(after) == "Succeeded":
+            yield trc("of a pod", "completed"), DONE
+        else:
+            yield tr("failed permanently"), FAILS
 
 
 def _container(name: str, before: Obj, after: Obj) -> Iterator[tuple[str, Turn]]:
@@ -194,12 +185,10 @@ def _container(name: str, before: Obj, after: Obj) -> Iterator[tuple[str, Turn]]
         yield f"{name}: {trouble}", FAILS
     start, last = ((one.get("state") or {}).get("running") for one in (after, before))
     if start is not None and start != last:
-        count = after.get("restartCount", 0)
-        yield (
-            (tr("{name} restarted (restart {count})", name=name, count=count), AGAIN)
-            if count
-            else (tr("{name} started", name=name), STARTED)
-        )
+        if count := after.get("restartCount", 0):
+            yield tr("{name} restarted (restart {count})", name=name, count=count), AGAIN
+        else:
+            yield tr("{name} started", name=name), STARTED
 
 
 def _is_probed(pod: Obj) -> bool:
@@ -213,9 +202,8 @@ def _runs(pod: Obj) -> bool:
 
 
 def _end(report: Obj) -> Obj | None:
-    found: Obj | None = (report.get("state") or {}).get("terminated") or (report.get("lastState") or {}).get(
-        "terminated"
-    )
+    state, last_state = report.get("state") or {}, report.get("lastState") or {}
+    found: Obj | None = state.get("terminated") or last_state.get("terminated")
     return found
 
 
@@ -238,26 +226,16 @@ def _pieces(states: Sequence[State]) -> list[Piece]:
     said = [(-version.age, *_word(obj)) for version, obj in states]
     runs = [(next(run)[0], *word) for word, run in groupby(said, key=lambda one: one[1:])]
     ends = [start for start, *_ in runs[1:]] + [0.0]
-    return [
-        Piece(
-            start,
-            end,
-            tone,
-            trc(
-                "how long it lasted",
-                "{status} for {span}",
-                status=word,
-                span=lasting(end - start) or trc("how long it lasted", "an instant"),
-            ),
-        )
-        for (start, word, tone), end in zip(runs, ends, strict=True)
-    ]
+    pieces = []
+    for (start, word, tone), end in zip(runs, ends, strict=True):
+        span = lasting(end - start) or trc("how long it lasted", "an instant")
+        text = trc("how long it lasted", "{status} for {span}", status=word, span=span)
+        pieces.append(Piece(start, end, tone, text))
+    return pieces
 
 
 def _word(pod: Obj) -> tuple[str, str]:
     word = summary(pod).word
-    return (
-        (tr("{status}, not ready", status=word), "wait")
-        if word == "Running" and not is_ready(pod)
-        else (word, tone_of(word))
-    )
+    if word == "Running" and not is_ready(pod):
+        return tr("{status}, not ready", status=word), "wait"
+    return word, tone_of(word)

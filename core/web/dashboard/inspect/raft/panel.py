@@ -62,11 +62,10 @@ def raft(view: ClusterView, subject: str) -> Panel:
 
 
 def _switches(etcd: Mapping[str, Any]) -> Iterator[Act]:
-    yield (
-        Act("release", ETCD, label=tr("Release messages"))
-        if etcd["held"]
-        else Act("hold", ETCD, "", tr("Hold messages"))
-    )
+    if etcd["held"]:
+        yield Act("release", ETCD, label=tr("Release messages"))
+    else:
+        yield Act("hold", ETCD, label=tr("Hold messages"))
     if etcd["pre_vote"]:
         yield Act("prevote", ETCD, "off", tr("Disable PreVote"))
     else:
@@ -79,9 +78,8 @@ def _member_acts(member: Mapping[str, Any], etcd: Mapping[str, Any]) -> tuple[Ac
         return ()
     if member["role"] == LEADER:
         return Act("campaign", name, label=tr("Heartbeat")), Act("propose", name, label=tr("New entry"))
-    transfer = (
-        (Act("transfer", name, label=tr("Make leader")),) if etcd["leader"] and member["role"] == "follower" else ()
-    )
+    can_transfer = etcd["leader"] and member["role"] == "follower"
+    transfer = (Act("transfer", name, label=tr("Make leader")),) if can_transfer else ()
     return Act("campaign", name, label=tr("Time out")), *transfer
 
 

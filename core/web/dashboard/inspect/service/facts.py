@@ -132,12 +132,9 @@ def rules(view: ClusterView, found: Service) -> list[OnNode]:
         if part.kind != "kube-proxy" or part.mode in shown or part.node in found.deaf:
             continue
         if view.parts[f"node/{part.node}"].runs:
-            lines = [line for line in rules_on(view.disk(part.node)) if any(mark in line for mark in marks)]
-            tables = parse("\n".join(rules_on(view.disk(part.node))))
-            shown[part.mode] = OnNode(
-                part.node,
-                tuple(lines[:RULES_SHOWN]),
-                part.mode == ProxyMode.USERSPACE,
-                tuple(steps(tables, found.address)),
-            )
+            all_rules = rules_on(view.disk(part.node))
+            lines = tuple(line for line in all_rules if any(mark in line for mark in marks))
+            tables = parse("\n".join(all_rules))
+            chains = tuple(steps(tables, found.address))
+            shown[part.mode] = OnNode(part.node, lines[:RULES_SHOWN], part.mode == ProxyMode.USERSPACE, chains)
     return [one for one in shown.values() if one.lines]

@@ -128,20 +128,15 @@ def nodes(view: ClusterView) -> list[Node]:
             broken.setdefault(part.node, []).append(tr("partitioned from the API server"))
     for name, obj in objects.items():
         broken.setdefault(name, []).extend(pressures(obj))
-    return [
-        Node(
-            name,
-            registered(objects.get(name)),
-            machines[name].word if name in machines else "",
-            heartbeat(view, name),
-            pods[name],
-            ", ".join(broken.get(name, ())),
-            lifecycle(f"node/{name}", machines[name].state)
-            if name in machines and not machines[name].hidden_reason
-            else (),
-        )
-        for name in dict.fromkeys((*machines, *objects))
-    ]
+    rows = []
+    for name in dict.fromkeys((*machines, *objects)):
+        machine = machines.get(name)
+        status = registered(objects.get(name))
+        state = machine.word if machine else ""
+        problems = ", ".join(broken.get(name, ()))
+        acts = lifecycle(f"node/{name}", machine.state) if machine and not machine.hidden_reason else ()
+        rows.append(Node(name, status, state, heartbeat(view, name), pods[name], problems, acts))
+    return rows
 
 
 def workers(view: ClusterView) -> list[WorkerRow]:

@@ -59,15 +59,14 @@ def read(view: ClusterView, subject: str) -> Versions:
     if not known:
         raise NothingThere(tr("no versions of {target} are stored", target=target))
     newest, *others = known
+    has_older = known[-1][0].version > 1
     if not others:
-        return Versions(target, known, newest[0].version > 1, blamed=tuple(lines_of(known)))
+        return Versions(target, known, has_older, blamed=tuple(lines_of(known)))
     by_revision = {str(version.revision): (version, obj) for version, obj in known}
     chosen = [by_revision[revision] for revision in wanted if revision in by_revision]
     pair = chosen if len(chosen) == 2 else [others[0], newest]
     (one, before), (other, after) = sorted(pair, key=lambda state: state[0].revision)
-    return Versions(
-        target, known, known[-1][0].version > 1, one, other, tuple(compared(before, after)), tuple(lines_of(known))
-    )
+    return Versions(target, known, has_older, one, other, tuple(compared(before, after)), tuple(lines_of(known)))
 
 
 def own(versions: Iterable[Version]) -> Iterator[tuple[Version, Obj]]:

@@ -33,10 +33,8 @@ def figures(found: facts.Crew) -> tuple[tuple[str, Any], ...]:
     if found.broker is None:
         return (("Redis", tr("not responding")),)
     swept = tr("none recorded") if found.swept is None else ago(found.swept)
-    return ("Redis", tr("{version}, up for {span}", version=found.broker.version, span=span(found.broker.uptime))), (
-        tr("last sweep"),
-        swept,
-    )
+    redis = tr("{version}, up for {span}", version=found.broker.version, span=span(found.broker.uptime))
+    return ("Redis", redis), (tr("last sweep"), swept)
 
 
 class WorkerRow(NamedTuple):
