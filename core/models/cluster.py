@@ -154,6 +154,11 @@ class Cluster(models.Model):
         """Take in what others have written into the row. Raises Cluster.DoesNotExist."""
         vars(self).update(vars(Cluster.read(self.pk)))
 
+    def increment_topology(self) -> None:
+        """Increment and store `topology`, so that the driver rereads components and faults. Hold the row's lock."""
+        self.topology += 1
+        Cluster.objects.filter(pk=self.pk).update(topology=self.topology)
+
     @classmethod
     def note(cls, ids: Collection[int], **walls: float) -> None:
         """Write the same times into several rows. They are locked in order, lest two who do so wait for each other."""

@@ -17,7 +17,7 @@ from core.kubernetes.etcd.metadata import Identity, Metadata
 from core.kubernetes.etcd.raft import Configuration, Raft, needed
 from core.kubernetes.etcd.transaction import Transaction
 from core.lib.kube.etcd import member_id
-from core.models import Cluster, Fault, State
+from core.models import Fault, State
 
 LEARNERS_MAX = 1  # --max-learners
 READY_THRESHOLD = 0.9  # of the leader's log; readyPercentThreshold
@@ -60,8 +60,7 @@ def add_unstarted(transaction: Transaction, name: str, peer_url: str, *, learner
     if learner and len(raft.configuration.learners) >= LEARNERS_MAX:
         raise Refused(TOO_MANY_LEARNERS)
     id = MEMBERS_MAX + 1 + cluster.topology
-    cluster.topology += 1
-    Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
+    cluster.increment_topology()
     transaction.add_member(name, id)
     transaction.members[-1].set_state(State.STOPPED)
     configuration = raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id)

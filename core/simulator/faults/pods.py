@@ -103,7 +103,7 @@ def kill_containers(cluster: Cluster, containers: Mapping[str, Iterable[str]], *
                 cluster.faults.create(
                     kind=KILL_POD, target=target, peer=by[:ARGUMENT_MAX], settings=settings, since=transaction.now
                 )
-        _notify_drivers(transaction)
+        transaction.cluster.increment_topology()
 
 
 @contextmanager
@@ -120,11 +120,6 @@ def _delete_oldest(cluster: Cluster) -> None:
     ended = cluster.faults.filter(healed__isnull=False, settings__isnull=False)
     for last in ended.order_by("-pk").values_list("pk", flat=True)[ENDED_KEPT : ENDED_KEPT + 1]:
         ended.filter(pk__lte=last).delete()
-
-
-def _notify_drivers(transaction: Transaction) -> None:
-    transaction.cluster.topology += 1
-    Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
 
 
 def _owned(cluster_id: int) -> QuerySet[Fault]:
@@ -201,7 +196,7 @@ def _record(transaction: Transaction, rows: Sequence[Fault], by: str, *, is_acti
     for group in groups.values():
         transaction.record(_event(group, by, is_active))
     if rows:
-        _notify_drivers(transaction)
+        transaction.cluster.increment_topology()
 
 
 def _event(rows: Sequence[Fault], by: str, is_active: bool) -> Intervened:

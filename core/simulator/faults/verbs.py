@@ -98,8 +98,7 @@ def act(
             raise NothingToDo(str(error)) from None
         if changed := differing(before, rows_about(transaction.cluster, target)):
             transaction.record(Before("component", changed))
-        transaction.cluster.topology += 1
-        Cluster.objects.filter(pk=cluster.pk).update(topology=transaction.cluster.topology)
+        transaction.cluster.increment_topology()
         if handler is not kill_pod:
             effects = effects_of(verb, target, peer, faults, active_faults(transaction))
             transaction.record(Intervened(verb, target, peer, by, message, effects))

@@ -17,7 +17,6 @@ from core.lib.kube import controlplane
 from core.lib.kube.controlplane import node_at
 from core.lib.language import noted
 from core.linux.programs.servers.web import split_url
-from core.models import Cluster
 from core.simulator.engine.host_calls.call import Call
 
 Response = dict[str, Any]
@@ -92,9 +91,7 @@ class Serving:
 
     def record(self, operation: str, message: str) -> None:
         """Journal a change, and have the drivers and the dashboard read the members again."""
-        cluster = self.transaction.cluster
-        cluster.topology += 1
-        Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
+        self.transaction.cluster.increment_topology()
         self.transaction.record(EtcdChanged(operation, message, self.by))
 
 

@@ -235,8 +235,7 @@ def _save(row: ChaosExperiment, *fields: str) -> None:
 def _publish(cluster: Cluster, event: ExperimentChanged, now: Now) -> None:
     """Write the event to the journal, and notify the dashboards and the cluster's drivers."""
     with Group(cluster.pk, now).transaction() as transaction:
-        transaction.cluster.topology += 1
-        Cluster.objects.filter(pk=cluster.pk).update(topology=transaction.cluster.topology)
+        transaction.cluster.increment_topology()
         transaction.record(event)
     announce(transaction, topology=True)
 

@@ -13,7 +13,7 @@ from core.kubernetes.client import Delivery, Informers
 from core.kubernetes.client.lossy import LossyInformers
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.objects import revision_of
-from core.models import DRIFT, DROP, LAPSES, RELIST, Cluster, Fault
+from core.models import DRIFT, DROP, LAPSES, RELIST, Fault
 from core.simulator.engine.components import Unit
 from core.simulator.engine.notes import Notes
 
@@ -90,8 +90,7 @@ class DroppedEvents:
         for pk, kind in self._turned.items():
             Fault.objects.filter(pk=pk).update(**({"healed": transaction.now} if kind == HEALED else {"kind": kind}))
         if HEALED in self._turned.values():
-            transaction.cluster.topology += 1
-            Cluster.objects.filter(pk=self.cluster_id).update(topology=transaction.cluster.topology)
+            transaction.cluster.increment_topology()
         self._turned.clear()
 
     def _look(self) -> None:

@@ -14,7 +14,7 @@ from django.db.transaction import on_commit
 from core.journal import announce
 from core.journal.events import Before, ComponentChanged, LeaseLost
 from core.kubernetes.etcd import Transaction
-from core.models import Cluster, Component, State
+from core.models import Component, State
 
 
 def restart_after_lost_lease(transaction: Transaction, target: str) -> None:
@@ -30,5 +30,4 @@ def restart_after_lost_lease(transaction: Transaction, target: str) -> None:
         if is_static:
             transaction.record(ComponentChanged(target, State.STOPPED))
             on_commit(partial(announce, transaction, topology=True))
-    transaction.cluster.topology += 1
-    Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
+    transaction.cluster.increment_topology()

@@ -124,8 +124,7 @@ class ControlPlane:
         if any(changes):
             if isinstance(choices := (serving_settings(transaction.cluster) or {}).get(ADMISSION), dict):
                 follow_flags(transaction, choices)
-            transaction.cluster.topology += 1
-            Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
+            transaction.cluster.increment_topology()
             on_commit(partial(announce, transaction, topology=True))
             self.on_change()
             self._warn_of_differences()

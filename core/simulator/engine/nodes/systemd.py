@@ -178,8 +178,7 @@ class Systemd:
                 transaction.record(Before("component", {target: dict(before)}))
                 transaction.record(ComponentChanged(target, row.state))
         self.unsaved.clear()
-        transaction.cluster.topology += 1
-        Cluster.objects.filter(pk=transaction.cluster.pk).update(topology=transaction.cluster.topology)
+        transaction.cluster.increment_topology()
         on_commit(partial(announce, transaction, topology=True))
 
     def _start_new_node(self, machine: Component, first_starts: dict[tuple[object, ...], list[Note]]) -> None:
