@@ -1,5 +1,7 @@
 """What the subcommands share: `--data`, looking up a cluster by name, and one-line errors."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -37,6 +39,15 @@ class ClusterCommand(BaseCommand):
         except DatabaseError as error:
             where, why = connection.settings_dict["NAME"], str(error).strip().partition("\n")[0]
             raise CommandError(UNUSABLE.format(where=where, why=why)) from None
+
+
+@contextmanager
+def command_errors(*expected: type[Exception]) -> Iterator[None]:
+    """Convert the `expected` exceptions to a CommandError, which Django prints without a traceback."""
+    try:
+        yield
+    except expected as error:
+        raise CommandError(str(error)) from None
 
 
 def named(name: str) -> Cluster:

@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.urls import reverse
 
-from core.management.commands._command import ClusterCommand
+from core.management.commands._command import ClusterCommand, command_errors
 from core.models import IdentityProvider, OutgoingScore
 from core.models.schema import update_schema
 from core.simulator.engine.lifecycle.addresses import web_url
@@ -55,11 +55,9 @@ class Command(ClusterCommand):
 
     def handle(self, *args: Any, action: str, **options: Any) -> None:
         update_schema()  # it may come before the first start
-        try:
+        with command_errors(ValueError, OSError, EndpointError):
             if action != "list":
                 {"oidc": _add_oidc, "lti": _add_lti, "remove": _remove}[action](options)
-        except (ValueError, OSError, EndpointError) as error:
-            raise CommandError(str(error)) from None
         for each in IdentityProvider.objects.order_by("name"):
             self._describe(each)
         for title, route in ROUTES.items():

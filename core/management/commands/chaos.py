@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.journal.actors import COMMAND_LINE, author
-from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
+from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.models import Cluster
 from core.simulator.engine.files import BadText, read_text
 from core.simulator.engine.injection import chaos
@@ -42,15 +42,13 @@ class Command(ClusterCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         line()
         cluster, verb = outside_drill(options["name"]), options["verb"]
-        try:
+        with command_errors(InvalidExperiment, NothingToDo):
             if verb == "stop":
                 said = chaos.stop(cluster, by=author(cluster, WHO))
             elif verb == "start":
                 said = chaos.start(cluster, self.text(options["experiment"]), by=author(cluster, WHO))
             else:
                 said = self.overview(cluster)
-        except (InvalidExperiment, NothingToDo) as error:
-            raise CommandError(str(error)) from None
         self.stdout.write(said)
 
     def text(self, experiment: str | None) -> str:

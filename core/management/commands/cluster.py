@@ -11,7 +11,7 @@ from core.journal.actors import COMMAND_LINE, author
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
 from core.lib.language import ENGLISH, LANGUAGES, speaking
-from core.management.commands._command import NAME_HELP, ClusterCommand, named, outside_drill, save
+from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, named, outside_drill, save
 from core.models import Cluster
 from core.simulator.engine.clock import SPEEDS, WallClock
 from core.simulator.engine.creation import clusters
@@ -151,10 +151,8 @@ class Command(ClusterCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         line()
-        try:
+        with command_errors(clusters.BadCluster, switching.UnknownPlugin, forks.NoCheckpoint, OSError, ValueError):
             self.stdout.write(getattr(self, METHODS.get(options["verb"], options["verb"]))(options))
-        except (clusters.BadCluster, switching.UnknownPlugin, forks.NoCheckpoint, OSError, ValueError) as error:
-            raise CommandError(str(error)) from None
 
     def create(self, options: dict[str, Any]) -> str:
         without = [addon.strip() for given in options["without"] for addon in given.split(",")]

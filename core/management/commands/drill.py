@@ -8,7 +8,7 @@ from django.core.management.base import CommandError
 from django.urls import reverse
 
 from core.lib.instance.paths import COMMAND
-from core.management.commands._command import ClusterCommand
+from core.management.commands._command import ClusterCommand, command_errors
 from core.management.commands.lab import folder_of
 from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.lifecycle.addresses import web_url
@@ -54,10 +54,8 @@ class Command(ClusterCommand):
         check.add_argument("--verbose", action="store_true", help="print every command with its output")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        try:
+        with command_errors(JobStalled):
             {"list": self.list_drills, "start": self.start, "check": self.prove}[options["verb"]](options)
-        except JobStalled as error:
-            raise CommandError(str(error)) from None
 
     def list_drills(self, options: Any) -> None:
         drills, problems = drill_catalog()

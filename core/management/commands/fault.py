@@ -3,15 +3,13 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management.base import CommandError
-
 from core.analysis.incidents.impact.summary import as_text, caveat
 from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.analysis.incidents.predictions.prediction_client import NoForecast, ask
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.journal.actors import COMMAND_LINE, author
 from core.lib.impairments import IMPAIRMENTS
-from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
+from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.simulator.engine.injection.dispatch import VERBS, do
 from core.simulator.faults import NothingToDo, UnknownTarget
 from core.simulator.processes.wakeups import line
@@ -52,14 +50,10 @@ class Command(ClusterCommand):
         cluster = outside_drill(options["name"], INTERNALS)
         peer = " ".join(options["peer"])
         if options["predict"]:
-            try:
+            with command_errors(NoForecast):
                 report = ask(cluster, PlannedFault(options["verb"], options["target"], peer))
-            except NoForecast as error:
-                raise CommandError(str(error)) from None
             self.stdout.write(f"{as_text(report)}\n{caveat(report)}")
             return
-        try:
+        with command_errors(UnknownTarget, NothingToDo):
             done = do(cluster, options["verb"], options["target"], peer, by=author(cluster, COMMAND_LINE))
-        except (UnknownTarget, NothingToDo) as error:
-            raise CommandError(str(error)) from None
         self.stdout.write(done)

@@ -8,7 +8,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.lib.kube.leniencies import CURRENT_RELEASE, leniencies_named
-from core.management.commands._command import ClusterCommand, save
+from core.management.commands._command import ClusterCommand, command_errors, save
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.authoring.check import check_of
@@ -59,10 +59,8 @@ class Command(ClusterCommand):
             "grade": self.grade,
             "compare": self.compare,
         }
-        try:
+        with command_errors(JobStalled):
             verbs[options["verb"]](options)
-        except JobStalled as error:
-            raise CommandError(str(error)) from None
 
     def check_labs(self, options: Any) -> None:
         names = options["labs"] or [*(path.name for path in builtin_folders()), SCRIPTS]

@@ -5,8 +5,6 @@ from argparse import ArgumentParser
 from collections.abc import Iterator
 from typing import Any
 
-from django.core.management.base import CommandError
-
 from core.analysis.incidents.detection import with_cached_reads
 from core.analysis.incidents.explanations import explain, explanation_of, problems
 from core.analysis.incidents.grouping import Incident, incidents
@@ -14,7 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why import subjects
 from core.analysis.why.plain import as_text
 from core.analysis.why.spoken import ago, some
-from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
+from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.web.dashboard.incident_reports import cause_text, incident_fields
 
 
@@ -38,11 +36,9 @@ class Command(ClusterCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         view, subject = with_cached_reads(ClusterView.of(outside_drill(options["name"]))), options["subject"]
-        try:
+        with command_errors(subjects.UnknownSubject, NothingThere):
             address = subjects.named(subject) if subject is not None else ""
             chain = explain(view, address) if address else None
-        except (subjects.UnknownSubject, NothingThere) as error:
-            raise CommandError(str(error)) from None
         found = [each for each in incidents(view) if not address or _affects(each, address)]
         if options["json"]:
             self.stdout.write(json.dumps([_as_json(view, each) for each in found], indent=2))
