@@ -40,6 +40,24 @@ class EmptyTransport:
         return ()
 
 
+def detached_context(
+    context_class: Callable[..., Context], loop_id: LoopId, agenda: Agenda[Reconciler], informers: Informers, seed: str
+) -> Context:
+    """Return a context for a control loop that runs outside a cluster. It discards Events and journal entries."""
+    return context_class(
+        agenda=agenda,
+        informers=informers,
+        random=random.Random(seed),
+        send=lambda request, failed: None,
+        record=lambda happening: None,
+        is_watched=lambda: False,
+        id=loop_id,
+        profile=Cluster.Profile.INSTANT,
+        starts=1,
+        is_driven=True,
+    )
+
+
 @lru_cache(maxsize=256)
 def watches_of(kind: str, node: str = "") -> Informers:
     """The informers of a component as they are when its loops have begun; without any for what has no loops."""
@@ -52,20 +70,8 @@ def watches_of(kind: str, node: str = "") -> Informers:
         **dict.fromkeys(NODE_LOCAL, partial(NodeContext, disk=Disk(node), volumes=nothing, tasks=Tasks(nothing))),
     }
     for factory in CONTROL_LOOPS.get(kind, ()):
-        loop = factory(
-            given.get(kind, Context)(
-                agenda=agenda,
-                informers=informers,
-                random=random.Random(kind),
-                send=lambda request, failed: None,
-                record=lambda happening: None,
-                is_watched=lambda: False,
-                id=LoopId(kind, node, factory.name),
-                profile=Cluster.Profile.INSTANT,
-                starts=1,
-                is_driven=True,
-            )
-        )
+        loop_id = LoopId(kind, node, factory.name)
+        loop = factory(detached_context(given.get(kind, Context), loop_id, agenda, informers, seed=kind))
         loop.start()
         loop.open()
     return informers

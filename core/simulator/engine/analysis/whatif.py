@@ -4,16 +4,14 @@ This module runs the real scheduler class on a fixed set of objects, with the sa
 discards its writes.
 """
 
-import random
 from collections.abc import Iterable
 from typing import Protocol
 
 from core.journal.events import Decided
-from core.kubernetes.client import Agenda, Context, Informers, LoopId, Reconciler
+from core.kubernetes.client import Agenda, Context, Informers, LoopId
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Obj
-from core.models import Cluster
-from core.simulator.engine.analysis.watches import EmptyTransport
+from core.simulator.engine.analysis.watches import EmptyTransport, detached_context
 
 
 class Listed(Protocol):
@@ -37,21 +35,9 @@ class FixedTransport(EmptyTransport):
 def decide_again(objects: Listed, decision: Decided, now: float, before: Iterable[Decided] = ()) -> Decided | None:
     """The `decision` made anew on `objects`, in which its pod has no node yet; None if it would not be tried there.
     `before`: what was decided with the same knowledge, the oldest first, for the scheduler counts on it at once."""
-    agenda: Agenda[Reconciler] = Agenda(now)
-    scheduler = Scheduler(
-        Context(
-            agenda=agenda,
-            informers=Informers(FixedTransport(objects)),
-            random=random.Random(decision.pod),
-            send=lambda request, failed: None,
-            record=lambda happening: None,
-            is_watched=lambda: False,
-            id=LoopId(Scheduler.name, "", Scheduler.name),
-            profile=Cluster.Profile.INSTANT,
-            starts=1,
-            is_driven=True,
-        )
-    )
+    loop_id = LoopId(Scheduler.name, "", Scheduler.name)
+    informers = Informers(FixedTransport(objects))
+    scheduler = Scheduler(detached_context(Context, loop_id, Agenda(now), informers, seed=decision.pod))
     scheduler.start()
     scheduler.open()
     waiting = scheduler.queue.pods.get(decision.pod)
