@@ -39,7 +39,6 @@ def demo_objects() -> list[tuple[str, Obj]]:
 
 def deployment() -> Obj:
     """Four nginx, small enough for three workers, ready when they answer."""
-    labels = {"app": "web"}
     container = {
         "name": "nginx",
         "image": "nginx:1.27",
@@ -47,16 +46,7 @@ def deployment() -> Obj:
         "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}},
         "readinessProbe": {"httpGet": {"path": "/", "port": 80}},
     }
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "Deployment",
-        "metadata": {"name": "web", "namespace": "default", "labels": labels},
-        "spec": {
-            "replicas": 4,
-            "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}},
-        },
-    }
+    return _deployment("default", "web", {"app": "web"}, {"containers": [container]}, replicas=4)
 
 
 def service() -> Obj:
@@ -80,13 +70,17 @@ def clients() -> Obj:
         "labelSelector": {"matchLabels": labels},
     }
     spec = {"containers": [container], "topologySpreadConstraints": [spread], "terminationGracePeriodSeconds": 1}
+    return _deployment(CLIENTS, "client", labels, spec, replicas=2)
+
+
+def _deployment(namespace: str, name: str, labels: dict[str, str], pod_spec: Obj, *, replicas: int) -> Obj:
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
-        "metadata": {"name": "client", "namespace": CLIENTS, "labels": labels},
+        "metadata": {"name": name, "namespace": namespace, "labels": labels},
         "spec": {
-            "replicas": 2,
+            "replicas": replicas,
             "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": spec},
+            "template": {"metadata": {"labels": labels}, "spec": pod_spec},
         },
     }
