@@ -4,8 +4,8 @@
 |---|---|
 | Belongs to this member | The member continues. With `--force-new-cluster`, it removes all other members. |
 | Empty | A member that was just added starts. The only member starts an empty cluster. Any other is refused. |
-| Restored from a snapshot | The first member replaces the cluster (`core.kubernetes.etcd.restore`), and the others join
-it. | | Of the cluster before a restore | The cluster returns to its state before that restore. |
+| Restored from a snapshot | The first member replaces the cluster (`core.kubernetes.etcd.restore`). Others join it. |
+| Of the cluster before a restore | The cluster returns to its state before that restore. |
 
 Simplified: there is one etcd cluster at a time, so a member that would start a second one is refused while others run.
 """
