@@ -41,9 +41,8 @@ class Command(ClusterCommand):
         check.add_argument(
             "--draft", type=Path, metavar="FILE", help="write the draft to a file instead of printing it"
         )
-        target = action("attach", "Add or replace the kit of a class or a cluster.").add_mutually_exclusive_group(
-            required=True
-        )
+        attach = action("attach", "Add or replace the kit of a class or a cluster.")
+        target = attach.add_mutually_exclusive_group(required=True)
         target.add_argument("--class", dest="code", metavar="CODE", help="code of the class")
         target.add_argument("--cluster", metavar="NAME", help="name of the cluster")
 

@@ -100,9 +100,8 @@ def desired_units(
         starts = row.starts * 1_000_000 + boot
         is_driven = row.driven == starts
         in_userspace, is_contested = row.mode == ProxyMode.USERSPACE, rivals[row.kind] > 1
-        lost_lease = (
-            row.kind in ELECTING and row.starts > 1 and not row.driven
-        )  # see `core.simulator.engine.loop.restarts`
+        # See `core.simulator.engine.loop.restarts`.
+        lost_lease = row.kind in ELECTING and row.starts > 1 and not row.driven
         unit = Unit(
             row.target,
             row.kind,

@@ -37,9 +37,8 @@ def split(act: Act) -> str:
     Fault.objects.bulk_create(
         Fault(cluster=act.cluster, kind=PARTITION, target=one, peer=other, since=act.now) for one, other in new
     )
-    return _with_quorum(
-        act, noted("the network was partitioned into the groups {groups}", groups=describe_groups(groups))
-    )
+    message = noted("the network was partitioned into the groups {groups}", groups=describe_groups(groups))
+    return _with_quorum(act, message)
 
 
 def heal(act: Act) -> str:

@@ -85,9 +85,8 @@ def follow_machine(act: Act, node: str) -> bool:
     """
     if not (act.cluster.is_kubeadm and is_control_plane(node)):
         return False
-    sources, state = {"pause": ([State.RUNNING], State.PAUSED), "resume": ([State.PAUSED], State.RUNNING)}.get(
-        act.verb, ([State.RUNNING, State.PAUSED], State.STOPPED)
-    )
+    transitions = {"pause": ([State.RUNNING], State.PAUSED), "resume": ([State.PAUSED], State.RUNNING)}
+    sources, state = transitions.get(act.verb, ([State.RUNNING, State.PAUSED], State.STOPPED))
     targets = (target_on(kind, node) for kind in STATIC_PODS)
     rows = {target: act.cluster.components.filter(target=target).first() for target in targets}
     affected = [target for target, row in rows.items() if _state(act.transaction, target, row) in sources]

@@ -82,14 +82,8 @@ def act(
         kind = MACHINE if verb == ADD else kind_of(transaction.cluster, target)
         handler = TABLE[kind].get(verb) or (API_SERVER_LINKS.get(verb) if target == APISERVER else None)
         if handler is None:
-            raise NothingToDo(
-                noted(
-                    "{verb} does not apply to this {kind}; choose from: {verbs}",
-                    kind=kind,
-                    verb=verb,
-                    verbs=", ".join(TABLE[kind]),
-                )
-            )
+            message = noted("{verb} does not apply to this {kind}; choose from: {verbs}")
+            raise NothingToDo(message.format(kind=kind, verb=verb, verbs=", ".join(TABLE[kind])))
         before, faults = rows_about(transaction.cluster, target), active_faults(transaction)
         try:
             with stacked_etcd.following_nodes(wanted := Act(transaction, verb, target, peer, by)):
@@ -244,9 +238,8 @@ def switch_mode(act: Act) -> str:
         row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.now
     row.save(update_fields=["mode", "starts", "state", "since"])
     act.transaction.record(ComponentChanged(act.target, row.state))
-    return (wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES).format(
-        target=act.target, peer=act.peer
-    )
+    message = wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES
+    return message.format(target=act.target, peer=act.peer)
 
 
 Handler = Callable[[Act], str]

@@ -224,9 +224,8 @@ def main() -> int:
     children += [child for role in SUPERVISED_ROLES for child in children_of(role)]
     if options.demo:
         children.append(Child("demo", [sys.executable, *COMMANDS["demo"]], once=True))
-    adopted = {
-        name: Adopted(int(pid), int(output)) for name, pid, output in (text.split(":") for text in options.adopt)
-    }
+    entries = (text.split(":") for text in options.adopt)
+    adopted = {name: Adopted(int(pid), int(output)) for name, pid, output in entries}
     for child in children:
         child.process = adopted.get(child.name)
     return Supervisor(children).run()

@@ -239,9 +239,8 @@ def _score_deliveries() -> QuerySet[IdentityProvider, Any]:
 
 @prepared
 def _states_of_awake_clusters() -> QuerySet[RoleState]:
-    return RoleState.objects.filter(cluster__asleep=None).only(
-        "cluster", "role", "due_at", "seen_revision", "driven_at"
-    )
+    states = RoleState.objects.filter(cluster__asleep=None)
+    return states.only("cluster", "role", "due_at", "seen_revision", "driven_at")
 
 
 def is_overdue(state: RoleState | None, revision: int, horizon: float, wall: float) -> bool:

@@ -58,9 +58,8 @@ def earliest(cluster: Cluster) -> float:
     entries = _first_entry(cluster.pk)
     seq, written = entries[0] if entries else (0, _last_write(cluster))  # a copy may be without its journal
     is_whole = seq == 1 or not cluster.journal_seq
-    return max(
-        cluster.started, known or cluster.clock_base, cluster.started if is_whole else written or cluster.clock_base
-    )
+    journal_start = cluster.started if is_whole else written or cluster.clock_base
+    return max(cluster.started, known or cluster.clock_base, journal_start)
 
 
 @prepared

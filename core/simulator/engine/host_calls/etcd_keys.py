@@ -50,10 +50,8 @@ def get(
     kvs = sorted((kv for kv in found if start <= kv["key"] < end), key=itemgetter(sort_by, "key"), reverse=descending)
     count, kvs = len(kvs), kvs[:limit] if limit > 0 else kvs
     if sum(len(kv["key"]) + kv.pop("size") * (not keys_only) for kv in kvs) > RESPONSE_MAX:
-        return {
-            "refusal": f"a response of more than {RESPONSE_MAX >> 20} MiB (use --keys-only or --limit)",
-            "work": len(found),
-        }
+        refusal = f"a response of more than {RESPONSE_MAX >> 20} MiB (use --keys-only or --limit)"
+        return {"refusal": refusal, "work": len(found)}
     _add_values(serving, [] if keys_only else kvs)
     return {"header": serving.header(), "kvs": kvs, "count": count, "work": len(found)}
 

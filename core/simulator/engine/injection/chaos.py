@@ -186,10 +186,8 @@ def _run_step(
 
 def candidates_of(cluster: Cluster) -> Candidates:
     """Return the current targets that a selector can select."""
-    nodes = (
-        ClusterObject.objects.filter(cluster=cluster, resource="nodes").order_by("name").values_list("name", "value")
-    )
-    labels = {name: labels_of(orjson.loads(value)) for name, value in nodes}
+    nodes = ClusterObject.objects.filter(cluster=cluster, resource="nodes").order_by("name")
+    labels = {name: labels_of(orjson.loads(value)) for name, value in nodes.values_list("name", "value")}
     return Candidates(
         members=dict(EtcdMember.objects.filter(cluster=cluster).order_by("node_id").values_list("name", "state")),
         components=dict(Component.objects.filter(cluster=cluster).order_by("id").values_list("target", "state")),

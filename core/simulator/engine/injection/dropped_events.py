@@ -62,9 +62,8 @@ class DroppedEvents:
         for target, row in rows.items():
             lapse = self._lapses.get(target)
             if row.kind == DROP and lapse is None:
-                self._lapses[target] = DroppedEvent(
-                    row.pk, DROP, target, units[target].starts, LossyInformers(self.shared, row.peer)
-                )
+                lossy = LossyInformers(self.shared, row.peer)
+                self._lapses[target] = DroppedEvent(row.pk, DROP, target, units[target].starts, lossy)
                 yield target
             elif row.kind == RELIST:
                 self.informers_of(target).relist()

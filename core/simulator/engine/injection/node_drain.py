@@ -70,9 +70,8 @@ def _signature(cluster_id: int, node: str, wish: Drain) -> str:
     """Return TEACHER if the drain is an instructor's. A student can write the annotation, so the journal must agree."""
     if wish.by != TEACHER:
         return ""
-    return next(
-        (TEACHER for entry in newest(cluster_id, [DrainChanged], 1, node=node) if _is_teachers(entry.event)), ""
-    )
+    entries = newest(cluster_id, [DrainChanged], 1, node=node)
+    return TEACHER if any(_is_teachers(entry.event) for entry in entries) else ""
 
 
 def _is_teachers(event: DrainChanged) -> bool:

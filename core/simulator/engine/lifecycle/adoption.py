@@ -172,10 +172,8 @@ class _Run:
     def _probed_since(self, each: Adoptee, kind: str) -> float:
         """Return when the earliest check was due that can still count toward the probe's failure threshold."""
         probe = each.spec[f"{kind}Probe"]
-        period, checks = (
-            probe.get("periodSeconds") or prober.PERIOD,
-            probe.get("failureThreshold") or prober.FAILURE_THRESHOLD,
-        )
+        period = probe.get("periodSeconds") or prober.PERIOD
+        checks = probe.get("failureThreshold") or prober.FAILURE_THRESHOLD
         first = (each.old.record.started_at or 0.0) + probe.get("initialDelaySeconds", 0)
         return float(min(first + max((self.now - first) // period - checks + 1, 0) * period, self.now))
 

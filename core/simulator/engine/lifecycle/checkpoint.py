@@ -177,11 +177,9 @@ def _since(row: Cluster, past: int | None) -> dict[type[Model], tuple[str, list[
     if past is None:
         return {}
     in_force = f"SELECT revision FROM {ClusterObject._meta.db_table} WHERE cluster_id = %s"
+    condition = f" AND (revision > %s OR revision IS NULL OR revision IN ({in_force}))"
     return {
-        Revision: (
-            f" AND (revision > %s OR revision IS NULL OR revision IN ({in_force}))",
-            [row.revision - past, row.pk],
-        ),
+        Revision: (condition, [row.revision - past, row.pk]),
         JournalEntry: (" AND seq > %s", [row.journal_seq - past]),
     }
 

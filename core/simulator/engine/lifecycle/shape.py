@@ -48,13 +48,8 @@ def check_shape(members: int, workers: int, profile: str, seed: int = 0, layout:
         if not least <= number <= most:
             raise BadCluster(refusal.format(least=least, most=most, number=number))
     if profile not in Cluster.Profile.values:
-        raise BadCluster(
-            noted(
-                "unknown profile {profile!r}; choose from: {names}",
-                profile=profile,
-                names=", ".join(Cluster.Profile.values),
-            )
-        )
+        names = ", ".join(Cluster.Profile.values)
+        raise BadCluster(noted("unknown profile {profile!r}; choose from: {names}", profile=profile, names=names))
     if layout not in Cluster.Layout.values:
         names = ", ".join(Cluster.Layout.values)
         raise BadCluster(noted("unknown layout {layout!r}; choose from: {names}", layout=layout, names=names))

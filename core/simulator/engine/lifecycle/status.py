@@ -170,9 +170,8 @@ def as_text(status: Status) -> str:
     for node in status["nodes"]:
         lines.append(f"{node['name']:32} {node['state']:8} {'Ready' if node['ready'] else 'NotReady'}")
     for fault in status["faults"]:
-        lines.append(
-            " ".join(filter(None, ("fault:", fault["kind"], fault["target"], fault["peer"], fault.get("value"))))
-        )
+        words = ("fault:", fault["kind"], fault["target"], fault["peer"], fault.get("value"))
+        lines.append(" ".join(filter(None, words)))
     lines += [f"failed: {failure_text(failure)}" for failure in status["failures"]]
     return "\n".join(lines)
 
@@ -190,10 +189,5 @@ def failure_text(failure: Status) -> str:
         said = marked("{loop} ({where}) has been failing on {key} since {since}")
     since, again = timestamp(failure["since"]), timestamp(failure["next_try"])
     what = tr(said, loop=failure["loop"], where=where, key=failure["key"], more=failure["keys"] - 1, since=since)
-    return tr(
-        "{what}: {error}; attempts: {tries}, next retry at {again}",
-        what=what,
-        error=failure["error"],
-        tries=failure["tries"],
-        again=again,
-    )
+    message = marked("{what}: {error}; attempts: {tries}, next retry at {again}")
+    return tr(message, what=what, error=failure["error"], tries=failure["tries"], again=again)

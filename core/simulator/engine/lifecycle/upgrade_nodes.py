@@ -70,14 +70,9 @@ def converted(parts: Parts, now: float) -> dict[type[Model], Table]:
         upgrade.adopt_left(volume)
     disks = [disk for node in upgrade.containers for disk in upgrade.adopt_node(node)]
     adopted = {(disk.node, each.id): each for disk in disks for each in disk.containers}
+    columns = ("node", "container_id", "sandbox_id", "name")
     containers = (
-        (
-            row["node"],
-            row["container_id"],
-            row["sandbox_id"],
-            row["name"],
-            dump_json(adopted[row["node"], row["container_id"]]),
-        )
+        (*(row[column] for column in columns), dump_json(adopted[row["node"], row["container_id"]]))
         for row in parts[models.Container]
     )
     contents = (volume.content for volume in upgrade.volumes.values())
@@ -89,7 +84,7 @@ def converted(parts: Parts, now: float) -> dict[type[Model], Table]:
         if shelf == LOGS and chunk is not None
     )
     return {
-        models.Container: Table(("node", "container_id", "sandbox_id", "name", "data"), tuple(containers)),
+        models.Container: Table((*columns, "data"), tuple(containers)),
         models.VolumeContent: Table(("key", "node", "data"), tuple(volumes)),
         models.LogChunk: Table(("node", "key", "container_id", "data"), tuple(logs)),
     }
@@ -197,9 +192,8 @@ def _complete_config(sync: SyncContext, info: ContainerInfo, record: Container) 
 
 def _status_of(pod: Obj, record: Container) -> Obj:
     lists = (statuses for name, statuses in (pod.get("status") or {}).items() if name.endswith("ontainerStatuses"))
-    return next(
-        (each for statuses in lists for each in statuses if each.get("containerID", "").endswith(record.id)), {}
-    )
+    matching = (each for statuses in lists for each in statuses if each.get("containerID", "").endswith(record.id))
+    return next(matching, {})
 
 
 def _has_failed_lately(sync: SyncContext, info: ContainerInfo, kind: str) -> bool:

@@ -39,14 +39,8 @@ def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
     """Set the clock's speed in virtual seconds per wall second. Raises ValueError unless it is from 0.05 to 100."""
     low, high = SPEEDS
     if not low <= speed <= high:
-        raise ValueError(
-            noted(
-                "the speed must be from {low:g} to {high:g} virtual seconds per second, not {speed:g}",
-                low=low,
-                high=high,
-                speed=speed,
-            )
-        )
+        message = noted("the speed must be from {low:g} to {high:g} virtual seconds per second, not {speed:g}")
+        raise ValueError(message.format(low=low, high=high, speed=speed))
     _set_clock(cluster, lambda row: setattr(row, "speed", speed), by=by)
 
 

@@ -123,11 +123,9 @@ class Driver:
                         self._execute(done, steps=False)  # journal the step's events now, not with the next step
                     break
                 continue
-            if (
-                host.agenda.ready_count
-                or host.api.has_written
-                or (host.tasks.kernel.next_due() or inf) <= processes_ran
-            ):
+            if host.agenda.ready_count or host.api.has_written:
+                continue
+            if (host.tasks.kernel.next_due() or inf) <= processes_ran:
                 continue
             if host.slow_writes.has_news or host.has_webhook_news:
                 continue

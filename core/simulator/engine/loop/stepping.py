@@ -95,9 +95,8 @@ def describe_next_step(driver: Driver) -> str:
     if trigger is None:
         return noted("Next, {who} will {do}.", who=who, do=do)
     resource, key, version = trigger
-    return BECAUSE.get(version, BECAUSE_CHANGED).format(
-        who=who, do=do, kind=_kind(resource), name=key.rpartition("/")[2]
-    )
+    message = BECAUSE.get(version, BECAUSE_CHANGED)
+    return message.format(who=who, do=do, kind=_kind(resource), name=key.rpartition("/")[2])
 
 
 def _describe_next_timer(host: Host) -> str:
@@ -137,11 +136,8 @@ def _describe_result(request: Request, response: Any) -> str:
     if is_awaited(response):
         return noted("asked to {do}, and is waiting for etcd to commit the write", do=_describe_request(request))
     if isinstance(response, ApiError):
-        return noted(
-            "tried to {do}, but the request was rejected: {verbatim}",
-            do=_describe_request(request),
-            verbatim=response.message,
-        )
+        message = noted("tried to {do}, but the request was rejected: {verbatim}")
+        return message.format(do=_describe_request(request), verbatim=response.message)
     return _verb(request).past.format(kind=_kind(request.resource), name=_name(request, response), node=_node(request))
 
 

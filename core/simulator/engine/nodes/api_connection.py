@@ -67,11 +67,8 @@ def _dial(engine: Engine, node: str, endpoint: str) -> tuple[str, Server]:
     if wire_of(node) in Fault.cut_wires(engine.cluster.pk):
         raise ConnectionError(f"dial tcp {endpoint}: i/o timeout")
     rows = Component.objects.filter(cluster=engine.cluster, kind=APISERVER)
-    for row in (
-        sorted(rows, key=lambda row: (row.state != State.RUNNING, CLIENT_ERROR in row.settings))
-        if port == str(API_SERVER_PORT)
-        else ()
-    ):
+    listening = list(rows) if port == str(API_SERVER_PORT) else []
+    for row in sorted(listening, key=lambda row: (row.state != State.RUNNING, CLIENT_ERROR in row.settings)):
         machine = controlplane.node_of(row.target)
         server = engine.control_plane.server(machine, APISERVER)
         local = ("localhost", "127.0.0.1") if machine == node else ()

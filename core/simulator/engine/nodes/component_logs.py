@@ -68,9 +68,8 @@ class History:
         """Return the newest versions that were written of a resource, with their times, oldest first."""
         prefix = REGISTRY[resource].storage_key("", "").rstrip("/")
         rows = self._revisions().filter(key__gt=f"{prefix}/", key__lt=f"{prefix}0", time__gte=self.since, **filters)
-        return [(time, orjson.loads(value or "")) for time, value in rows.values_list("time", "value")[:LINES_MAX]][
-            ::-1
-        ]
+        writes = [(time, orjson.loads(value or "")) for time, value in rows.values_list("time", "value")[:LINES_MAX]]
+        return writes[::-1]
 
     @cached_property
     def elected(self) -> float:

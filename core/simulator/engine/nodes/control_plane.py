@@ -94,9 +94,8 @@ class ControlPlane:
         if not cluster.is_kubeadm:
             return
         machines = [row for row in components.values() if row.kind == "node"]
-        states = dict(cluster.members.values_list("name", "state")) | {
-            name: row.state for name, row in components.items()
-        }
+        states = dict(cluster.members.values_list("name", "state"))
+        states |= {name: row.state for name, row in components.items()}
         self._nodes = {
             row.node: (*STATIC_PODS, KUBE_PROXY) if is_control_plane(row.node) else (KUBE_PROXY,) for row in machines
         }
@@ -114,10 +113,8 @@ class ControlPlane:
         """Start and stop the rows, unless they have changed since `follow` saw the number `topology`."""
         if not self.is_due or transaction.cluster.topology != topology:
             return
-        rows = {
-            row.target: row
-            for row in transaction.cluster.components.filter(kind__in=("node", KUBE_PROXY, *STATIC_PODS))
-        }
+        components = transaction.cluster.components.filter(kind__in=("node", KUBE_PROXY, *STATIC_PODS))
+        rows = {row.target: row for row in components}
         changes = [self._save_one(transaction, rows, node, kind) for node, kind in self._slots()]
         servers = (self.server(node, kind) for node, kind in self._slots())
         self._serving, self._is_stale = [each.container for each in servers if each is not None], False

@@ -77,12 +77,8 @@ class Kubelets:
         """`/stats/summary` of a node. Raises ApiError when its kubelet is not reached."""
         self._reach(node, "stats/summary")
         disk = load_disk(self.cluster_id, node)
-        return summary(
-            disk,
-            volumes_beside(self.cluster_id, disk),
-            self._moment(),
-            lambda pod: dict(self._claimed(pod, self._object)),
-        )
+        volumes = volumes_beside(self.cluster_id, disk)
+        return summary(disk, volumes, self._moment(), lambda pod: dict(self._claimed(pod, self._object)))
 
     def metrics(self, node: str, path: str, offset: int, find: Find) -> str:
         """A page of a node's metrics. Raises ApiError when its kubelet is not reached."""

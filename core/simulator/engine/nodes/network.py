@@ -135,11 +135,9 @@ class ClusterNetwork:
         """Decide where a new connection from a Pod leads. From outside, `address` can be a Service's `namespace/name`."""
         if origin.id == OUTSIDE:
             namespace, _, name = address.partition("/")
-            return (
-                self.route_to_service(namespace, name, port, draw)
-                if name
-                else self.route_from_outside(address, port, draw)
-            )
+            if name:
+                return self.route_to_service(namespace, name, port, draw)
+            return self.route_from_outside(address, port, draw)
         return self._route(origin.node, Packet(origin.address, address, protocol, 0, port), draw)
 
     def route_from_outside(self, address: str, port: int, draw: random.Random, protocol: str = TCP) -> Route:

@@ -162,11 +162,8 @@ class BuiltinServers:
         if connection.builtin == API.name:
             authority = (self.objects.get("configmaps", "default", "kube-root-ca.crt") or {}).get("data") or {}
             service = self.objects.get("services", "default", "kubernetes")
-            addresses = [
-                API.peer.address,
-                API_BALANCER.peer.address,
-                *([service["spec"]["clusterIP"]] if service else ()),
-            ]
+            cluster_ips = [service["spec"]["clusterIP"]] if service else []
+            addresses = [API.peer.address, API_BALANCER.peer.address, *cluster_ips]
             has_expired = "has expired" in self.api_certificate_error
             is_trusted = has_expired or not self.api_certificate_error
             issuers = [authority.get("ca.crt", ""), self.node_authority] if is_trusted else [""]
@@ -281,9 +278,8 @@ class BuiltinServers:
                 break
         if route.builtin:  # the kernel forwards only to Pods
             route = Route(Errno.ECONNREFUSED)
-        return route._replace(
-            service=backend.service, handshake=route.handshake + waited, notice="", via=backend.via
-        ), status
+        route = route._replace(service=backend.service, handshake=route.handshake + waited, notice="", via=backend.via)
+        return route, status
 
 
 def _certificate_in(secret: Obj | None, host: str) -> Certificate:

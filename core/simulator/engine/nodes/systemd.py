@@ -69,9 +69,8 @@ class Systemd:
         self.unsaved: dict[str, tuple[str, int]] = {}  # by target, the state and the starts that its row had before
         self._rows: Mapping[str, Component] = {}
         self._server = ApiServer([MANAGED_ENDPOINT], lambda: [managed_authority()], MANAGED_TOKEN)
-        self._watches: dict[
-            str, Callable[[], None]
-        ] = {}  # by node with a restart loop, what ends the watch of its files
+        # By node with a restart loop, the function that ends the watch of its files.
+        self._watches: dict[str, Callable[[], None]] = {}
         self.handshake_errors: Mapping[str, str] = {}  # by node, why its kubelet rejects the API's certificate
         self._retries: set[tuple[str, str]] = set()
 

@@ -182,10 +182,6 @@ class ClusterTopology(Network):
 def listeners_of(disk: Disk, pod: str) -> Iterator[Listener]:
     """Yield the listening sockets of the Pod `namespace/name`."""
     for container in disk.containers.of_pod(pod):
-        if (
-            container.task is not None
-            and not container.task.refusal
-            and container.exits_at is None
-            and container.boot == disk.boot
-        ):
+        is_running = container.exits_at is None and container.boot == disk.boot
+        if is_running and container.task is not None and not container.task.refusal:
             yield from container.task.listeners

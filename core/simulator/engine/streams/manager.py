@@ -118,9 +118,8 @@ class Streams:
     def next_due(self) -> float | None:
         """Return when a process that a client waits for runs next."""
         waited_for = (process for stream in self._open if stream.end is None for process in stream.processes())
-        return min(
-            (each.wake / SECOND for each in waited_for if each.wake is not None and not each.stopped), default=None
-        )
+        wake_times = (each.wake / SECOND for each in waited_for if each.wake is not None and not each.stopped)
+        return min(wake_times, default=None)
 
     def check_connections(self, *, has_api_server: bool) -> None:
         """End the streams that a fault has broken. Call this when components or the network have changed."""

@@ -152,9 +152,8 @@ class Opener:
         if sandbox is None:
             raise ApiError(CANNOT_FORWARD.format(**words, why=SANDBOX_GONE.format(**words)))
         try:
-            return SocketStream(
-                target.node, self._connect(Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST))
-            )
+            route = Route(None, sandbox.id, "", LOCALHOST, target.port, LOCALHOST)
+            return SocketStream(target.node, self._connect(route))
         except SystemCallError:
             raise ApiError(CANNOT_FORWARD.format(**words, why=REFUSED.format(**words))) from None
 

@@ -49,9 +49,8 @@ class InvalidExperiment(ValueError):
     """The text has errors. Each of the `problems` is a line number, starting at 1, and a message."""
 
     def __init__(self, problems: list[tuple[int, str]]) -> None:
-        super().__init__(
-            "; ".join(noted("line {number}: {text}", number=number, text=text) for number, text in problems)
-        )
+        lines = (noted("line {number}: {text}", number=number, text=text) for number, text in problems)
+        super().__init__("; ".join(lines))
         self.problems = problems
 
 
@@ -134,11 +133,9 @@ def _missing(plan: Plan) -> str:
         return noted("the experiment has no title: add a `title` line")
     if not plan.acts:
         return noted("the experiment has no actions: add a line such as `at 10s kill etcd-0 for 20s`")
-    return (
-        noted("`rounds` needs an `every` line that sets the length of a round")
-        if plan.rounds > 1 and not plan.every
-        else ""
-    )
+    if plan.rounds > 1 and not plan.every:
+        return noted("`rounds` needs an `every` line that sets the length of a round")
+    return ""
 
 
 def _parse_line(plan: Plan, number: int, line: str, words: list[str]) -> Plan:
@@ -232,13 +229,8 @@ def _name(word: str) -> str:
 
 def _with_duration(action: ChaosStep, word: str) -> ChaosStep:
     if action.verb not in UNDO_VERBS:
-        raise _LineError(
-            noted(
-                "{verb} cannot have a duration; `for` works only with: {names}",
-                verb=action.verb,
-                names=", ".join(UNDO_VERBS),
-            )
-        )
+        message = noted("{verb} cannot have a duration; `for` works only with: {names}")
+        raise _LineError(message.format(verb=action.verb, names=", ".join(UNDO_VERBS)))
     return replace(action, lasts=_range(word))
 
 

@@ -140,13 +140,8 @@ def examine(checkpoint: Checkpoint) -> None:
             except _Nonsense as error:
                 raise BadFile(noted("{name}, row {number}: {error}", name=name, number=number, error=error)) from None
     if not 1 <= len(known.members) <= MEMBERS_MAX or len(known.nodes) > NODES_MAX:
-        raise BadFile(
-            noted(
-                "a cluster must have 1 to {most} etcd members and at most {nodes_max} nodes",
-                most=MEMBERS_MAX,
-                nodes_max=NODES_MAX,
-            )
-        )
+        message = noted("a cluster must have 1 to {most} etcd members and at most {nodes_max} nodes")
+        raise BadFile(message.format(most=MEMBERS_MAX, nodes_max=NODES_MAX))
     if known.written:
         raise BadFile(noted("revisions: the revision of {key} is missing", key=next(iter(known.written))))
 
@@ -256,14 +251,8 @@ def check_fault(row: Row, known: _Known) -> None:
         is_placed = (is_object or target == ETCD or target in ends) and (peer == owner_of(target, peer) or peer in ends)
         possible[kind] = is_placed and impairment.accepts(row["amount"])
     if not possible.get(kind):
-        raise _Nonsense(
-            noted(
-                "invalid fault {kind!r} with target {target!r} and peer {peer!r}",
-                kind=kind,
-                target=target[:80],
-                peer=peer[:80],
-            )
-        )
+        message = noted("invalid fault {kind!r} with target {target!r} and peer {peer!r}")
+        raise _Nonsense(message.format(kind=kind, target=target[:80], peer=peer[:80]))
 
 
 # -- What is stored -----------------------------------------------------------------------------------------------------
@@ -271,40 +260,25 @@ def check_fault(row: Row, known: _Known) -> None:
 
 def check_object(row: Row, known: _Known) -> None:
     """Check that the API server would accept the object, and that its key matches."""
-    resource = stored_resource(row["resource"], namespaced=bool(row["namespace"]))
+    key, namespace, name = row["key"], row["namespace"], row["name"]
+    resource = stored_resource(row["resource"], namespaced=bool(namespace))
     if not resource.is_stored or resource.stored_as or not (resource.name in REGISTRY or is_custom(resource)):
         raise _Nonsense(noted("{resource!r} is not a stored resource", resource=row["resource"][:80]))
-    if row["key"] != resource.storage_key(row["namespace"], row["name"]):
-        raise _Nonsense(
-            noted(
-                "{key!r} is not the key of {resource} {namespace}/{name}",
-                key=row["key"][:80],
-                resource=row["resource"],
-                namespace=row["namespace"],
-                name=row["name"],
-            )
-        )
-    obj = _as_of(row["key"], row["value"])
+    if key != resource.storage_key(namespace, name):
+        message = noted("{key!r} is not the key of {resource} {namespace}/{name}")
+        raise _Nonsense(message.format(key=key[:80], resource=row["resource"], namespace=namespace, name=name))
+    obj = _as_of(key, row["value"])
     meta = obj["metadata"]
-    if (meta.get("namespace", ""), meta.get("name"), meta.get("uid")) != (row["namespace"], row["name"], row["uid"]):
-        raise _Nonsense(
-            noted("the namespace, name or uid of the object at {key} does not match its row", key=row["key"])
-        )
+    if (meta.get("namespace", ""), meta.get("name"), meta.get("uid")) != (namespace, name, row["uid"]):
+        raise _Nonsense(noted("the namespace, name or uid of the object at {key} does not match its row", key=key))
     causes = validate_stored(resource, obj) if resource.name in REGISTRY else metadata_errors(obj)
     causes = [cause for cause in causes if not was_unchecked(cause)]
     if causes := [cause for cause in causes if resource.group != ADMISSION or not ONCE_UNCHECKED.search(cause.field)]:
-        raise _Nonsense(
-            noted(
-                "{key} is invalid: {names}",
-                key=row["key"],
-                names="; ".join(f"{one.field}: {one.message}" for one in causes[:CAUSES]),
-            )
-        )
+        details = "; ".join(f"{one.field}: {one.message}" for one in causes[:CAUSES])
+        raise _Nonsense(noted("{key} is invalid: {names}", key=key, names=details))
     if not 1 <= row["revision"] <= known.revision:
-        raise _Nonsense(
-            noted("{key} has revision {revision}, which does not exist", key=row["key"], revision=row["revision"])
-        )
-    known.written[row["key"]] = row["revision"]
+        raise _Nonsense(noted("{key} has revision {revision}, which does not exist", key=key, revision=row["revision"]))
+    known.written[key] = row["revision"]
 
 
 def can_be_stored(key: str, text: str) -> bool:
@@ -336,13 +310,8 @@ def _as_of(key: str, text: str) -> Any:
         raise _Nonsense(noted("the object at {key} is not of kind {kind}", key=key, kind=resource.kind))
     is_well_formed = validator(resource).is_valid(obj) or _is_as_written(resource, obj)
     if not is_well_formed or (resource.name == CRDS and not can_be_served(obj)):
-        raise _Nonsense(
-            noted(
-                "the {kind} at {key} has unknown fields or fields of the wrong type",
-                kind=resource.kind,
-                key=key,
-            )
-        )
+        message = noted("the {kind} at {key} has unknown fields or fields of the wrong type")
+        raise _Nonsense(message.format(kind=resource.kind, key=key))
     return obj
 
 
