@@ -49,7 +49,7 @@ def test_a_cycle_checks_the_resources_of_changed_nodes_only(monkeypatch):
     checked = []
     insufficient = noderesources.insufficient_resources
     monkeypatch.setattr(
-        noderesources, "insufficient", lambda pod, node: checked.append(node.name) or insufficient(pod, node)
+        noderesources, "insufficient_resources", lambda pod, node: checked.append(node.name) or insufficient(pod, node)
     )
     cluster.schedule(make_pod("second"))
     assert checked == [winner]
