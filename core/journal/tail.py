@@ -74,7 +74,7 @@ class Follower:
 
 
 class Tail:
-    """Notifies the followers of one cluster of its commits, and keeps their shared cache up to date.
+    """Wakes the subscribers of one cluster after each database commit, and refreshes the cache that they read.
 
     `is_served` is whether the cluster's API server was available at the last poll.
     """

@@ -75,8 +75,9 @@ def delete_unapplied(cluster_id: int, applied: int) -> None:
 
 
 def compact(cluster: Cluster, revision: int) -> None:
-    """Mark the revisions before `revision` as compacted, so that clients cannot read them. Raises CompactedError.
+    """Mark the revisions before `revision` as compacted, so that clients cannot read them.
 
+    Raises CompactedError if `revision` is already compacted, or is in the future.
     The rows remain for the dashboard's timeline until `purge` deletes them.
     """
     if revision <= cluster.compacted or revision > cluster.revision:

@@ -172,7 +172,10 @@ class Transaction:
         self._process_ready()
 
     def transfer_leadership(self, name: str) -> bool:
-        """Have the leader hand over to a member. Return whether that member leads already. Raises ValueError."""
+        """Start a leadership transfer to the member `name`, and return whether the transfer has completed.
+
+        Raises ValueError if there is no leader, or if that member cannot take over.
+        """
         successor = manual.transfer_leadership(self.transport, name)
         self._process_ready()
         return successor.leads

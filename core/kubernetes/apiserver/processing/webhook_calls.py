@@ -43,7 +43,7 @@ class PendingCall:
 
 
 class Dispatcher(Protocol):
-    """Takes calls to the webhooks' Pods, and sets their outcomes. The cluster must not be locked."""
+    """Sends admission requests to webhook Pods, and records each outcome. Call it without the cluster's lock."""
 
     def send(self, calls: Sequence[PendingCall]) -> None:
         """Start the webhook calls without blocking. Some may complete at once."""

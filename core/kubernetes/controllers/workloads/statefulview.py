@@ -68,7 +68,7 @@ class StatefulSetView:
         return found
 
     def revision_for(self, ordinal: int) -> Obj:
-        """Return the ControllerRevision for a new Pod: `current` below the partition, and `update` otherwise."""
+        """Return the ControllerRevision for a new Pod: `current` below a rolling update's partition, otherwise `update`."""
         return self.current if self.is_rolling and ordinal < self.partition else self.update
 
     @property

@@ -69,7 +69,7 @@ def _hard(settings: Settings) -> dict[str, str]:
 
 
 def amount_of(text: str, capacity: int) -> int:
-    """Return a quantity, or a percentage of `capacity`. Raises BadQuantity."""
+    """Parse a threshold, such as `100Mi` or `10%` of `capacity`, into an absolute amount. Raises BadQuantity."""
     return int(parse(text[:-1]) * capacity / 100) if text.endswith("%") else whole(text)
 
 

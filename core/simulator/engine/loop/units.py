@@ -61,9 +61,7 @@ class Units:
                         self.agenda.mark_ready(loop)
 
     def check_leases(self) -> None:
-        """Make each leader try to renew its Lease now, so that its renew deadline starts when the API becomes
-        unavailable.
-        """
+        """Make each leader try to renew its Lease. Call it when the API fails, so that the renew deadline starts."""
         for election in self._elections.values():
             if election.leads:
                 election.check_now()
