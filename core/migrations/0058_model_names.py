@@ -44,7 +44,12 @@ STATE_OPERATIONS = [
     ),
     *(migrations.AlterModelTable(old, f"core_{old.lower()}") for old in NAMES),
     *(migrations.RenameModel(old, new) for old, new in NAMES.items()),
-    migrations.AlterModelOptions("AssignmentWork", {"verbose_name_plural": "assignment work"}),
+    migrations.AlterModelOptions("AssignmentWork", {"verbose_name_plural": "assignment work records"}),
+    migrations.AlterField(
+        "AssignmentWork",
+        "classroom",
+        models.ForeignKey("core.assignment", models.CASCADE, related_name="students", verbose_name="assignment"),
+    ),
 ]
 
 

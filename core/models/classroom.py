@@ -191,8 +191,8 @@ class AssignmentWork(models.Model):
         NAMED = "named", marked("Show with my name")
         NOT = "not", marked("Do not show my cluster")
 
-    classroom = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="students")
-    enrollment = models.ForeignKey(Enrollment, on_delete=models.CASCADE, related_name="students")
+    classroom = models.ForeignKey(Assignment, models.CASCADE, related_name="students", verbose_name="assignment")
+    enrollment = models.ForeignKey(Enrollment, models.CASCADE, related_name="students", verbose_name="assignment")
     cluster = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="student")
     other_clusters = models.ManyToManyField(
         Cluster,
@@ -223,7 +223,7 @@ class AssignmentWork(models.Model):
 
     class Meta:
         db_table = "core_student"
-        verbose_name_plural = "assignment work"
+        verbose_name_plural = "assignment work records"
         constraints = [models.UniqueConstraint(fields=["classroom", "enrollment"], name="one_student_per_enrollment")]
 
     def __str__(self) -> str:
