@@ -2,6 +2,7 @@
 
 from contextlib import nullcontext
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -49,3 +50,9 @@ def test_a_stalled_job_is_not_the_authors_error(monkeypatch, command, name):
     monkeypatch.setattr(launcher, "connect", connect)
     with pytest.raises(CommandError, match="the server is too busy"):
         call_command(command, "check", name)
+
+
+@pytest.mark.django_db
+def test_a_stalled_set_up_asks_the_learner_to_try_again(monkeypatch, client):
+    monkeypatch.setattr(launcher, "connect", Mock(side_effect=OSError))
+    assert "the server is too busy" in client.post("/drills/service-unreachable/", {"seed": "48213"}).text.lower()

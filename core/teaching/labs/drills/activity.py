@@ -2,13 +2,13 @@
 
 from typing import ClassVar
 
-from core.lib.language import marked, tr
+from core.lib.language import marked
 from core.models import AssignmentWork, LabRun
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.drills.jobs import JobFailed
 from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.session import NOT_EVALUATED, lab_of
-from core.teaching.labs.drills.starting import NOT_SET_UP, start_drill
+from core.teaching.labs.drills.starting import set_up_error, start_drill
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.loading.registry import drill_catalog
 from core.teaching.labs.runner import checks
@@ -32,7 +32,7 @@ class DrillActivity(LabActivity):
         try:
             run = start_drill(name, seed, cluster_name, work)
         except JobFailed as error:
-            raise BadCluster(tr(NOT_SET_UP, name=name)) from error
+            raise BadCluster(set_up_error(name, error)) from error
         assign_cluster(work, run.cluster)
 
     def score(self, work: AssignmentWork) -> Score | None:

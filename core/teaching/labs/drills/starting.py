@@ -8,13 +8,14 @@ from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
 
 from core.journal.events import Continued
-from core.lib.language import marked, noted, tr
+from core.lib.language import marked, noted, retold, tr
 from core.models import AssignmentWork, Exam, LabRun, maker
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation.clusters import BadCluster, check_name
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import put
+from core.simulator.jobs.protocol import NO_PROGRESS, JobFailed, JobStalled
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill_lab import DrillLab
@@ -47,6 +48,11 @@ BAD_SEED = noted("the seed must be a whole number from 0 to {most}", most=SEED_M
 USED_BY_EXAM = noted("this task would overwrite the files of your running exam; end the exam first")
 USED_BY_OTHER_EXAM = noted("this task would overwrite the files of your other exam; end that exam first")
 NOT_SET_UP = marked("cannot set up the drill {name!r}; its author can find the error with `manage.py drill check`")
+
+
+def set_up_error(name: str, error: JobFailed) -> str:
+    """Return the message for a failed set-up. The job's own message could reveal the solution."""
+    return retold(NO_PROGRESS) if isinstance(error, JobStalled) else tr(NOT_SET_UP, name=name)
 
 
 class FilesInUse(BadCluster):

@@ -17,7 +17,7 @@ from core.teaching.labs.drills.curricula import WEIGHTS
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.post_mortem import post_mortem
 from core.teaching.labs.drills.session import DrillSession, lab_of
-from core.teaching.labs.drills.starting import NOT_SET_UP, SEED_MAX, drill_named, parse_seed, start_drill
+from core.teaching.labs.drills.starting import SEED_MAX, drill_named, parse_seed, set_up_error, start_drill
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.loading.private_uploads import check_visible, visible
 from core.teaching.labs.loading.registry import UnknownLab, drill_catalog
@@ -74,8 +74,8 @@ def begin(request: HttpRequest, drill: str) -> HttpResponse:
             return redirect("lab", start_drill(drill, seed).cluster.name)
     except BadCluster as error:
         problem = retold(str(error))
-    except jobs.JobFailed:
-        problem = tr(NOT_SET_UP, name=drill)
+    except jobs.JobFailed as error:
+        problem = set_up_error(drill, error)
     jobs.prepare()
     (one,) = practice.listed([lab], Progress())
     context = {"one": one, "seed": typed, "seed_max": str(SEED_MAX), "problem": problem}
