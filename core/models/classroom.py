@@ -192,7 +192,7 @@ class AssignmentWork(models.Model):
         NOT = "not", marked("Do not show my cluster")
 
     classroom = models.ForeignKey(Assignment, models.CASCADE, related_name="students", verbose_name="assignment")
-    enrollment = models.ForeignKey(Enrollment, models.CASCADE, related_name="students", verbose_name="assignment")
+    enrollment = models.ForeignKey(Enrollment, on_delete=models.CASCADE, related_name="students")
     cluster = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="student")
     other_clusters = models.ManyToManyField(
         Cluster,
