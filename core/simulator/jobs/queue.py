@@ -18,6 +18,7 @@ from core.simulator.processes.sizing import PROCESS_BYTES, usable_cores, usable_
 
 SLOTS = 1 + ceil(min(usable_cores(), usable_memory() / PROCESS_BYTES))
 STEP_SECONDS = 10.0
+OVERTAKE_SECONDS = 600.0  # the most by which a replay or a proof moves ahead of reports
 QUEUE_MAX = 60  # waiting jobs of one kind
 REQUESTER_MAX = 4  # waiting and running jobs
 BURST = 180.0  # CPU seconds; enough to run a report, change the application, and run it again
@@ -70,7 +71,8 @@ class JobQueue:
         job.rank = job.request.since + steps * STEP_SECONDS
         if job.kind.is_awaited:
             reports = [each for each in self.waiting if each.kind.is_long and not each.kind.is_awaited]
-            job.rank = min([job.rank, *(report.rank - 1 for report in reports)])
+            ahead = min([job.rank, *(report.rank - 1 for report in reports)])
+            job.rank = max(ahead, job.rank - OVERTAKE_SECONDS)
         insort(self.waiting, job, key=lambda each: each.rank)
 
     def start_next(self, now: float) -> Job | None:
@@ -78,7 +80,7 @@ class JobQueue:
         if len(self.running) >= self.slots:
             return None
         long_jobs = sum(job.kind.is_long for job in self.running)
-        is_grading_first = sum(job.request.kind == "grading" for job in self.running) < self.slots / 2
+        is_grading_first = sum(job.request.kind == "grading" for job in self.running) < (self.slots - long_jobs) // 2
         first = [job for job in self.waiting if is_grading_first and job.request.kind == "grading"]
         for job in first + self.waiting:
             long_max = self.slots - 1 if job.kind.is_awaited else self.slots * 2 // 3

@@ -82,3 +82,17 @@ def test_graded_work_is_admitted_beyond_every_limit(kind):
     queue.check_admission(Request(kind, ADA), 0)
     with pytest.raises(JobRefused, match="your share of this server; try again in 50 s"):
         queue.check_admission(Request("report", ADA), 0)
+
+
+@pytest.mark.parametrize("slots", [3, 5, 9])
+def test_reports_and_grading_leave_a_slot_for_an_earlier_check(slots):
+    queue = queue_of(*[Request("report")] * slots, slots=slots)
+    started(queue)
+    for request in (check := Request("check", ADA), *[Request("grading", LOCAL, 100)] * slots):
+        queue.add(Job(request, None))
+    assert check in started(queue)
+
+
+def test_replays_do_not_overtake_a_report_forever():
+    report = Request("report")
+    assert started(queue_of(report, Request("replay", ADA, 700), slots=2)) == [report]
