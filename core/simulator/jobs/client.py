@@ -56,9 +56,11 @@ class JobClient:
                     for reply, value in self._replies(connection):
                         if reply is Reply.RESULT:
                             yield value
-                        elif value != position:
+                            continue
+                        if value or position:  # with each heartbeat, because a published position expires
+                            positions.publish(value)
+                        if value != position:
                             position = value
-                            positions.publish(position)
                             self.on_position(position)
                             if position == 0:
                                 connection.send(get_arguments())

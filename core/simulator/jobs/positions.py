@@ -6,7 +6,7 @@ from contextvars import ContextVar
 
 from core.simulator.processes.shared_state import shared
 
-POSITION_SECONDS = 900  # for which other web processes see a position that does not change
+POSITION_SECONDS = 20  # after which other web processes forget a position
 
 _key: ContextVar[str] = ContextVar("position_key", default="")
 _positions: dict[str, int] = {}
