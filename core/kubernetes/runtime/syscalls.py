@@ -89,16 +89,22 @@ def sequence(config: Obj, mount: Mount, cgroup: str, files: dict[str, str]) -> l
 def _bundle(folder: str) -> Iterator[Call]:
     """What the low level is given: a folder with a file in it."""
     yield f'mkdir("{folder}", 0711)', noted("create the bundle directory for this container")
-    call = f'write("{folder}/config.json", …)'
-    yield call, noted("write the container's configuration in the OCI format, which any low-level runtime reads")
-    call = 'sendmsg("/run/containerd/s/…", "Create")'
-    yield call, noted("send the request to the Pod's shim, which started with the sandbox")
+    yield (
+        f'write("{folder}/config.json", …)',
+        noted("write the container's configuration in the OCI format, which any low-level runtime reads"),
+    )
+    yield (
+        'sendmsg("/run/containerd/s/…", "Create")',
+        noted("send the request to the Pod's shim, which started with the sandbox"),
+    )
 
 
 def _handed_on(mount: Mount) -> Iterator[Call]:
     yield f'mount("overlay", "{mount.merged}", "overlay", 0, "lowerdir=…,upperdir={mount.upper},…")', LAYERS
-    call = f'execve(["runc", "create", "--bundle", "{dirname(mount.merged)}", …])'
-    yield call, noted("run the low-level runtime to create the container")
+    yield (
+        f'execve(["runc", "create", "--bundle", "{dirname(mount.merged)}", …])',
+        noted("run the low-level runtime to create the container"),
+    )
 
 
 def _container(config: Obj) -> Iterator[Call]:
@@ -114,10 +120,14 @@ def _limits(cgroup: str, files: dict[str, str]) -> Iterator[Call]:
     yield f'mkdir("{cgroup}", 0755)', noted("create the container's cgroup")
     for name, value in files.items():
         yield f'write("{cgroup}/{name}", "{value}")', CGROUP_PURPOSES[name]
-    call = "clone3({flags=CLONE_PARENT, exit_signal=SIGCHLD})"
-    yield call, noted("create the child process that becomes the container")
-    call = f'write("{cgroup}/cgroup.procs", pid)'
-    yield call, noted("move the child into the cgroup, so the limits apply from the start")
+    yield (
+        "clone3({flags=CLONE_PARENT, exit_signal=SIGCHLD})",
+        noted("create the child process that becomes the container"),
+    )
+    yield (
+        f'write("{cgroup}/cgroup.procs", pid)',
+        noted("move the child into the cgroup, so the limits apply from the start"),
+    )
 
 
 def _namespaces(namespaces: list[Obj]) -> Iterator[Call]:
@@ -127,11 +137,15 @@ def _namespaces(namespaces: list[Obj]) -> Iterator[Call]:
             purpose = noted("join the {type} namespace that the Pod's pause container holds open", type=each["type"])
             yield f'setns(open("{each["path"]}"), {FLAGS[each["type"]]})', purpose
     own = [each["type"] for each in namespaces if "path" not in each]
-    call = f"unshare({'|'.join(FLAGS[kind] for kind in own)})"
-    yield call, noted("create new namespaces: {names}", names=", ".join(own))
+    yield (
+        f"unshare({'|'.join(FLAGS[kind] for kind in own)})",
+        noted("create new namespaces: {names}", names=", ".join(own)),
+    )
     if "pid" in own:
-        call = "clone3({flags=CLONE_PARENT})"
-        yield call, noted("fork again, because the first child in a new PID namespace becomes PID 1")
+        yield (
+            "clone3({flags=CLONE_PARENT})",
+            noted("fork again, because the first child in a new PID namespace becomes PID 1"),
+        )
     yield "setsid()", noted("start a new session, detached from the runtime's terminal")
 
 
@@ -142,17 +156,23 @@ def _root(config: Obj) -> Iterator[Call]:
     yield f'mount("{root}", "{root}", "bind", MS_BIND|MS_REC)', noted("make the merged layers a mount point")
     for mount in config["mounts"]:
         flags = "MS_BIND|MS_REC" if mount["type"] == "bind" else "|".join(_flags(mount["options"])) or "0"
-        call = f'mount("{mount["source"]}", "{root}{mount["destination"]}", "{mount["type"]}", {flags})'
-        yield call, MOUNT_PURPOSES[mount["type"]]
+        yield (
+            f'mount("{mount["source"]}", "{root}{mount["destination"]}", "{mount["type"]}", {flags})',
+            MOUNT_PURPOSES[mount["type"]],
+        )
     yield f'mknodat("{root}/dev/null", S_IFCHR|0666, 1:3)', noted("create the standard device files")
     yield f'pivot_root("{root}", "{root}")', noted("make the merged layers the root directory")
     yield 'umount2(".", MNT_DETACH)', noted("unmount the old root, so the host's files are inaccessible")
     if config["process"]["cwd"] != "/":
-        call = f'mkdirat("{config["process"]["cwd"]}", 0755)'
-        yield call, noted("create the working directory if the image lacks it")
+        yield (
+            f'mkdirat("{config["process"]["cwd"]}", 0755)',
+            noted("create the working directory if the image lacks it"),
+        )
     if config["root"]["readonly"]:
-        call = 'mount("", "/", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)'
-        yield call, noted("make the root filesystem read-only, even for root")
+        yield (
+            'mount("", "/", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)',
+            noted("make the root filesystem read-only, even for root"),
+        )
     if any(each["type"] == "uts" and "path" not in each for each in config["linux"]["namespaces"]):
         yield f'sethostname("{config["hostname"]}")', noted("set the hostname to the Pod's name")
 
@@ -162,8 +182,10 @@ def _hidden(linux: Obj) -> Iterator[Call]:
     for path in linux["readonlyPaths"]:
         yield f'mount("{path}", "{path}", NULL, MS_BIND|MS_REMOUNT|MS_RDONLY)', noted("make this path read-only")
     for path in linux["maskedPaths"]:
-        call = f'mount("/dev/null", "{path}", NULL, MS_BIND)'
-        yield call, noted("mask a path that exposes information about the host")
+        yield (
+            f'mount("/dev/null", "{path}", NULL, MS_BIND)',
+            noted("mask a path that exposes information about the host"),
+        )
 
 
 def _rights(process: Obj, linux: Obj) -> Iterator[Call]:
@@ -171,24 +193,32 @@ def _rights(process: Obj, linux: Obj) -> Iterator[Call]:
     if process["noNewPrivileges"]:
         yield "prctl(PR_SET_NO_NEW_PRIVS, 1)", noted("prevent setuid programs from gaining privileges")
     if "apparmorProfile" in process:
-        call = f'write("/proc/self/attr/apparmor/exec", "exec {process["apparmorProfile"]}")'
-        yield call, noted("set the AppArmor profile that applies after execve")
+        yield (
+            f'write("/proc/self/attr/apparmor/exec", "exec {process["apparmorProfile"]}")',
+            noted("set the AppArmor profile that applies after execve"),
+        )
     if "selinuxLabel" in process:
-        call = f'write("/proc/self/attr/exec", "{process["selinuxLabel"]}")'
-        yield call, noted("set the SELinux label that applies after execve")
+        yield (
+            f'write("/proc/self/attr/exec", "{process["selinuxLabel"]}")',
+            noted("set the SELinux label that applies after execve"),
+        )
     user, bounding = process["user"], ", ".join(process["capabilities"]["bounding"])
     dropped = (
         noted("drop all capabilities except: {kept}", kept=bounding) if bounding else noted("drop all capabilities")
     )
     yield "prctl(PR_CAPBSET_DROP, …)", dropped
     groups = user.get("additionalGids", [])
-    call = f"setgroups({groups}); setgid({user['gid']}); setuid({user['uid']})"
-    yield call, noted("switch to the container's user and groups")
+    yield (
+        f"setgroups({groups}); setgid({user['gid']}); setuid({user['uid']})",
+        noted("switch to the container's user and groups"),
+    )
     yield f'chdir("{process["cwd"]}")', noted("change to the working directory")
     yield "capset({effective, permitted})", noted("keep only the configured capabilities")
     if "seccomp" in linux:
-        call = "seccomp(SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, {bpf})"
-        yield call, noted("block all system calls that the seccomp profile does not allow")
+        yield (
+            "seccomp(SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, {bpf})",
+            noted("block all system calls that the seccomp profile does not allow"),
+        )
 
 
 CGROUP_PURPOSES = {

@@ -21,8 +21,8 @@ BUILT_IN = 'cluster-viz: the APIService "{name}" is built into the simulator, so
 
 def get(row: Resource, request: Request, view: ReadSource) -> Obj:
     """Return a stored or a local APIService."""
-    is_hidden = request.name == METRICS_SERVICE and AgentRule.HIDE_BUILT_IN_METRICS.applies_to(request.user_agent)
-    if is_hidden and _local(row, request.name, view):
+    hides_built_in = request.name == METRICS_SERVICE and AgentRule.HIDE_BUILT_IN_METRICS.applies_to(request.user_agent)
+    if hides_built_in and _local(row, request.name, view):
         raise not_found(row.title, request.name)
     return computed.get(row, request, view)
 

@@ -17,7 +17,7 @@ from core.lib.kube.wellknown import REGISTRY_SECRET_KEYS, TLS_SECRET
 DATA_BYTES_MAX = 1024 * 1024
 TOKEN_TYPE = "kubernetes.io/service-account-token"
 ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
-DOCKER_KEYS = dict(REGISTRY_SECRET_KEYS)
+DOCKER_KEYS = REGISTRY_SECRET_KEYS
 REDACTED = "<secret contents redacted>"
 
 FROZEN = "field is immutable when `immutable` is set"
