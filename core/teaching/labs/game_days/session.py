@@ -23,6 +23,7 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop import control
 from core.simulator.faults import NothingToDo
+from core.simulator.jobs.protocol import JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.drills import jobs
@@ -96,6 +97,8 @@ def queue_measurement(
             state = checkpoints.opened(SavedCheckpoint.objects.get(pk=run.checkpoint, cluster=session.run.cluster_id))
             state, _ = without_instructor(session.run, state, jobs.call)
             result = measure_state(state)
+        except JobStalled:
+            return  # `settle` queues the run again
         except (jobs.JobFailed, BadFile, SavedCheckpoint.DoesNotExist) as error:
             logger.warning("cannot measure the game day %s: %s", session.lab.name, error)
             result = failure

@@ -16,7 +16,7 @@ from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.course.topics import DEMO, GAME_DAY, LAB
 from core.teaching.labs.demos.views import start_demo
-from core.teaching.labs.drills.starting import NOT_SET_UP, start_drill
+from core.teaching.labs.drills.starting import set_up_error, start_drill
 from core.teaching.labs.game_days.starting import start_game_day
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.views import start_lab
@@ -46,8 +46,8 @@ def continue_course(request: HtmxHttpRequest) -> HttpResponse:
             return redirect(_resume(item) if item.can_resume else _start(item))
         except BadCluster as error:
             return _page(request, item, retold(str(error)))
-        except JobFailed:
-            return _page(request, item, tr(NOT_SET_UP, name=item.name))
+        except JobFailed as error:
+            return _page(request, item, set_up_error(item.name, error))
 
 
 def _to_assignments(request: HtmxHttpRequest) -> HttpResponse:

@@ -4,6 +4,7 @@ import shutil
 from dataclasses import asdict, replace
 from functools import cache
 from math import ceil
+from unittest.mock import patch
 
 import pytest
 
@@ -12,6 +13,7 @@ from core.models import ChaosExperiment, Component, ExperimentRun, LabRun
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.injection.dispatch import do
 from core.simulator.engine.loop.clock_changes import skip_to
+from core.simulator.jobs.protocol import JobStalled
 from core.teaching.classroom import assignments, courses, roster
 from core.teaching.classroom.submissions.contents import objects_of
 from core.teaching.labs.course.topics import topics
@@ -25,6 +27,7 @@ from core.teaching.labs.game_days.measuring import measure
 from core.teaching.labs.game_days.session import GameDaySession
 from core.teaching.labs.loading.registry import GAME_DAYS, lab_named
 from core.teaching.labs.pages import study
+from core.teaching.labs.runner import checks
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.instructor import send
 from tests.support.teaching.labs.game_days.runs import Learner
@@ -213,3 +216,14 @@ def test_history_of_a_run_agrees_with_its_result(lab):
     assert any(abs(at - history["markers"][0]["at"]) < 1 for at in changes)
     older = run_history(replace(result, history=""), "Run 1", lab.experiment.objective.seconds)
     assert (older["charts"], older["markers"], older["lanes"]) == (history["charts"][:1], history["markers"], [])
+
+
+def test_a_stalled_measurement_is_repeated(client):
+    learner = Learner(client, client.post("/labs/short/").url)
+    with patch.object(GameDaySession, "_measure", side_effect=JobStalled):
+        learner.do("start-experiment")
+        checks.wait(LabRun.objects.get().pk)
+    assert ExperimentRun.objects.get().outcome is None
+    learner.column()
+    checks.wait(LabRun.objects.get().pk)
+    assert ExperimentRun.objects.get().outcome["problems"] == []
