@@ -1,4 +1,4 @@
-"""Describes a cluster as the manifests and the set-up script of a drill. It runs in a child of the drill server.
+"""Describes a cluster as the manifests and the set-up script of a drill. It runs as a job.
 
 What counts as the instructor's work is the difference from a new cluster of the same size.
 """
