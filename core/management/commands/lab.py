@@ -90,7 +90,8 @@ class Command(ClusterCommand):
             return False
         if not problems:
             left = (f"; {count} left to translate in {FILES[code]}" for code, count in found.lacking.items() if count)
-            self.stdout.write(f"{folder.name}: OK, {size}{''.join(left)}")
+            name = "shipped" if folder == SHIPPED else folder.name  # as released
+            self.stdout.write(f"{name}: OK, {size}{''.join(left)}")
         return not problems
 
     def _plays(self, folder: Path, lab: Lab) -> bool:
