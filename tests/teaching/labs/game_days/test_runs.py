@@ -185,7 +185,7 @@ def test_class_gets_one_seed_and_is_ranked_by_best_runs(client, monkeypatch):
         (2, "Ada", 2),
         (2, "Cy", 1),
     ]
-    link = f"/clusters/{rows[1]['student'].cluster.name}/lab/runs?right=2"
+    link = f"/clusters/{rows[1]['work'].cluster.name}/lab/runs?right=2"
     assert link in console.text
     assert "Objective met" in client.get(link).text
 
