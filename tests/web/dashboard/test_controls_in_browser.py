@@ -133,6 +133,7 @@ def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine
             page.evaluate("setInterval(() => console.debug(document.body.innerText), 500)")
             page.locator("form.drill-card").evaluate("(form) => setTimeout(() => form.requestSubmit())")
     page.wait_for_url("**/clusters/**", timeout=60_000)
+    requests.post(f"{site}/api/clusters/{name}/faults", json=fault | {"verb": "restart"}, timeout=60).raise_for_status()
 
 
 def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) -> None:
