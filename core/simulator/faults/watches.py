@@ -1,6 +1,6 @@
-"""What can go wrong with the watches of a component: it misses an event, or has to list anew.
+"""What can go wrong with the watches of a component: it misses an event, or has to list again.
 
-The rows written here are read by whoever drives the component (`core.simulator.engine.injection.dropped_events`).
+The cluster's worker reads the rows that this module writes (`core.simulator.engine.injection.dropped_events`).
 """
 
 from django.db.models import Q, QuerySet

@@ -16,7 +16,7 @@ UNMOUNT_WAIT = 360.0  # seconds; maxWaitForUnmountDuration
 
 
 def seconds_until_detach(volume: Obj | None, node: Obj | None, unused_for: float) -> float:
-    """Return the seconds until a volume can be detached: 0 for now, or infinity while a ready node has it mounted.
+    """Return the seconds until a volume can be detached, at least 0, or infinity while a ready node has it mounted.
 
     `unused_for` is how long no Pod on the node has needed it. `volume` or `node` is None if it was deleted. A deleted
     node counts as unhealthy, because its mounts are unknown.

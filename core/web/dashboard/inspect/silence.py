@@ -1,4 +1,4 @@
-"""What panels say of somebody who is not heard. Why that is so is found out in `core/analysis/why/silence.py`."""
+"""The panels' text for an unreachable component. `core/analysis/why/silence.py` finds the reason."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.silence import APISERVER, OUTSIDE, Barrier, Silence, acting, outage, silence_of, unheard_nodes

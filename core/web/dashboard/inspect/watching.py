@@ -1,8 +1,7 @@
 """Who watches the cluster's objects: since which revision, how far behind, and what woke each last.
 
-What a component watches its own loops declare (`core.simulator.engine.analysis.watches`); whom a watch told is in the
-journal, as far as somebody looked. How far behind one is counts the changes that it watches and has not heard of: of
-others it never hears.
+A component's control loops declare its watches (`core.simulator.engine.analysis.watches`). The journal records
+deliveries only while a dashboard is open. A watcher's lag counts the watched changes that it has not received.
 """
 
 from collections.abc import Iterator, Sequence
