@@ -73,6 +73,9 @@ class Assignment(models.Model):
     debriefs_open = models.FloatField(null=True, help_text="wall-clock seconds; if null, `holds_debriefs` decides")
     holds_debriefs = models.BooleanField(default=False, help_text="without a date, its debriefs stay closed")
     requires_campus_login = models.BooleanField(default=False, help_text="a word does not open this exam")
+    is_open_book = models.BooleanField(
+        null=True, default=False, help_text="an exam leaves other work open; null for an earlier exam, which does too"
+    )
     attempts = models.PositiveSmallIntegerField(default=1, help_text="the number of runs that a student can start")
     answer_attempts = models.PositiveSmallIntegerField(null=True, help_text="for each question; null for no limit")
     extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to every student's exam")
