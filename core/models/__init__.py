@@ -28,7 +28,7 @@ from core.models.access import ApiToken, ViewLink, maker
 from core.models.audit import AuditBatch
 from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin
 from core.models.checkpoints import SavedCheckpoint
-from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student
+from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student, Week
 from core.models.cluster import Cluster, RoleState
 from core.models.commands import StudentCommand
 from core.models.drills import DrillEvent, Exam, ExamTask
@@ -154,6 +154,7 @@ __all__ = [
     "Vote",
     "WaitingStudent",
     "WebhookCall",
+    "Week",
     "api_state",
     "cut_among",
     "latest_submission",

@@ -21,6 +21,7 @@ class Course(Staffed):
     name = models.CharField(max_length=100, blank=True)
     time_zone = models.CharField(max_length=64, default="UTC", help_text="IANA name; dates are entered and shown in it")
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
+    is_weighted = models.BooleanField(default=True, help_text="it is graded by week; otherwise its total sums points")
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
     kit = models.ForeignKey("StoredKit", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
@@ -58,10 +59,30 @@ class Course(Staffed):
         return re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", typed).upper())
 
 
+class Week(models.Model):
+    """Assignments that are graded together. Each of them has a copy of the week's dates."""
+
+    course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="weeks")
+    number = models.PositiveIntegerField(help_text="it never changes")
+    title = models.CharField(max_length=100, blank=True, help_text="replaces the titles of its topics")
+    opens = models.FloatField(null=True, help_text="as in an assignment")
+    due = models.FloatField(null=True, help_text="as in an assignment")
+    closes = models.FloatField(null=True, help_text="as in an assignment")
+    weight = models.FloatField(default=5, help_text="relative to the other weights of the class")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["course", "number"], name="one_week_per_number")]
+
+    def __str__(self) -> str:
+        return f"week {self.number} in {self.course}"
+
+
 class Assignment(models.Model):
     """An assignment of a class, with the state of its console."""
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="assignments")
+    week = models.ForeignKey(Week, null=True, blank=True, on_delete=models.SET_NULL, related_name="assignments")
+    weight = models.FloatField(null=True, help_text="applies outside a week; null for the default of its kind")
     kind = models.CharField(max_length=20, default="lab", help_text="the kind of activity")
     lab = models.CharField(max_length=63, help_text="the name of the lab, drill, exam or game day")
     title = models.CharField(max_length=100, blank=True, help_text="replaces the activity's own title")

@@ -4,7 +4,7 @@ from django.conf import settings
 from django.db import models
 
 from core.lib.language import marked
-from core.models.classroom import Assignment, AssignmentWork
+from core.models.classroom import Assignment, AssignmentWork, Week
 from core.models.fields import JSONField
 from core.models.labs import DemoRun, ExperimentRun, LabRun
 
@@ -35,8 +35,12 @@ class GradeChange(models.Model):
         CAMPUS = "campus", marked("Campus login required")
         ANY_LOGIN = "any-login", marked("Campus login no longer required")
         ANSWERS = "answers", marked("Attempts per question")
+        WEIGHT = "weight", marked("Weight")
+        ADD = "add", marked("Exercise added")
+        REMOVE = "remove", marked("Exercise removed")
 
-    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="changes")
+    assignment = models.ForeignKey(Assignment, null=True, on_delete=models.CASCADE, related_name="changes")
+    week = models.ForeignKey(Week, null=True, on_delete=models.CASCADE, related_name="changes")
     student = models.ForeignKey(AssignmentWork, null=True, on_delete=models.CASCADE, related_name="changes")
     time = models.FloatField(help_text="wall-clock seconds")
     author = models.CharField(max_length=200, blank=True, help_text="a user name; empty on a server without logins")
@@ -45,7 +49,7 @@ class GradeChange(models.Model):
     note = models.TextField(blank=True)
 
     def __str__(self) -> str:
-        return f"{self.action} in assignment {self.assignment_id}"
+        return f"{self.action} in {self.week or self.assignment}"
 
 
 class ArchivedRun(models.Model):

@@ -1,0 +1,111 @@
+"""The graded units of a class, a student's grade in each of them, and the weighted total."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from django.urls import reverse
+
+from core.lib.language import tr
+from core.models import Assignment, Week
+from core.teaching.classroom.gradebook import Column, Gradebook, Row
+from core.teaching.classroom.grades import Grade
+from core.teaching.labs.course.topics import topics
+
+EXAM_WEIGHT = 40  # with 12 weeks of the default weight, the sum is 100
+ASSIGNMENT_WEIGHT = 1
+
+
+@dataclass(frozen=True, slots=True)
+class Unit:
+    """A week, or an assignment outside the weeks. `columns` are keyed by their index in the gradebook."""
+
+    source: Week | Assignment
+    columns: dict[int, Column]
+
+    @property
+    def week(self) -> Week | None:
+        """The week, or None for a single assignment."""
+        return self.source if isinstance(self.source, Week) else None
+
+    @property
+    def column(self) -> Column:
+        """The column of a single assignment."""
+        return next(iter(self.columns.values()))
+
+    @property
+    def title(self) -> str:
+        """`Week 3`, or the title of the assignment."""
+        return tr("Week {number}", number=self.week.number) if self.week else self.column.title
+
+    @property
+    def subject(self) -> str:
+        """The week's own title, or else the titles of its topics or exercises."""
+        names = {column.assignment.lab for column in self.columns.values()}
+        titles = [tr(topic.title) for topic in topics() if names.intersection(topic.core)]
+        return self.source.title or " · ".join(titles or [column.title for column in self.columns.values()])
+
+    @property
+    def maximum(self) -> float:
+        """The points of all its assignments."""
+        return round(sum(column.maximum for column in self.columns.values()), 2)
+
+    @property
+    def weight(self) -> float:
+        """The weight that the instructor has set, or the default."""
+        if self.source.weight is not None:
+            return self.source.weight
+        return EXAM_WEIGHT if self.column.assignment.kind == "exam" else ASSIGNMENT_WEIGHT
+
+    def is_open(self, now: float) -> bool:
+        """Whether the unit has opened, and so counts toward the total."""
+        return (self.source.opens or 0) <= now
+
+
+class UnitGrade(NamedTuple):
+    """The sums of the `grades` that are not excused. `points` is None until one of them has points."""
+
+    grades: Sequence[Grade]
+    points: float | None
+    maximum: float
+    points_on_time: float
+    is_excused: bool
+
+    @property
+    def percent(self) -> float | None:
+        """The points as a percentage of the maximum, or None without points."""
+        return 100 * self.points / self.maximum if self.points is not None and self.maximum else None
+
+
+def unit_of(book: Gradebook, week: Week) -> Unit:
+    """Return a week with its columns, whether or not the class is weighted."""
+    return Unit(week, {index: each for index, each in enumerate(book.columns) if each.assignment.week_id == week.pk})
+
+
+def units_of(book: Gradebook) -> list[Unit]:
+    """Return the units by due date. In a class that is not weighted, each assignment is one."""
+    weeks = book.course.weeks.order_by("number") if book.course.is_weighted else ()
+    units = [unit_of(book, week) for week in weeks]
+    grouped = {index for unit in units for index in unit.columns}
+    units += [Unit(each.assignment, {index: each}) for index, each in enumerate(book.columns) if index not in grouped]
+    return sorted(units, key=lambda unit: (unit.source.due is None, unit.source.due or 0))
+
+
+def grade_in(unit: Unit, row: Row) -> UnitGrade:
+    """Return a student's grade in a unit. Every page, export and platform link reads it here."""
+    grades, points, maximum, on_time = [], [], 0.0, 0.0
+    for index, column in unit.columns.items():
+        grade = row.grades[index]
+        if not grade.work.is_excused:
+            grades.append(grade)
+            maximum += column.maximum_of(grade)
+            on_time += grade.points_on_time or 0
+        if grade.points is not None:
+            points.append(grade.points)
+    total = round(sum(points), 2) if points else None
+    return UnitGrade(grades, total, round(maximum, 2), round(on_time, 2), bool(unit.columns) and not grades)
+
+
+def student_url(week: Week) -> str:
+    """Return the address at which a student sees the exercises of a week."""
+    return f"{reverse('my-labs')}?week={week.pk}"
