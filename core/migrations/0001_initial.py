@@ -6,6 +6,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     initial = True
 
     dependencies = [
@@ -14,378 +15,225 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.CreateModel(
-            name="Cluster",
+            name='Cluster',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("name", models.SlugField(max_length=63, unique=True)),
-                (
-                    "profile",
-                    models.CharField(
-                        choices=[
-                            ("instant", "instant: no latencies, for measurements"),
-                            ("classroom", "classroom: slow enough to follow with the eye"),
-                            ("realistic", "realistic: latencies of a real cluster"),
-                        ],
-                        default="classroom",
-                        max_length=16,
-                    ),
-                ),
-                ("seed", models.BigIntegerField(default=0)),
-                ("created_at", models.DateTimeField(auto_now_add=True)),
-                ("speed", models.FloatField(default=1.0)),
-                ("paused", models.BooleanField(default=False)),
-                ("clock_base", models.FloatField(help_text="virtual seconds at the anchor")),
-                ("clock_anchor", models.FloatField(help_text="wall seconds when the clock read clock_base")),
-                ("revision", models.BigIntegerField(default=0, help_text="the newest applied MVCC revision")),
-                (
-                    "compacted",
-                    models.BigIntegerField(
-                        default=0, help_text="revisions at or below are no longer readable one by one"
-                    ),
-                ),
-                ("journal_seq", models.BigIntegerField(default=0, help_text="number of the newest journal entry")),
-                (
-                    "topology",
-                    models.BigIntegerField(
-                        default=0, help_text="counts changes of members, components, faults and clock"
-                    ),
-                ),
-                (
-                    "watched_until",
-                    models.FloatField(default=0, help_text="wall seconds until which fine detail is journaled"),
-                ),
-                (
-                    "signing_key",
-                    models.TextField(blank=True, help_text="PEM of the RSA key that signs service account tokens"),
-                ),
-                (
-                    "admission",
-                    models.JSONField(
-                        blank=True,
-                        default=dict,
-                        help_text="admission plugins switched against their default: name → on",
-                    ),
-                ),
-                (
-                    "owner",
-                    models.ForeignKey(
-                        blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, to=settings.AUTH_USER_MODEL
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('name', models.SlugField(max_length=63, unique=True)),
+                ('profile', models.CharField(choices=[('instant', 'instant: no latencies, for measurements'), ('classroom', 'classroom: slow enough to follow with the eye'), ('realistic', 'realistic: latencies of a real cluster')], default='classroom', max_length=16)),
+                ('seed', models.BigIntegerField(default=0)),
+                ('created_at', models.DateTimeField(auto_now_add=True)),
+                ('speed', models.FloatField(default=1.0)),
+                ('paused', models.BooleanField(default=False)),
+                ('clock_base', models.FloatField(help_text='virtual seconds at the anchor')),
+                ('clock_anchor', models.FloatField(help_text='wall seconds when the clock read clock_base')),
+                ('revision', models.BigIntegerField(default=0, help_text='the newest applied MVCC revision')),
+                ('compacted', models.BigIntegerField(default=0, help_text='revisions at or below are no longer readable one by one')),
+                ('journal_seq', models.BigIntegerField(default=0, help_text='number of the newest journal entry')),
+                ('topology', models.BigIntegerField(default=0, help_text='counts changes of members, components, faults and clock')),
+                ('watched_until', models.FloatField(default=0, help_text='wall seconds until which fine detail is journaled')),
+                ('signing_key', models.TextField(blank=True, help_text='PEM of the RSA key that signs service account tokens')),
+                ('admission', models.JSONField(blank=True, default=dict, help_text='admission plugins switched against their default: name → on')),
+                ('owner', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, to=settings.AUTH_USER_MODEL)),
             ],
         ),
         migrations.CreateModel(
-            name="ApiToken",
+            name='ApiToken',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("digest", models.CharField(help_text="SHA-256 of the token, hexadecimal", max_length=64, unique=True)),
-                ("username", models.CharField(max_length=253)),
-                ("groups", models.JSONField(default=list)),
-                ("expires", models.FloatField(help_text="wall seconds since the Unix epoch")),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="tokens", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('digest', models.CharField(help_text='SHA-256 of the token, hexadecimal', max_length=64, unique=True)),
+                ('username', models.CharField(max_length=253)),
+                ('groups', models.JSONField(default=list)),
+                ('expires', models.FloatField(help_text='wall seconds since the Unix epoch')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='tokens', to='core.cluster')),
             ],
         ),
         migrations.CreateModel(
-            name="Fault",
+            name='Fault',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("kind", models.CharField(help_text="partition …", max_length=32)),
-                ("target", models.CharField(max_length=128)),
-                ("peer", models.CharField(blank=True, max_length=128)),
-                ("since", models.FloatField(help_text="virtual seconds")),
-                ("healed", models.FloatField(help_text="virtual seconds; null: still broken", null=True)),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="faults", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('kind', models.CharField(help_text='partition …', max_length=32)),
+                ('target', models.CharField(max_length=128)),
+                ('peer', models.CharField(blank=True, max_length=128)),
+                ('since', models.FloatField(help_text='virtual seconds')),
+                ('healed', models.FloatField(help_text='virtual seconds; null: still broken', null=True)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='faults', to='core.cluster')),
             ],
             options={
-                "ordering": ["id"],
+                'ordering': ['id'],
             },
         ),
         migrations.CreateModel(
-            name="ClusterObject",
+            name='ClusterObject',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("key", models.CharField(max_length=640)),
-                (
-                    "resource",
-                    models.CharField(help_text='as kubectl names it: "pods", "deployments.apps"', max_length=253),
-                ),
-                ("namespace", models.CharField(blank=True, max_length=63)),
-                ("name", models.CharField(max_length=253)),
-                ("uid", models.CharField(max_length=36)),
-                ("revision", models.BigIntegerField(help_text="mod_revision")),
-                ("create_revision", models.BigIntegerField()),
-                ("version", models.BigIntegerField()),
-                ("value", models.TextField(help_text="the object as JSON, without its resourceVersion")),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="objects_now", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('key', models.CharField(max_length=640)),
+                ('resource', models.CharField(help_text='as kubectl names it: "pods", "deployments.apps"', max_length=253)),
+                ('namespace', models.CharField(blank=True, max_length=63)),
+                ('name', models.CharField(max_length=253)),
+                ('uid', models.CharField(max_length=36)),
+                ('revision', models.BigIntegerField(help_text='mod_revision')),
+                ('create_revision', models.BigIntegerField()),
+                ('version', models.BigIntegerField()),
+                ('value', models.TextField(help_text='the object as JSON, without its resourceVersion')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='objects_now', to='core.cluster')),
             ],
             options={
-                "indexes": [
-                    models.Index(
-                        fields=["cluster", "resource", "namespace", "name"], name="core_cluste_cluster_17901a_idx"
-                    )
-                ],
-                "constraints": [models.UniqueConstraint(fields=("cluster", "key"), name="one_object_per_key")],
+                'indexes': [models.Index(fields=['cluster', 'resource', 'namespace', 'name'], name='core_cluste_cluster_17901a_idx')],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'key'), name='one_object_per_key')],
             },
         ),
         migrations.CreateModel(
-            name="Component",
+            name='Component',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("target", models.CharField(max_length=128)),
-                (
-                    "kind",
-                    models.CharField(
-                        help_text="apiserver, scheduler, node, kubelet, kube-proxy, runtime …", max_length=32
-                    ),
-                ),
-                ("node", models.CharField(blank=True, help_text="the worker node it lives on, if any", max_length=63)),
-                (
-                    "state",
-                    models.CharField(
-                        choices=[("running", "Running"), ("stopped", "Stopped"), ("paused", "Paused")],
-                        default="running",
-                        max_length=8,
-                    ),
-                ),
-                (
-                    "starts",
-                    models.PositiveIntegerField(default=1, help_text="times started: a new number is a new process"),
-                ),
-                ("since", models.FloatField(default=0, help_text="virtual seconds of the last change of state")),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="components", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('target', models.CharField(max_length=128)),
+                ('kind', models.CharField(help_text='apiserver, scheduler, node, kubelet, kube-proxy, runtime …', max_length=32)),
+                ('node', models.CharField(blank=True, help_text='the worker node it lives on, if any', max_length=63)),
+                ('state', models.CharField(choices=[('running', 'Running'), ('stopped', 'Stopped'), ('paused', 'Paused')], default='running', max_length=8)),
+                ('starts', models.PositiveIntegerField(default=1, help_text='times started: a new number is a new process')),
+                ('since', models.FloatField(default=0, help_text='virtual seconds of the last change of state')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='components', to='core.cluster')),
             ],
             options={
-                "ordering": ["id"],
-                "constraints": [models.UniqueConstraint(fields=("cluster", "target"), name="one_component_per_target")],
+                'ordering': ['id'],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'target'), name='one_component_per_target')],
             },
         ),
         migrations.CreateModel(
-            name="Container",
+            name='Container',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("node", models.CharField(max_length=63)),
-                ("container_id", models.CharField(max_length=64)),
-                ("sandbox_id", models.CharField(max_length=64)),
-                ("name", models.CharField(max_length=63)),
-                ("data", models.JSONField(default=dict)),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('node', models.CharField(max_length=63)),
+                ('container_id', models.CharField(max_length=64)),
+                ('sandbox_id', models.CharField(max_length=64)),
+                ('name', models.CharField(max_length=63)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "node", "container_id"), name="one_container_per_id")
-                ],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'node', 'container_id'), name='one_container_per_id')],
             },
         ),
         migrations.CreateModel(
-            name="EtcdMember",
+            name='EtcdMember',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("name", models.CharField(max_length=63)),
-                ("node_id", models.PositiveIntegerField(help_text="the Raft id, from 1")),
-                (
-                    "state",
-                    models.CharField(
-                        choices=[("running", "Running"), ("stopped", "Stopped"), ("paused", "Paused")],
-                        default="running",
-                        max_length=8,
-                    ),
-                ),
-                ("term", models.BigIntegerField(default=0)),
-                ("vote", models.PositiveIntegerField(default=0, help_text="node_id voted for in term, 0 for none")),
-                ("commit", models.BigIntegerField(default=0)),
-                ("snapshot_index", models.BigIntegerField(default=0)),
-                ("snapshot_term", models.BigIntegerField(default=0)),
-                ("runs", models.JSONField(default=list, help_text="the log as runs [term, first index, last index]")),
-                (
-                    "blank",
-                    models.BooleanField(
-                        default=False, help_text="its disk was replaced: no vote until a leader has filled it"
-                    ),
-                ),
-                (
-                    "applied",
-                    models.BigIntegerField(
-                        default=0, help_text="index up to which the key space of this member is applied"
-                    ),
-                ),
-                (
-                    "memory",
-                    models.JSONField(default=dict, help_text="volatile Raft state: role, leader, timers, progress"),
-                ),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="members", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('name', models.CharField(max_length=63)),
+                ('node_id', models.PositiveIntegerField(help_text='the Raft id, from 1')),
+                ('state', models.CharField(choices=[('running', 'Running'), ('stopped', 'Stopped'), ('paused', 'Paused')], default='running', max_length=8)),
+                ('term', models.BigIntegerField(default=0)),
+                ('vote', models.PositiveIntegerField(default=0, help_text='node_id voted for in term, 0 for none')),
+                ('commit', models.BigIntegerField(default=0)),
+                ('snapshot_index', models.BigIntegerField(default=0)),
+                ('snapshot_term', models.BigIntegerField(default=0)),
+                ('runs', models.JSONField(default=list, help_text='the log as runs [term, first index, last index]')),
+                ('blank', models.BooleanField(default=False, help_text='its disk was replaced: no vote until a leader has filled it')),
+                ('applied', models.BigIntegerField(default=0, help_text='index up to which the key space of this member is applied')),
+                ('memory', models.JSONField(default=dict, help_text='volatile Raft state: role, leader, timers, progress')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='members', to='core.cluster')),
             ],
             options={
-                "ordering": ["node_id"],
-                "constraints": [models.UniqueConstraint(fields=("cluster", "name"), name="one_member_per_name")],
+                'ordering': ['node_id'],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'name'), name='one_member_per_name')],
             },
         ),
         migrations.CreateModel(
-            name="Image",
+            name='Image',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("node", models.CharField(max_length=63)),
-                ("reference", models.CharField(max_length=512)),
-                ("data", models.JSONField(default=dict)),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('node', models.CharField(max_length=63)),
+                ('reference', models.CharField(max_length=512)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "node", "reference"), name="one_image_per_reference")
-                ],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'node', 'reference'), name='one_image_per_reference')],
             },
         ),
         migrations.CreateModel(
-            name="JournalEntry",
+            name='JournalEntry',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("seq", models.BigIntegerField()),
-                ("time", models.FloatField(help_text="virtual seconds")),
-                ("revision", models.BigIntegerField(help_text="the store's revision when it happened")),
-                ("kind", models.CharField(help_text="one of core.journal.KINDS", max_length=32)),
-                ("actor", models.CharField(blank=True, max_length=253)),
-                ("data", models.JSONField(default=dict)),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="journal", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('seq', models.BigIntegerField()),
+                ('time', models.FloatField(help_text='virtual seconds')),
+                ('revision', models.BigIntegerField(help_text="the store's revision when it happened")),
+                ('kind', models.CharField(help_text='one of core.journal.KINDS', max_length=32)),
+                ('actor', models.CharField(blank=True, max_length=253)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='journal', to='core.cluster')),
             ],
             options={
-                "ordering": ["cluster", "seq"],
-                "indexes": [models.Index(fields=["cluster", "kind", "seq"], name="core_journa_cluster_eb0533_idx")],
-                "constraints": [models.UniqueConstraint(fields=("cluster", "seq"), name="one_entry_per_number")],
+                'ordering': ['cluster', 'seq'],
+                'indexes': [models.Index(fields=['cluster', 'kind', 'seq'], name='core_journa_cluster_eb0533_idx')],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'seq'), name='one_entry_per_number')],
             },
         ),
         migrations.CreateModel(
-            name="KernelTable",
+            name='KernelTable',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("node", models.CharField(max_length=63)),
-                ("name", models.CharField(help_text="iptables, kubelet …", max_length=63)),
-                ("data", models.JSONField(default=dict)),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('node', models.CharField(max_length=63)),
+                ('name', models.CharField(help_text='iptables, kubelet …', max_length=63)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "node", "name"), name="one_kernel_table_per_name")
-                ],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'node', 'name'), name='one_kernel_table_per_name')],
             },
         ),
         migrations.CreateModel(
-            name="Revision",
+            name='Revision',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("term", models.BigIntegerField()),
-                ("index", models.BigIntegerField()),
-                ("sub", models.PositiveSmallIntegerField(default=0)),
-                ("revision", models.BigIntegerField(null=True)),
-                ("key", models.CharField(blank=True, max_length=640)),
-                (
-                    "resource",
-                    models.CharField(
-                        blank=True, help_text='as kubectl names it: "pods", "deployments.apps"', max_length=253
-                    ),
-                ),
-                (
-                    "value",
-                    models.TextField(
-                        help_text="the object as JSON; null is a tombstone or an entry without a change", null=True
-                    ),
-                ),
-                (
-                    "expected",
-                    models.BigIntegerField(help_text="mod_revision the key must have; 0: must not exist", null=True),
-                ),
-                (
-                    "prev_revision",
-                    models.BigIntegerField(default=0, help_text="mod_revision of the version it replaced"),
-                ),
-                ("create_revision", models.BigIntegerField(default=0)),
-                ("version", models.BigIntegerField(default=0, help_text="changes since created; 0 for a tombstone")),
-                ("actor", models.CharField(blank=True, help_text="username that made the request", max_length=253)),
-                (
-                    "cause",
-                    models.BigIntegerField(
-                        default=0, help_text="revision that was being handled when this was written"
-                    ),
-                ),
-                ("time", models.FloatField(help_text="virtual seconds")),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="revisions", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('term', models.BigIntegerField()),
+                ('index', models.BigIntegerField()),
+                ('sub', models.PositiveSmallIntegerField(default=0)),
+                ('revision', models.BigIntegerField(null=True)),
+                ('key', models.CharField(blank=True, max_length=640)),
+                ('resource', models.CharField(blank=True, help_text='as kubectl names it: "pods", "deployments.apps"', max_length=253)),
+                ('value', models.TextField(help_text='the object as JSON; null is a tombstone or an entry without a change', null=True)),
+                ('expected', models.BigIntegerField(help_text='mod_revision the key must have; 0: must not exist', null=True)),
+                ('prev_revision', models.BigIntegerField(default=0, help_text='mod_revision of the version it replaced')),
+                ('create_revision', models.BigIntegerField(default=0)),
+                ('version', models.BigIntegerField(default=0, help_text='changes since created; 0 for a tombstone')),
+                ('actor', models.CharField(blank=True, help_text='username that made the request', max_length=253)),
+                ('cause', models.BigIntegerField(default=0, help_text='revision that was being handled when this was written')),
+                ('time', models.FloatField(help_text='virtual seconds')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='revisions', to='core.cluster')),
             ],
             options={
-                "indexes": [
-                    models.Index(fields=["cluster", "revision"], name="core_revisi_cluster_5443d1_idx"),
-                    models.Index(fields=["cluster", "key", "revision"], name="core_revisi_cluster_4d3ca7_idx"),
-                ],
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "index", "term", "sub"), name="one_row_per_entry")
-                ],
+                'indexes': [models.Index(fields=['cluster', 'revision'], name='core_revisi_cluster_5443d1_idx'), models.Index(fields=['cluster', 'key', 'revision'], name='core_revisi_cluster_4d3ca7_idx')],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'index', 'term', 'sub'), name='one_row_per_entry')],
             },
         ),
         migrations.CreateModel(
-            name="RoleState",
+            name='RoleState',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("role", models.CharField(max_length=32)),
-                ("owner", models.CharField(blank=True, max_length=64)),
-                ("epoch", models.BigIntegerField(default=0)),
-                ("due_at", models.FloatField(help_text="virtual seconds; null: only an event wakes it", null=True)),
-                (
-                    "seen_revision",
-                    models.BigIntegerField(default=0, help_text="revision up to which this role has acted"),
-                ),
-                ("driven_at", models.FloatField(default=0, help_text="wall seconds of the last slice")),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('role', models.CharField(max_length=32)),
+                ('owner', models.CharField(blank=True, max_length=64)),
+                ('epoch', models.BigIntegerField(default=0)),
+                ('due_at', models.FloatField(help_text='virtual seconds; null: only an event wakes it', null=True)),
+                ('seen_revision', models.BigIntegerField(default=0, help_text='revision up to which this role has acted')),
+                ('driven_at', models.FloatField(default=0, help_text='wall seconds of the last slice')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [models.UniqueConstraint(fields=("cluster", "role"), name="one_state_per_role")],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'role'), name='one_state_per_role')],
             },
         ),
         migrations.CreateModel(
-            name="Sandbox",
+            name='Sandbox',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("node", models.CharField(max_length=63)),
-                ("sandbox_id", models.CharField(max_length=64)),
-                ("pod_uid", models.CharField(max_length=36)),
-                ("data", models.JSONField(default=dict)),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('node', models.CharField(max_length=63)),
+                ('sandbox_id', models.CharField(max_length=64)),
+                ('pod_uid', models.CharField(max_length=36)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "node", "sandbox_id"), name="one_sandbox_per_id")
-                ],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'node', 'sandbox_id'), name='one_sandbox_per_id')],
             },
         ),
     ]

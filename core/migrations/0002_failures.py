@@ -5,46 +5,36 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0001_initial"),
+        ('core', '0001_initial'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="component",
-            name="driven",
-            field=models.PositiveBigIntegerField(
-                default=0, help_text="the newest start that was driven, its node's counted in"
-            ),
+            model_name='component',
+            name='driven',
+            field=models.PositiveBigIntegerField(default=0, help_text="the newest start that was driven, its node's counted in"),
         ),
         migrations.CreateModel(
-            name="Failure",
+            name='Failure',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("role", models.CharField(max_length=32)),
-                ("component", models.CharField(max_length=32)),
-                ("node", models.CharField(blank=True, max_length=63)),
-                ("loop", models.CharField(blank=True, max_length=63)),
-                ("key", models.TextField(blank=True, help_text="the object it has failed on the longest")),
-                ("keys", models.PositiveIntegerField(default=0, help_text="how many objects it fails on")),
-                ("error", models.TextField()),
-                ("since", models.FloatField(help_text="virtual seconds of the first failure in a row")),
-                ("tries", models.PositiveIntegerField(help_text="failures in a row")),
-                ("next_try", models.FloatField(help_text="virtual seconds")),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="failures", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('role', models.CharField(max_length=32)),
+                ('component', models.CharField(max_length=32)),
+                ('node', models.CharField(blank=True, max_length=63)),
+                ('loop', models.CharField(blank=True, max_length=63)),
+                ('key', models.TextField(blank=True, help_text='the object it has failed on the longest')),
+                ('keys', models.PositiveIntegerField(default=0, help_text='how many objects it fails on')),
+                ('error', models.TextField()),
+                ('since', models.FloatField(help_text='virtual seconds of the first failure in a row')),
+                ('tries', models.PositiveIntegerField(help_text='failures in a row')),
+                ('next_try', models.FloatField(help_text='virtual seconds')),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='failures', to='core.cluster')),
             ],
             options={
-                "ordering": ["id"],
-                "constraints": [
-                    models.UniqueConstraint(
-                        fields=("cluster", "component", "node", "loop"), name="one_failure_per_loop"
-                    )
-                ],
+                'ordering': ['id'],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'component', 'node', 'loop'), name='one_failure_per_loop')],
             },
         ),
     ]

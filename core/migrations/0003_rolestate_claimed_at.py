@@ -4,27 +4,28 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0002_failures"),
+        ('core', '0002_failures'),
     ]
 
     operations = [
         migrations.AlterModelOptions(
-            name="journalentry",
-            options={"ordering": ["cluster", "seq"], "verbose_name_plural": "journal entries"},
+            name='journalentry',
+            options={'ordering': ['cluster', 'seq'], 'verbose_name_plural': 'journal entries'},
         ),
         migrations.AlterModelOptions(
-            name="sandbox",
-            options={"verbose_name_plural": "sandboxes"},
+            name='sandbox',
+            options={'verbose_name_plural': 'sandboxes'},
         ),
         migrations.AddField(
-            model_name="rolestate",
-            name="claimed_at",
-            field=models.FloatField(default=0, help_text="wall seconds since which the owner has it"),
+            model_name='rolestate',
+            name='claimed_at',
+            field=models.FloatField(default=0, help_text='wall seconds since which the owner has it'),
         ),
         migrations.AlterField(
-            model_name="rolestate",
-            name="owner",
-            field=models.CharField(blank=True, help_text="HOST:PID:START of the worker that drives it", max_length=64),
+            model_name='rolestate',
+            name='owner',
+            field=models.CharField(blank=True, help_text='HOST:PID:START of the worker that drives it', max_length=64),
         ),
     ]

@@ -5,65 +5,37 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0009_past"),
+        ('core', '0009_past'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="cluster",
-            name="forked_at",
-            field=models.FloatField(blank=True, help_text="virtual seconds at which their ways parted", null=True),
+            model_name='cluster',
+            name='forked_at',
+            field=models.FloatField(blank=True, help_text='virtual seconds at which their ways parted', null=True),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="forked_from",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="whose other ending it is",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to="core.cluster",
-            ),
+            model_name='cluster',
+            name='forked_from',
+            field=models.ForeignKey(blank=True, help_text='whose other ending it is', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='core.cluster'),
         ),
         migrations.CreateModel(
-            name="SavedCheckpoint",
+            name='SavedCheckpoint',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("time", models.FloatField(help_text="virtual seconds")),
-                (
-                    "revision",
-                    models.BigIntegerField(
-                        help_text="the store's revision then; it only grows, also when a cluster is put back"
-                    ),
-                ),
-                ("seq", models.BigIntegerField(help_text="number of the newest journal entry then")),
-                (
-                    "why",
-                    models.CharField(
-                        choices=[
-                            ("begun", "where it began"),
-                            ("fault", "before something was broken"),
-                            ("asked", "kept by hand"),
-                            ("reset", "before it was put back"),
-                            ("time", "ten minutes had passed"),
-                        ],
-                        max_length=8,
-                    ),
-                ),
-                ("about", models.CharField(blank=True, help_text="what happened then, in a few words", max_length=200)),
-                ("size", models.PositiveIntegerField(help_text="bytes")),
-                ("packed", models.BinaryField()),
-                (
-                    "cluster",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="checkpoints", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('time', models.FloatField(help_text='virtual seconds')),
+                ('revision', models.BigIntegerField(help_text="the store's revision then; it only grows, also when a cluster is put back")),
+                ('seq', models.BigIntegerField(help_text='number of the newest journal entry then')),
+                ('why', models.CharField(choices=[('begun', 'where it began'), ('fault', 'before something was broken'), ('asked', 'kept by hand'), ('reset', 'before it was put back'), ('time', 'ten minutes had passed')], max_length=8)),
+                ('about', models.CharField(blank=True, help_text='what happened then, in a few words', max_length=200)),
+                ('size', models.PositiveIntegerField(help_text='bytes')),
+                ('packed', models.BinaryField()),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='checkpoints', to='core.cluster')),
             ],
             options={
-                "ordering": ["cluster", "id"],
+                'ordering': ['cluster', 'id'],
             },
         ),
     ]

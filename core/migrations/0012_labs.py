@@ -6,94 +6,51 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0011_predict"),
+        ('core', '0011_predict'),
         migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
         migrations.CreateModel(
-            name="Classroom",
+            name='Classroom',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("code", models.CharField(max_length=8, unique=True)),
-                ("lab", models.CharField(max_length=63)),
-                ("opened", models.FloatField(help_text="wall seconds")),
-                ("closed", models.FloatField(help_text="wall seconds; null: students can join", null=True)),
-                (
-                    "frozen",
-                    models.BooleanField(default=False, help_text="all clocks stand, because the teacher speaks"),
-                ),
-                (
-                    "teacher",
-                    models.ForeignKey(
-                        blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, to=settings.AUTH_USER_MODEL
-                    ),
-                ),
-                (
-                    "template",
-                    models.ForeignKey(
-                        help_text="of which each student gets a copy",
-                        null=True,
-                        on_delete=django.db.models.deletion.SET_NULL,
-                        related_name="+",
-                        to="core.cluster",
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('code', models.CharField(max_length=8, unique=True)),
+                ('lab', models.CharField(max_length=63)),
+                ('opened', models.FloatField(help_text='wall seconds')),
+                ('closed', models.FloatField(help_text='wall seconds; null: students can join', null=True)),
+                ('frozen', models.BooleanField(default=False, help_text='all clocks stand, because the teacher speaks')),
+                ('teacher', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, to=settings.AUTH_USER_MODEL)),
+                ('template', models.ForeignKey(help_text='of which each student gets a copy', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='core.cluster')),
             ],
         ),
         migrations.CreateModel(
-            name="LabRun",
+            name='LabRun',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("lab", models.CharField(help_text="the lab's name", max_length=63)),
-                (
-                    "moved",
-                    models.FloatField(default=0, help_text="wall seconds at which the student came to this step"),
-                ),
-                ("step", models.PositiveSmallIntegerField(default=0, help_text="where the student is")),
-                (
-                    "steps",
-                    models.JSONField(
-                        default=dict,
-                        help_text="title of a step → where it began, the answer, how many tries and hints, when it was passed",
-                    ),
-                ),
-                (
-                    "cluster",
-                    models.OneToOneField(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="run", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('lab', models.CharField(help_text="the lab's name", max_length=63)),
+                ('moved', models.FloatField(default=0, help_text='wall seconds at which the student came to this step')),
+                ('step', models.PositiveSmallIntegerField(default=0, help_text='where the student is')),
+                ('steps', models.JSONField(default=dict, help_text='title of a step → where it began, the answer, how many tries and hints, when it was passed')),
+                ('cluster', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='run', to='core.cluster')),
             ],
         ),
         migrations.CreateModel(
-            name="Student",
+            name='Student',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("name", models.CharField(max_length=40)),
-                ("word", models.CharField(help_text="brings the student back from another browser", max_length=24)),
-                ("joined", models.FloatField(help_text="wall seconds")),
-                ("seen", models.FloatField(default=0, help_text="wall seconds of the last request")),
-                (
-                    "classroom",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="students", to="core.classroom"
-                    ),
-                ),
-                (
-                    "cluster",
-                    models.OneToOneField(
-                        null=True,
-                        on_delete=django.db.models.deletion.SET_NULL,
-                        related_name="student",
-                        to="core.cluster",
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('name', models.CharField(max_length=40)),
+                ('word', models.CharField(help_text='brings the student back from another browser', max_length=24)),
+                ('joined', models.FloatField(help_text='wall seconds')),
+                ('seen', models.FloatField(default=0, help_text='wall seconds of the last request')),
+                ('classroom', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='students', to='core.classroom')),
+                ('cluster', models.OneToOneField(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='student', to='core.cluster')),
             ],
             options={
-                "ordering": ["name"],
-                "constraints": [models.UniqueConstraint(fields=("classroom", "name"), name="one_student_per_name")],
+                'ordering': ['name'],
+                'constraints': [models.UniqueConstraint(fields=('classroom', 'name'), name='one_student_per_name')],
             },
         ),
     ]

@@ -4,16 +4,15 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0013_owners"),
+        ('core', '0013_owners'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="labrun",
-            name="fog",
-            field=models.JSONField(
-                default=dict, help_text="part of the cluster → why the student may not look into it yet"
-            ),
+            model_name='labrun',
+            name='fog',
+            field=models.JSONField(default=dict, help_text='part of the cluster → why the student may not look into it yet'),
         ),
     ]

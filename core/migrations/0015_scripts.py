@@ -5,40 +5,26 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0014_fog"),
+        ('core', '0014_fog'),
     ]
 
     operations = [
         migrations.CreateModel(
-            name="Showing",
+            name='Showing',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("script", models.CharField(help_text="the script's name", max_length=63)),
-                ("act", models.PositiveSmallIntegerField(default=0, help_text="the last that was begun")),
-                ("line", models.PositiveSmallIntegerField(default=0, help_text="how many of its deeds are done")),
-                ("busy", models.BooleanField(default=False, help_text="a page does the next one right now")),
-                (
-                    "waits",
-                    models.FloatField(
-                        help_text="virtual seconds since which the next one waits; null: it does not", null=True
-                    ),
-                ),
-                ("problem", models.TextField(blank=True, help_text="why the act cannot go on")),
-                (
-                    "acts",
-                    models.JSONField(
-                        default=dict, help_text="number of an act → the moment before it, and what was said in it"
-                    ),
-                ),
-                ("known", models.JSONField(default=dict, help_text="what was given a name")),
-                ("since", models.JSONField(default=dict, help_text="where the last change by the script was")),
-                (
-                    "cluster",
-                    models.OneToOneField(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="showing", to="core.cluster"
-                    ),
-                ),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('script', models.CharField(help_text="the script's name", max_length=63)),
+                ('act', models.PositiveSmallIntegerField(default=0, help_text='the last that was begun')),
+                ('line', models.PositiveSmallIntegerField(default=0, help_text='how many of its deeds are done')),
+                ('busy', models.BooleanField(default=False, help_text='a page does the next one right now')),
+                ('waits', models.FloatField(help_text='virtual seconds since which the next one waits; null: it does not', null=True)),
+                ('problem', models.TextField(blank=True, help_text='why the act cannot go on')),
+                ('acts', models.JSONField(default=dict, help_text='number of an act → the moment before it, and what was said in it')),
+                ('known', models.JSONField(default=dict, help_text='what was given a name')),
+                ('since', models.JSONField(default=dict, help_text='where the last change by the script was')),
+                ('cluster', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='showing', to='core.cluster')),
             ],
         ),
     ]

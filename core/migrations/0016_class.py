@@ -5,80 +5,55 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0015_scripts"),
+        ('core', '0015_scripts'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="classroom",
-            name="acted",
-            field=models.FloatField(default=0, help_text="wall seconds of it"),
+            model_name='classroom',
+            name='acted',
+            field=models.FloatField(default=0, help_text='wall seconds of it'),
         ),
         migrations.AddField(
-            model_name="classroom",
-            name="acts",
-            field=models.PositiveIntegerField(
-                default=0, help_text="counts what teachers did, so that two of them notice each other"
-            ),
+            model_name='classroom',
+            name='acts',
+            field=models.PositiveIntegerField(default=0, help_text='counts what teachers did, so that two of them notice each other'),
         ),
         migrations.AddField(
-            model_name="classroom",
-            name="mirrored",
-            field=models.ForeignKey(
-                blank=True,
-                help_text="whose stage is projected",
-                null=True,
-                on_delete=django.db.models.deletion.SET_NULL,
-                related_name="+",
-                to="core.student",
-            ),
+            model_name='classroom',
+            name='mirrored',
+            field=models.ForeignKey(blank=True, help_text='whose stage is projected', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='core.student'),
         ),
         migrations.AddField(
-            model_name="classroom",
-            name="said",
-            field=models.CharField(blank=True, help_text="the last of it, in a sentence", max_length=200),
+            model_name='classroom',
+            name='said',
+            field=models.CharField(blank=True, help_text='the last of it, in a sentence', max_length=200),
         ),
         migrations.AddField(
-            model_name="classroom",
-            name="told",
-            field=models.JSONField(
-                blank=True, default=dict, help_text="title of a step → how much of its poll the class sees"
-            ),
+            model_name='classroom',
+            name='told',
+            field=models.JSONField(blank=True, default=dict, help_text='title of a step → how much of its poll the class sees'),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="asleep",
-            field=models.FloatField(
-                blank=True, help_text="wall seconds since which it sleeps; null: it is awake", null=True
-            ),
+            model_name='cluster',
+            name='asleep',
+            field=models.FloatField(blank=True, help_text='wall seconds since which it sleeps; null: it is awake', null=True),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="guest",
-            field=models.BooleanField(
-                default=False,
-                help_text="one of many on this machine, as a student's is: bounded, and asleep while nobody is there",
-            ),
+            model_name='cluster',
+            name='guest',
+            field=models.BooleanField(default=False, help_text="one of many on this machine, as a student's is: bounded, and asleep while nobody is there"),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="touched",
-            field=models.FloatField(
-                default=0, help_text="wall seconds at which somebody was here last, as far as noted"
-            ),
+            model_name='cluster',
+            name='touched',
+            field=models.FloatField(default=0, help_text='wall seconds at which somebody was here last, as far as noted'),
         ),
         migrations.AddField(
-            model_name="student",
-            name="shown",
-            field=models.CharField(
-                choices=[
-                    ("unnamed", "Show it without my name"),
-                    ("named", "Say that it is mine"),
-                    ("not", "Do not show it"),
-                ],
-                default="unnamed",
-                max_length=8,
-            ),
+            model_name='student',
+            name='shown',
+            field=models.CharField(choices=[('unnamed', 'Show it without my name'), ('named', 'Say that it is mine'), ('not', 'Do not show it')], default='unnamed', max_length=8),
         ),
     ]

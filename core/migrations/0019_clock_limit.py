@@ -4,37 +4,30 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0018_recovery"),
+        ('core', '0018_recovery'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="cluster",
-            name="control_plane_until",
-            field=models.FloatField(
-                blank=True,
-                help_text="virtual seconds at which the clock waits for the control plane; null: no limit",
-                null=True,
-            ),
+            model_name='cluster',
+            name='control_plane_until',
+            field=models.FloatField(blank=True, help_text='virtual seconds at which the clock waits for the control plane; null: no limit', null=True),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="lag",
-            field=models.FloatField(default=0, help_text="the share of recent wall time for which the clock was held"),
+            model_name='cluster',
+            name='lag',
+            field=models.FloatField(default=0, help_text='the share of recent wall time for which the clock was held'),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="lag_at",
-            field=models.FloatField(default=0, help_text="wall seconds at which lag was measured"),
+            model_name='cluster',
+            name='lag_at',
+            field=models.FloatField(default=0, help_text='wall seconds at which lag was measured'),
         ),
         migrations.AddField(
-            model_name="cluster",
-            name="nodes_until",
-            field=models.FloatField(
-                blank=True,
-                help_text="virtual seconds at which the clock waits for the nodes; null: no limit",
-                null=True,
-            ),
+            model_name='cluster',
+            name='nodes_until',
+            field=models.FloatField(blank=True, help_text='virtual seconds at which the clock waits for the nodes; null: no limit', null=True),
         ),
     ]

@@ -5,25 +5,24 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0020_descriptions"),
+        ('core', '0020_descriptions'),
     ]
 
     operations = [
         migrations.CreateModel(
-            name="LogChunk",
+            name='LogChunk',
             fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("node", models.CharField(max_length=63)),
-                ("key", models.CharField(help_text="the container's id and the chunk's number", max_length=80)),
-                ("container_id", models.CharField(max_length=64)),
-                ("data", models.JSONField(default=dict)),
-                ("cluster", models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to="core.cluster")),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('node', models.CharField(max_length=63)),
+                ('key', models.CharField(help_text="the container's id and the chunk's number", max_length=80)),
+                ('container_id', models.CharField(max_length=64)),
+                ('data', models.JSONField(default=dict)),
+                ('cluster', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, to='core.cluster')),
             ],
             options={
-                "constraints": [
-                    models.UniqueConstraint(fields=("cluster", "node", "key"), name="one_log_chunk_per_key")
-                ],
+                'constraints': [models.UniqueConstraint(fields=('cluster', 'node', 'key'), name='one_log_chunk_per_key')],
             },
         ),
     ]

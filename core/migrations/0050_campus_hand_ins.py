@@ -15,36 +15,31 @@ def update_rows(apps: Any, schema_editor: Any) -> None:
 
 
 class Migration(migrations.Migration):
+
     dependencies = [
-        ("core", "0049_frozen_submissions"),
+        ('core', '0049_frozen_submissions'),
     ]
 
     operations = [
         migrations.AddField(
-            model_name="identity",
-            name="basis",
-            field=models.CharField(
-                choices=[("proof", "Proof"), ("claim", "Claim"), ("new", "New")], default="proof", max_length=5
-            ),
+            model_name='identity',
+            name='basis',
+            field=models.CharField(choices=[('proof', 'Proof'), ('claim', 'Claim'), ('new', 'New')], default='proof', max_length=5),
         ),
         migrations.AddField(
-            model_name="identity",
-            name="is_stale",
-            field=models.BooleanField(
-                default=False, help_text="unused since the client ID changed, which can change subjects"
-            ),
+            model_name='identity',
+            name='is_stale',
+            field=models.BooleanField(default=False, help_text='unused since the client ID changed, which can change subjects'),
         ),
         migrations.AddField(
-            model_name="outgoingscore",
-            name="accepted_hand_in",
-            field=models.FloatField(
-                help_text="the `handed_in` that the platform has; 0 if it chose the date", null=True
-            ),
+            model_name='outgoingscore',
+            name='accepted_hand_in',
+            field=models.FloatField(help_text='the `handed_in` that the platform has; 0 if it chose the date', null=True),
         ),
         migrations.AddField(
-            model_name="outgoingscore",
-            name="handed_in",
-            field=models.FloatField(help_text="wall-clock time of the hand-in, if there is one to report", null=True),
+            model_name='outgoingscore',
+            name='handed_in',
+            field=models.FloatField(help_text='wall-clock time of the hand-in, if there is one to report', null=True),
         ),
         migrations.RunPython(update_rows, migrations.RunPython.noop),
     ]
