@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from core.models.classroom import Assignment, Enrollment
+from core.models.classroom import Assignment, Enrollment, Week
 from core.models.fields import JSONField
 
 
@@ -78,12 +78,13 @@ class VerifiedLogin(models.Model):
 
 
 class ResourceLink(models.Model):
-    """A link in a platform's course that opens an assignment."""
+    """A link in a platform's course that opens either an assignment or a week."""
 
     provider = models.ForeignKey(IdentityProvider, on_delete=models.CASCADE, related_name="links")
     context = models.TextField(help_text="the IDs of the deployment and of the platform's course")
     key = models.CharField(max_length=255, help_text="the platform's ID of the link")
-    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="links")
+    assignment = models.ForeignKey(Assignment, null=True, on_delete=models.CASCADE, related_name="links")
+    week = models.ForeignKey(Week, null=True, on_delete=models.CASCADE, related_name="links")
     line_item = models.TextField(
         blank=True, help_text="URL of the platform's grade column; empty if it takes no scores"
     )
@@ -93,6 +94,18 @@ class ResourceLink(models.Model):
 
     def __str__(self) -> str:
         return f"{self.key} at {self.provider}"
+
+    @classmethod
+    def in_course(cls, course_id: int) -> "models.QuerySet[ResourceLink]":
+        """Return the links to the assignments and weeks of a class."""
+        return cls.objects.filter(models.Q(assignment__course=course_id) | models.Q(week__course=course_id))
+
+    @property
+    def target(self) -> Assignment | Week:
+        """What the link opens, and whose grade it carries."""
+        target = self.week or self.assignment
+        assert target is not None
+        return target
 
     def takes_score_of(self, person: Identity) -> bool:
         """Return whether the link has a grade column, in a course from which the person has launched."""
@@ -113,6 +126,7 @@ class OutgoingScore(models.Model):
     retry_at = models.FloatField(null=True, help_text="wall-clock time of the next attempt; null once it is sent")
     failures = models.PositiveIntegerField(default=0)
     error = models.TextField(blank=True)
+    cause = models.CharField(max_length=20, blank=True, help_text="the kind of error, which selects its remedy")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["link", "identity"], name="one_score_per_link")]

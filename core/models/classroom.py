@@ -23,6 +23,7 @@ class Course(Staffed):
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
     is_weighted = models.BooleanField(default=True, help_text="it is graded by week; otherwise its total sums points")
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
+    holds_scores = models.BooleanField(default=False, help_text="after a restore, no score goes to a platform")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
     kit = models.ForeignKey("StoredKit", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     forks = models.ManyToManyField(
