@@ -235,6 +235,7 @@ class AssignmentWork(models.Model):
     points = models.FloatField(default=0, help_text="the best score so far, whether or not it is handed in")
     maximum = models.FloatField(null=True, help_text="null until the first score is stored")
     scored = models.FloatField(default=0, help_text="wall-clock time at which the points last rose")
+    point_history = JSONField(default=list, blank=True, help_text="of homework: the time and total of each rise")
     submissions = JSONField(
         default=list, blank=True, help_text="time, points and seconds of the first hand-in and of each better one"
     )

@@ -43,6 +43,7 @@ class ExperimentRun(models.Model):
     run = models.ForeignKey(LabRun, on_delete=models.CASCADE, related_name="experiments")
     number = models.PositiveIntegerField(help_text="the position among the attempts of the lab run, from 1")
     began = models.FloatField(help_text="virtual time at which the chaos experiment started")
+    requested = models.FloatField(default=0, help_text="wall-clock time of the start; 0 if it is unknown")
     checkpoint = models.BigIntegerField(help_text="ID of the checkpoint from just before, which may have been deleted")
     design = JSONField(default=dict, help_text="object → field → value, at the start")
     outcome = JSONField(null=True, help_text="what was measured on a copy of the cluster; null until then")
