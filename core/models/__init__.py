@@ -62,7 +62,7 @@ from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
 from core.models.kits import StoredKit
-from core.models.labs import DemoRun, ExperimentRun, LabRun, Showing
+from core.models.labs import DemoRun, Edition, ExperimentRun, LabRun, Showing
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
@@ -107,6 +107,7 @@ __all__ = [
     "Course",
     "DemoRun",
     "DrillEvent",
+    "Edition",
     "Enrollment",
     "EtcdMember",
     "Exam",

@@ -107,10 +107,8 @@ class Assignment(models.Model):
     has_earlier_exam_rules = models.BooleanField(
         default=False, help_text="an exam has the draw and the equal points of 0.2.0, and no home directory of its own"
     )
-    edition = models.CharField(
-        max_length=32, blank=True, default="", help_text="the pinned copy of its added exercises"
-    )
-    scale = JSONField(default=dict, blank=True, help_text="step id → points of a built-in exercise, as it was assigned")
+    edition = models.CharField(max_length=48, blank=True, default="", help_text="the pinned copy of its exercises")
+    scale = JSONField(default=dict, blank=True, help_text="step id → points, if an earlier release stored them")
     release = models.CharField(
         max_length=16, blank=True, default="", help_text="the earlier release whose grading rules it keeps"
     )

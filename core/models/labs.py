@@ -19,7 +19,7 @@ class LabRun(models.Model):
     cluster = models.OneToOneField(Cluster, on_delete=models.CASCADE, related_name="run")
     lab = models.CharField(max_length=63, help_text="the lab's name")
     edition = models.CharField(
-        max_length=32, blank=True, default="", help_text="the pinned copy that the lab is read from"
+        max_length=48, blank=True, default="", help_text="the pinned copy that the lab is read from"
     )
     moved = models.FloatField(default=0, help_text="wall-clock time at which the student reached this step")
     step = models.PositiveSmallIntegerField(default=0, help_text="the student's current step")
@@ -87,3 +87,14 @@ class DemoRun(models.Model):
 
 
 Showing = DemoRun  # a released name
+
+
+class Edition(models.Model):
+    """The files of the exercises that an assignment has pinned."""
+
+    name = models.CharField(max_length=32, unique=True, help_text="a hash of the files")
+    archive = models.BinaryField(help_text="a zip file with a folder for each exercise")
+    pinned = models.FloatField(help_text="wall-clock time at which an assignment last pinned it")
+
+    def __str__(self) -> str:
+        return self.name

@@ -36,7 +36,7 @@ class FrozenSubmission(models.Model):
         default=False, db_index=True, help_text="an exam task lacks its verdict; other work lacks its cluster"
     )
     exercise = models.CharField(max_length=63, blank=True, help_text="empty for an empty cluster")
-    edition = models.CharField(max_length=32, blank=True)
+    edition = models.CharField(max_length=48, blank=True)
     exercise_digest = models.CharField(max_length=12, blank=True, help_text="of the files that decide its verdicts")
     regrade = models.ForeignKey(GradeChange, null=True, on_delete=models.SET_NULL, related_name="+")
     awaits_regrade = models.BooleanField(default=False, db_index=True, help_text="the check for `regrade` is queued")

@@ -61,14 +61,13 @@ def lab_of(assignment: Assignment) -> Lab | None:
 def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
     """Add an assignment, unless the class has an identical one. The first becomes current. Raises BadRequest."""
     edition = pinning.current_edition(kind, name)
-    scale = pinning.current_scale(kind, name)
     with courses.locked(course) as row:
         values = {"kind": kind, "lab": name, **asdict(schedule)}
         if same := row.assignments.filter(**values).first():
             return same
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
-        assignment = row.assignments.create(**values, edition=edition, scale=scale, holds_debriefs=kind == "exam")
+        assignment = row.assignments.create(**values, edition=edition, holds_debriefs=kind == "exam")
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

@@ -43,11 +43,13 @@ def configure(assignment: Assignment, names: list[str], minutes: int | None, lab
         row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
         if is_fixed(row):
             raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
+        before = row.exam_tasks
         row.exam_tasks, row.exam_minutes = names, minutes
+        if names != before:
+            pinning.update(row, kept=set(before).intersection(names))
         if not plans.size_of(FORMATS[row.lab], row):
             raise BadRequest(tr("no task fits this time limit"))
         row.save(update_fields=["exam_tasks", "exam_minutes"])
-        pinning.update(row)
 
 
 def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:

@@ -1,21 +1,29 @@
-"""Pins the edition of an added exercise, or the scale of a built-in one. `core.teaching.labs.loading.editions` keeps the
-files."""
+"""Gives each assignment an edition of its exercises. `core.teaching.labs.loading.editions` keeps the files."""
 
 import logging
+from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
 from django.db import transaction
+from django.db.models import Q
 
 from core.lib.kube.leniencies import FIRST_RELEASE, Leniency, leniencies_named
 from core.lib.language import tr
-from core.models import Assignment, LabRun
+from core.models import Assignment, FrozenSubmission, LabRun
 from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading import editions
-from core.teaching.labs.loading.registry import UnknownLab, lab_named
+from core.teaching.labs.loading.loader import lab_name
+from core.teaching.labs.loading.registry import (
+    UnknownLab,
+    current_folders,
+    is_unchanged_built_in,
+    lab_named,
+    pinned_folders,
+)
 from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
 from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.points import scale_of
 from core.web.common.errors import BadRequest
 
 logger = logging.getLogger(__name__)
@@ -33,22 +41,23 @@ def _pin(sources: list[Path] | None) -> str:
         raise BadRequest(tr("cannot copy the files of the assignment: {why}", why=error.strerror)) from None
 
 
-def current_scale(kind: str, name: str) -> dict[str, float]:
-    """Return the points of a built-in exercise by step id. Any other activity has no scale."""
-    activity = activities()[kind]
-    try:
-        lab = activity.lab(name)
-    except UnknownLab:
-        return {}
-    return scale_of(lab) if lab and activity.sources(name) is None else {}
+def changed_folders(assignment: Assignment) -> dict[str, tuple[Path | None, Path]]:
+    """Return the pinned and the current folder of each exercise that differs. One that would join a pool has no copy."""
+    pinned = pinned_folders(assignment.edition)
+    current = {lab_name(each): each for each in activities()[assignment.kind].assigned_sources(assignment) or ()}
+    pairs = {name: (pinned.get(name), folder) for name, folder in current.items()}
+    return {name: pair for name, pair in pairs.items() if _differs(*pair)}
+
+
+def _differs(pinned: Path | None, current: Path) -> bool:
+    if pinned is None:
+        return True
+    return not is_unchanged_built_in(pinned) and editions.files_of(pinned) != editions.files_of(current)
 
 
 def is_outdated(assignment: Assignment) -> bool:
-    """Return whether the catalog has other files or other points than the assignment."""
-    if assignment.scale:
-        return bool(assignment.scale != current_scale(assignment.kind, assignment.lab))
-    sources = activities()[assignment.kind].assigned_sources(assignment)
-    return sources is not None and editions.name_of(sources) != assignment.edition
+    """Return whether the catalog has other files than the assignment."""
+    return bool(changed_folders(assignment))
 
 
 def leniencies_of(assignment: Assignment) -> list[Leniency]:
@@ -61,24 +70,36 @@ def leniencies_of(assignment: Assignment) -> list[Leniency]:
     return leniencies_named(names)
 
 
-def update(assignment: Assignment) -> None:
-    """Move the assignment and its runs to the current edition. If the original is gone, they keep theirs."""
-    if scale := current_scale(assignment.kind, assignment.lab):
-        assignment.scale = scale
-        with turn():
-            assignment.save(update_fields=["scale"])
-    elif edition := _pin(activities()[assignment.kind].assigned_sources(assignment)):
-        with turn(), transaction.atomic():
-            assignment.edition, assignment.scale = edition, {}
-            assignment.save(update_fields=["edition", "scale"])
-            LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
-            LabRun.objects.filter(cluster__other_students__classroom=assignment).update(edition=edition)
+def update(assignment: Assignment, kept: Collection[str] = ()) -> None:
+    """Move the assignment and its runs to the current edition, except for exercises that are `kept` or gone."""
+    pinned = {name: folder for name, folder in pinned_folders(assignment.edition).items() if name in kept}
+    if sources := activities()[assignment.kind].assigned_sources(assignment):
+        _move(assignment, [pinned.get(lab_name(folder), folder) for folder in sources])
+
+
+def _move(assignment: Assignment, sources: list[Path]) -> None:
+    edition = _pin(sources)
+    with turn(), transaction.atomic():
+        assignment.edition, assignment.scale = edition, {}
+        assignment.save(update_fields=["edition", "scale"])
+        LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
+        LabRun.objects.filter(cluster__other_students__classroom=assignment).update(edition=edition)
 
 
 def pin_missing() -> None:
-    """Pin the assignments from a release that had no editions."""
-    for assignment in Assignment.objects.filter(edition="", scale={}):
+    """Pin the added exercises of assignments from a release that had no editions."""
+    for assignment in Assignment.objects.filter(Q(edition="", scale={}) | Q(kind="exam", release=FIRST_RELEASE)):
+        used = activities()[assignment.kind].exercise_names(assignment, assignment.edition)
         try:
-            update(assignment)
-        except BadRequest as error:
+            pinned = {name: folder for name, folder in pinned_folders(assignment.edition).items() if name in used}
+            if missing := current_folders(used - pinned.keys()):
+                _move(assignment, [*pinned.values(), *missing.values()])
+        except (BadRequest, OSError) as error:
             logger.warning("Cannot pin assignment %s: %s", assignment.pk, error)
+
+
+def delete_unused() -> None:
+    """Delete the editions that no assignment, run or frozen submission reads."""
+    tables = (Assignment.objects, LabRun.objects, FrozenSubmission.objects)
+    used = {name for rows in tables for name in rows.order_by().values_list("edition", flat=True).distinct()}
+    editions.delete_unused(used, WallClock().wall())

@@ -5,11 +5,10 @@ from datetime import UTC, datetime
 from django.conf import settings
 from django.db.models import Max
 
-from core.models import Assignment, AssignmentWork, Course
+from core.models import AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import courses
+from core.teaching.classroom import courses, pinning
 from core.teaching.classroom.orphans import delete_orphans
-from core.teaching.labs.loading import editions
 from core.terminal.kits.attachment import delete_unused_kits
 from core.web.reports import runs as resilience_runs
 
@@ -40,4 +39,4 @@ def forget_the_old() -> None:
             courses.delete(course)
     delete_unused_kits()
     resilience_runs.delete_expired()
-    editions.delete_unused(set(Assignment.objects.values_list("edition", flat=True)), WallClock().wall())
+    pinning.delete_unused()

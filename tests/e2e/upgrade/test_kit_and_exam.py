@@ -59,7 +59,7 @@ def test_the_exam_and_the_gradebook_are_unchanged(commit):
 @pytest.mark.parametrize("release", RELEASE_0_2)
 def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_ports():
     later_rails = {"workarounds", "access-guard-rails"}
-    assert {each.name for each in leniencies_of(Assignment.objects.get(kind="exam"))} == later_rails
+    assert {each.name for each in leniencies_of(Assignment.objects.get(kind="exam")) if each.is_grading} == later_rails
     listed = leniencies_of(Assignment.objects.get(lab="own-webhook"))
     running = leniencies_named(LabRun.objects.get(lab="own-webhook").cluster.leniency_names)
     assert {each.name for each in (*listed, *running) if each.is_grading} == later_rails
@@ -69,9 +69,10 @@ def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_port
 
 
 @each_release
-def test_the_cluster_of_the_task_keeps_running_with_the_kit():
+def test_the_cluster_of_the_task_keeps_running_with_the_kit(commit):
     cluster = LabRun.objects.get(lab="publish-a-web-server").cluster
-    assert cluster.leniencies == ""
+    assert cluster.run.edition == commit
+    assert bool(cluster.leniencies) == (commit in RELEASE_0_2)
     assert current_kit(cluster).folder.files["notes.txt"].decode() == "Grüße\n"
     assert Client().get(f"/class/{Course.objects.get().code}/kit/").status_code == 200
     world = resume(forks.fork(cluster, "fork").name)

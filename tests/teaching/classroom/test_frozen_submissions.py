@@ -15,7 +15,7 @@ from django.apps import apps
 from django.db import connection
 
 from core.journal.actors import author
-from core.models import AssignmentWork, Cluster, Course, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun
+from core.models import AssignmentWork, Cluster, Course, Edition, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun
 from core.models.refusals import FULL, NotWritable
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
@@ -196,6 +196,7 @@ def test_a_lab_keeps_its_best_attempt_through_a_regrade_and_the_loss_of_its_file
     write_lab(home, QUESTION.replace("5", "20") + GOAL)
     work.configure("regrade")
     shutil.rmtree(editions_folder())
+    Edition.objects.all().delete()
     text = review(work).text
     for part in ("20 of 20", ">etcd<", "changed my mind", "It is down.", "<samp>77</samp>"):
         assert part in text

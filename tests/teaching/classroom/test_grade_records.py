@@ -21,7 +21,9 @@ pytestmark = pytest.mark.django_db(transaction=True)
     [(QUESTION.replace("5", "20") + GOAL, ("20", "22")), (GOAL, ("0", "2"))],
     ids=["points", "removed"],
 )
-def test_changed_built_in_lab_keeps_its_scale_until_a_regrade(home, folder, settings, monkeypatch, upgraded, regraded):
+def test_changed_built_in_lab_keeps_its_edition_until_a_regrade(
+    home, folder, settings, monkeypatch, upgraded, regraded
+):
     monkeypatch.setattr(registry, "CATALOGUE", folder.parent)
     settings.LABS = []
     work = Assigned()
@@ -31,7 +33,7 @@ def test_changed_built_in_lab_keeps_its_scale_until_a_regrade(home, folder, sett
     pinning.pin_missing()
     assert "out of 7" in work.configure("collect")
     assert work.exported() == ("5", "7", "handed in")
-    assert "An upgrade has changed" in work.configure("")
+    assert "The files have changed" in work.configure("")
     work.configure("regrade")
     assert work.exported()[:2] == regraded
 

@@ -67,8 +67,9 @@ def test_assignment_of_an_earlier_release_is_pinned(folder):
     assert "Correct." in work.do("answer", "etcd")
 
 
-def test_host_without_the_copy_uses_the_original():
+def test_host_without_the_copy_unpacks_it_from_the_database(folder):
     work = Assigned()
+    shutil.rmtree(folder)
     shutil.rmtree(editions_folder())
     work.open()
     assert "Correct." in work.do("answer", "etcd")

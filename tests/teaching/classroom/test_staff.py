@@ -140,7 +140,7 @@ def test_a_private_drill_is_in_no_list_and_no_exam():
     assert upload(owner, files).status_code == 302
     assert member.post("/drills/unseen/").status_code == 404
     assert "/unseen/" not in member.get("/drills/").text
-    assert ("unseen" in drill_domains(), ExamActivity().sources("cka")) == (False, [])
+    assert "unseen" not in {*drill_domains(), *(folder.name for folder in ExamActivity().sources("cka"))}
     owner.post("/own-labs/mine/staff/", {"role-grace": "owner"})
     assert member.get("/drills/unseen/").status_code == 200
     assert "unseen" not in drill_domains()

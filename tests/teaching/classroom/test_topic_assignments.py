@@ -38,7 +38,7 @@ def test_the_course_has_weekly_local_dates_and_a_repeat_adds_only_what_is_missin
     assert "Assignments added: 0." in assign(work, "all", "2130-03-06").text
     expected = sorted(item.name for item in Progress().course.items if item.exercise)
     assert sorted(Assignment.objects.values_list("lab", flat=True)) == expected
-    assert not Assignment.objects.filter(scale={}).exists()
+    assert not Assignment.objects.filter(edition="").exists()
 
 
 def test_existing_assignments_move_only_on_request_and_keep_their_policy():

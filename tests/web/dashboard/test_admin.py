@@ -29,6 +29,7 @@ from core.models import (
     Course,
     DemoRun,
     DrillEvent,
+    Edition,
     Enrollment,
     EtcdMember,
     Exam,
@@ -190,7 +191,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         - CAMPUS
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange}  # the pages of a class show them, and nobody may edit them
-        - {Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
+        - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
     )
 
 

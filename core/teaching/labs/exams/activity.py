@@ -17,8 +17,7 @@ from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.exams.results import result_of_exam, tasks_to_review
 from core.teaching.labs.exams.running import open_task, start_exam
 from core.teaching.labs.exams.weighted import TOTAL_POINTS
-from core.teaching.labs.loading.loader import lab_name
-from core.teaching.labs.loading.registry import added_labs, editions_folder
+from core.teaching.labs.loading.registry import current_folders, drill_pool, pinned_folders
 from core.teaching.labs.runs.activities import Activity, Choice, Score
 
 
@@ -39,16 +38,18 @@ class ExamActivity(Activity):
         return Choice(kind.name, kind.title, plans.maximum_of(kind, assignment))
 
     def sources(self, name: str) -> list[Path]:
-        """A draw uses no added drill."""
-        return []
+        """Return the pool of a draw, which has no added drill."""
+        return list(current_folders(drill_pool()).values())
+
+    def exercise_names(self, assignment: Assignment, edition: str = "") -> set[str]:
+        """Return the chosen tasks or the pool, and every task that a student has."""
+        started = ExamTask.objects.filter(exam__student__classroom=assignment).values_list("drill", flat=True)
+        return {*(assignment.exam_tasks or drill_pool(edition)), *started}
 
     def assigned_sources(self, assignment: Assignment) -> list[Path]:
-        """Return the added drills that the assignment uses. One whose original is gone keeps its pinned copy."""
-        started = ExamTask.objects.filter(exam__student__classroom=assignment).values_list("drill", flat=True)
-        used = {*assignment.exam_tasks, *started}
-        pinned = (editions_folder() / assignment.edition).glob("*") if assignment.edition else ()
-        folders = {lab_name(folder): folder for folder in pinned}
-        folders |= {lab.name: folder for folder, lab in added_labs().items() if lab.drill}
+        """A task whose original is gone keeps its pinned copy."""
+        used = self.exercise_names(assignment)
+        folders = pinned_folders(assignment.edition) | current_folders(used)
         return [folder for name, folder in folders.items() if name in used]
 
     def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:

@@ -17,7 +17,7 @@ from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.exams import drawing, formats, weighted
 from core.teaching.labs.exams.drawing import Candidate
 from core.teaching.labs.exams.formats import MINUTES_PER_TASK, TASK_SEED_MAX, DrawnTask, Format
-from core.teaching.labs.loading.registry import EMPTY_EDITION, drill_catalog, lab_named
+from core.teaching.labs.loading.registry import EMPTY_EDITION, drill_catalog, drill_pool, lab_named
 from core.teaching.labs.model.lab import Lab
 
 NEEDS_BUTTON = noted("its repair needs a fault button, which an exam does not have")
@@ -46,10 +46,12 @@ def candidate_of(lab: Lab) -> Candidate:
     return Candidate(lab.name, card.domain, card.difficulty, lab.minutes, not card.is_task, competencies_of(lab.name))
 
 
-def candidates(without: Collection[str] = ()) -> list[Candidate]:
-    """Return what a draw can use. An added drill joins an exam only if an instructor chooses it."""
-    labs = drill_catalog(EMPTY_EDITION).labs.values()
-    return [candidate_of(lab) for lab in labs if lab.name not in without and not why_unsuitable(lab)]
+def candidates(without: Collection[str] = (), assignment: Assignment | None = None) -> list[Candidate]:
+    """Return what a draw can use in the assignment's edition. An added drill joins an exam only as a chosen task."""
+    edition = assignment.edition if assignment and not assignment.exam_tasks else EMPTY_EDITION
+    pool = drill_pool(edition).difference(without)
+    labs = drill_catalog(edition).labs.values()
+    return [candidate_of(lab) for lab in labs if lab.name in pool and not why_unsuitable(lab)]
 
 
 def unavailable(kind: Format) -> list[Lab]:
@@ -71,9 +73,9 @@ def minutes_of(kind: Format, assignment: Assignment | None = None) -> int:
 def blueprint_of(kind: Format, assignment: Assignment | None = None) -> list[Candidate]:
     """Return the exam that every draw resembles."""
     if is_weighted(assignment):
-        available = candidates(_chosen_elsewhere(assignment))
+        available = candidates(_chosen_elsewhere(assignment), assignment)
         return [task for _, task in weighted.shortest(kind, available, minutes_of(kind, assignment))]
-    pool = drawing.pool_of(kind.curriculum, candidates(_homework(assignment)))
+    pool = drawing.pool_of(kind.curriculum, candidates(_homework(assignment), assignment))
     return drawing.blueprint(kind, pool, minutes_of(kind, assignment))
 
 
@@ -97,7 +99,7 @@ def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen:
     if assignment and assignment.exam_tasks:
         chosen = [candidate_of(lab_named(name, edition=assignment.edition)) for name in assignment.exam_tasks]
         return Plan(_variants({each.name: each.domain for each in chosen}, seed), minutes)
-    available = candidates(_homework(assignment))
+    available = candidates(_homework(assignment), assignment)
     first = _first_exam(assignment) if assignment else None
     if first is None:
         return Plan(_draw(kind, available, minutes, seed), minutes)
@@ -113,7 +115,7 @@ def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen:
 
 def _weighted_plan(kind: Format, seed: int, assignment: Assignment | None, seen: Collection[str]) -> Plan:
     """Homework only counts as seen, because a whole course would leave too few tasks."""
-    minutes, available = minutes_of(kind, assignment), candidates(_chosen_elsewhere(assignment))
+    minutes, available = minutes_of(kind, assignment), candidates(_chosen_elsewhere(assignment), assignment)
     drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment)})
     points = weighted.points_of(kind.curriculum, drawn)
     tasks = _variants({each.name: each.domain for each in drawn}, seed)

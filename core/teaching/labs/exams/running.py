@@ -39,8 +39,8 @@ _set_up_locks: WeakValueDictionary[int, threading.Lock] = WeakValueDictionary() 
 
 
 def drill_domains(edition: str = "") -> dict[str, str]:
-    """Return the domain of each drill that an exam can draw. They are the same in every edition."""
-    return {each.name: each.domain for each in plans.candidates()}
+    """Return the domain of each drill that an exam of this edition can draw."""
+    return {each.name: each.domain for each in plans.candidates(assignment=Assignment(edition=edition))}
 
 
 def start_exam(

@@ -1,19 +1,37 @@
-"""Pinned editions: unchanging copies of added exercises, named by a hash of their files.
+"""Editions: unchanging copies of exercises, from which an assignment and its runs read.
 
-An assignment and its runs read from such a copy, so replacing or removing the original does not affect them.
-Built-in exercises are not copied, because they are written for the simulator of their release.
+An edition is named by a hash of its files and stored in the database, or named by a released commit and shipped in the
+package. A host unpacks it into its data folder on first use. `HASH+COMMIT` names the exercises of both.
 """
 
-import shutil
+import io
+import tarfile
 import tempfile
+import zipfile
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 
-from core.teaching.labs.loading.registry import EMPTY_EDITION, PARTS, editions_folder
+from django.conf import settings
 
+from core.models import Edition
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.catalog import RELEASED, RELEASED_ARCHIVE
+from core.teaching.labs.loading.format import formats
+from core.teaching.labs.loading.loader import CARD, LESSON
+from core.teaching.labs.parsing.translations import FILES
+
+PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
+EMPTY_EDITION = "empty"  # selects the current built-in exercises, without the added ones
 FILE_MAX = 4 << 20  # bytes; no exercise reads a larger file
 GRACE = 3600.0  # wall seconds for which a new edition is kept without an assignment
+
+
+def editions_folder() -> Path:
+    """Return the folder that has a subfolder for each unpacked edition."""
+    return Path(settings.DATA_DIR) / "editions"
 
 
 def name_of(folders: Iterable[Path]) -> str:
@@ -22,21 +40,59 @@ def name_of(folders: Iterable[Path]) -> str:
 
 
 def pin(folders: Iterable[Path]) -> str:
-    """Copy the folders, unless that copy exists, and return the name of the edition. Raises OSError."""
+    """Store the folders, unless that edition exists, and return its name. Raises OSError."""
     files = _files(folders)
-    target = editions_folder() / _digest(files)
-    if target.exists():
-        target.touch()
-    elif files:
-        _write(files, target)
-    return target.name
+    name, now = _digest(files), WallClock().wall()
+    with turn():
+        if files and not Edition.objects.filter(name=name).update(pinned=now):
+            Edition.objects.bulk_create([Edition(name=name, archive=_pack(files), pinned=now)], ignore_conflicts=True)
+    unpack(name)
+    return name
+
+
+def unpack(edition: str) -> list[Path]:
+    """Return the folders that contain the edition's exercises. That of a lost edition does not exist."""
+    homes = [editions_folder() / name for name in edition.split("+") if name not in ("", EMPTY_EDITION)]
+    for home in homes:
+        if not home.is_dir() and (files := _stored_files(home.name)):
+            _write(files, home)
+    return homes
+
+
+def files_of(folder: Path) -> dict[Path, bytes]:
+    """Return the files of one exercise that an edition keeps, by their path in its folder."""
+    return {path.relative_to(folder): path.read_bytes() for path in sorted(folder.rglob("*")) if _is_part(path, folder)}
 
 
 def delete_unused(used: Collection[str], now: float) -> None:
     """Delete every edition that is not in `used`, and what an interrupted copy has left."""
+    names = {name for edition in used for name in edition.split("+")}
+    with turn():
+        Edition.objects.filter(pinned__lt=now - GRACE).exclude(name__in=names).delete()
     for folder in editions_folder().glob("*"):
-        if folder.name not in used and folder.stat().st_mtime < now - GRACE:
-            shutil.rmtree(folder, ignore_errors=True)
+        if folder.name not in names and folder.stat().st_mtime < now - GRACE:
+            with tempfile.TemporaryDirectory(prefix=".old-", dir=folder.parent) as trash, suppress(OSError):
+                folder.rename(Path(trash) / folder.name)  # so that a crash leaves no partial edition
+
+
+def _pack(files: dict[Path, bytes]) -> bytes:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
+        for path, content in files.items():
+            archive.writestr(path.as_posix(), content)
+    return packed.getvalue()
+
+
+def _stored_files(name: str) -> dict[Path, bytes]:
+    if name in RELEASED:
+        with tarfile.open(RELEASED_ARCHIVE) as released:
+            members = ((each.name, released.extractfile(each)) for each in released if each.name.startswith(name))
+            return {Path(path).relative_to(name): file.read() for path, file in members if file}
+    if (stored := Edition.objects.filter(name=name).first()) is None:
+        return {}
+    with zipfile.ZipFile(io.BytesIO(stored.archive)) as archive:
+        inside = [path for path in archive.namelist() if {"", ".."}.isdisjoint(path.split("/"))]
+        return {Path(path): archive.read(path) for path in inside}
 
 
 def _write(files: dict[Path, bytes], target: Path) -> None:
@@ -54,12 +110,7 @@ def _write(files: dict[Path, bytes], target: Path) -> None:
 
 
 def _files(folders: Iterable[Path]) -> dict[Path, bytes]:
-    return {
-        path.relative_to(folder.parent): path.read_bytes()
-        for folder in folders
-        for path in sorted(folder.rglob("*"))
-        if _is_part(path, folder)
-    }
+    return {folder.name / path: content for folder in folders for path, content in files_of(folder).items()}
 
 
 def _is_part(path: Path, folder: Path) -> bool:

@@ -6,7 +6,7 @@ A lab is read again when one of its files changes.
 
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
@@ -22,20 +22,21 @@ from core.lib.language import phrase, tr
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.kinds import LAB
 from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.editions import EMPTY_EDITION as EMPTY_EDITION
+from core.teaching.labs.loading.editions import PARTS as PARTS
+from core.teaching.labs.loading.editions import editions_folder as editions_folder
+from core.teaching.labs.loading.editions import files_of, unpack
 from core.teaching.labs.loading.format import catalog_folder, formats
-from core.teaching.labs.loading.loader import CARD, LESSON, folder_slug, lab_name, read_lab
+from core.teaching.labs.loading.loader import CARD, folder_slug, lab_name, read_lab
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.fields import BadLab, find_file
-from core.teaching.labs.parsing.translations import FILES
 from core.teaching.labs.steps import Broken
 
 CATALOGUE = CATALOG / "labs"
 DRILLS = catalog_folder("drill")
 GAME_DAYS = catalog_folder("game-day")
-PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
 LOOKUPS_MAX = 256
-EMPTY_EDITION = "empty"  # has no added exercises, and no folder
 FOLDERS_MAX = 10  # of one lab that are watched for changes
 NAME = re.compile(r"(\d+-)?[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
 
@@ -61,11 +62,6 @@ _lookups: dict[str, tuple[Lab, float]] = {}
 def uploads_folder() -> Path:
     """Return the folder that has a subfolder for each uploaded zip file."""
     return Path(settings.DATA_DIR) / "labs"
-
-
-def editions_folder() -> Path:
-    """Return the folder that has a subfolder for each pinned edition. See `editions.py`."""
-    return Path(settings.DATA_DIR) / "editions"
 
 
 def added_labs(ending: str = "") -> dict[Path, Lab]:
@@ -113,7 +109,7 @@ def _catalog_of(kind: str, candidates: Iterable[Path]) -> LabCatalog:
 def _catalog(candidates: Iterable[Path]) -> LabCatalog:
     found = LabCatalog({}, {})
     for folder in candidates:
-        lab = _read(folder, _written(folder))
+        lab = _read(*_source_of(folder))
         if isinstance(lab, str):
             found.problems[folder.name] = lab
         elif lab.name in found.labs:
@@ -130,9 +126,10 @@ def _catalog(candidates: Iterable[Path]) -> LabCatalog:
 def lab_named(name: str, seed: int = 0, edition: str = "") -> Lab:
     """Return a lab, or a variant of a drill. Raises UnknownLab. It reads only the folders with that name."""
     for folder in folders(name, edition):
-        lab = _read(folder, _written(folder))
+        source = _source_of(folder)
+        lab = _read(*source)
         if isinstance(lab, Lab) and seed and formats()[lab.kind].has_variants:
-            lab = _read(folder, _written(folder), seed)
+            lab = _read(*source, seed)
         if isinstance(lab, Lab) and lab.name == name:
             if edition:
                 return lab
@@ -159,15 +156,60 @@ def is_current(lab: Lab) -> bool:
 def folders(ending: str = "", edition: str = "") -> Iterator[Path]:
     """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog.
 
-    A pinned `edition` takes the place of the added exercises, unless this host lacks its copy.
+    The exercises of an `edition` come first, and replace those with the same names.
     """
+    pinned = pinned_folders(edition, ending)
+    yield from pinned.values()
+    originals = _original_folders(ending, has_added=edition != EMPTY_EDITION)
+    yield from (folder for folder in originals if lab_name(folder) not in pinned)
+
+
+def pinned_folders(edition: str, ending: str = "") -> dict[str, Path]:
+    """Return the folders of an edition by the name of their exercise."""
+    return {lab_name(folder): folder for home in unpack(edition) for folder in _folders_in(home, ending)}
+
+
+def current_folders(names: Collection[str]) -> dict[str, Path]:
+    """Return the folder of each of these exercises that is built in, or added and valid."""
+    ending = min(names) if len(names) == 1 else ""
+    found = {lab_name(folder): folder for folder in folders(ending, EMPTY_EDITION)}
+    if not found.keys() >= set(names):
+        for folder, lab in added_labs(ending).items():
+            found.setdefault(lab.name, folder)
+    return {name: folder for name, folder in found.items() if name in names}
+
+
+def drill_pool(edition: str = "") -> set[str]:
+    """Return the names of the built-in drills and tasks that an edition has, or of all if it has none."""
+    built_in = set(map(lab_name, _folders_in(DRILLS, "")))
+    return built_in.intersection(pinned_folders(edition)) or built_in
+
+
+def is_unchanged_built_in(folder: Path) -> bool:
+    """Return whether a pinned folder has the same files as the built-in exercise."""
+    return _source_of(folder)[0] != folder
+
+
+def _source_of(folder: Path) -> tuple[Path, tuple[int, ...]]:
+    """Return the arguments of `_read`. An unchanged copy of a built-in exercise shares the cache entry of its original."""
+    for home in (DRILLS, CATALOGUE, GAME_DAYS) if folder.parent.parent == editions_folder() else ():
+        original = home / folder.name
+        if original.is_dir() and _is_copy(folder, original, written := _written(original)):
+            return original, written
+    return folder, _written(folder)
+
+
+@lru_cache(4096)
+def _is_copy(folder: Path, original: Path, written: tuple[int, ...]) -> bool:
+    return files_of(folder) == files_of(original)
+
+
+def _original_folders(ending: str, *, has_added: bool) -> Iterator[Path]:
     yield from builtin_folders(ending)
     for each in formats().values():
         if each.catalog:
             yield from _folders_in(each.catalog, ending)
-    if edition and (editions_folder() / edition).is_dir():
-        yield from _folders_in(editions_folder() / edition, ending)
-    elif edition != EMPTY_EDITION:
+    if has_added:
         yield from _added_folders(ending)
 
 

@@ -26,6 +26,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history.clusterfile import SUFFIX
 from core.simulator.engine.lifecycle import suspension
 from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
+from core.teaching.labs.course.topics import topic_of
 from core.teaching.labs.loading.private_uploads import check_visible, visible
 from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.teaching.labs.model.lab import Lab
@@ -271,7 +272,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "text": html(lesson_text(session.lab, session.step.text), pictures),
         "hidden_controls": _hidden_controls(session),
         "verdict": state.verdict,
-        "hides_mismatches": session.policy.is_graded or bool(session.run.edition),  # they could show a graded answer
+        "hides_mismatches": session.policy.is_graded or _is_assigned_upload(session.run),
         "measurements": state.measurements,
         "record": record,
         "game_day": state.panel,
@@ -365,3 +366,8 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
     "over": lambda session, _: session.start_over(),
 }
 """The student's actions, by the last segment of their URL."""
+
+
+def _is_assigned_upload(run: LabRun) -> bool:
+    """Its mismatches could show an answer that the teacher grades."""
+    return bool(run.edition) and topic_of(run.lab) is None

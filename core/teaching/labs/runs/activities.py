@@ -21,7 +21,7 @@ from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Cluster, LabRun, OtherCluster
 from core.models.turns import turn
 from core.teaching.labs.kinds import paths_of
-from core.teaching.labs.loading.registry import UnknownLab, added_labs, lab_catalog, lab_named
+from core.teaching.labs.loading.registry import UnknownLab, current_folders, lab_catalog, lab_named
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
 from core.teaching.labs.runs.class_images import with_class_images
@@ -108,6 +108,10 @@ class Activity(ABC):
         """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
         return None
 
+    def exercise_names(self, assignment: Assignment, edition: str = "") -> set[str]:
+        """Return the exercises that the assignment uses in an edition, by default in the current one."""
+        return set()
+
     def assigned_sources(self, assignment: Assignment) -> list[Path] | None:
         """Like `sources`, for an assignment that exists."""
         return self.sources(assignment.lab)
@@ -167,9 +171,13 @@ class LabActivity(Activity):
         """Return the lab. Raises UnknownLab."""
         return lab_named(name)
 
+    def exercise_names(self, assignment: Assignment, edition: str = "") -> set[str]:
+        """Return the lab's name."""
+        return {assignment.lab}
+
     def sources(self, name: str) -> list[Path] | None:
-        """Return the lab's folder, unless it is built in."""
-        return [folder for folder, lab in added_labs(name).items() if lab.name == name][:1] or None
+        """Return the lab's folder, or None if it is gone."""
+        return list(current_folders([name]).values()) or None
 
     def assigned_choice(self, assignment: Assignment) -> Choice | None:
         """Return None if the edition cannot be read."""
