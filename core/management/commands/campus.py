@@ -2,6 +2,7 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
+from shlex import quote
 from typing import Any
 
 from django.core.management.base import CommandError
@@ -11,7 +12,7 @@ from core.management.commands._command import ClusterCommand, command_errors
 from core.models import IdentityProvider, OutgoingScore
 from core.models.schema import update_schema
 from core.simulator.engine.lifecycle.addresses import web_url
-from core.teaching.campus import registration
+from core.teaching.campus import grade_service, registration
 from core.teaching.campus.endpoints import EndpointError
 
 ROUTES = {
@@ -49,12 +50,17 @@ class Command(ClusterCommand):
         lti.add_argument("--keys-url", metavar="URL", required=True, help="the platform's public keyset")
         lti.add_argument("--score-origin", metavar="URL", action="append", help="another host for scores")
         lti.add_argument("--token-audience", metavar="TEXT", help="if it is not the token URL")
+        key = actions.add_parser("key", help="print the public key for a learning platform as PEM")
+        key.add_argument("name", metavar="NAME", help="name of the platform")
         remove = actions.add_parser("remove", help="remove a provider; students keep their work and their words")
         remove.add_argument("name", metavar="NAME", help="name of the provider")
         remove.add_argument("--force", action="store_true", help="remove it although scores are unsent")
 
     def handle(self, *args: Any, action: str, **options: Any) -> None:
         update_schema()  # it may come before the first start
+        if action == "key":
+            self.stdout.write(_public_key(options["name"]))
+            return
         with command_errors(ValueError, OSError, EndpointError):
             if action != "list":
                 {"oidc": _add_oidc, "lti": _add_lti, "remove": _remove}[action](options)
@@ -69,6 +75,8 @@ class Command(ClusterCommand):
             if value := provider.options.get(name):
                 text = value if isinstance(value, str) else ", ".join(dict.fromkeys(value))
                 self.stdout.write(f"  {name}: {text}")
+        if provider.kind == IdentityProvider.Kind.LTI:
+            self.stdout.write(f"  public key: run `campus key {quote(provider.name)}` to print it as PEM")
         for warning in registration.warnings_about(provider):
             self.stderr.write(f"Warning: {provider.name}: {warning}")
 
@@ -93,6 +101,13 @@ def _add_oidc(options: dict[str, Any]) -> None:
 def _add_lti(options: dict[str, Any]) -> None:
     fields = {name: options[name] for name in (*SHARED, "token_audience", *registration.ENDPOINTS)}
     registration.register_lti(deployments=options["deployment"], score_origins=options["score_origin"], **fields)
+
+
+def _public_key(name: str) -> str:
+    platform = IdentityProvider.objects.filter(name=name, kind=IdentityProvider.Kind.LTI).first()
+    if platform is None:
+        raise CommandError(f"no learning platform is named {name!r}; register it with `campus lti` first")
+    return grade_service.public_pem(platform.secret)
 
 
 def _remove(options: dict[str, Any]) -> None:

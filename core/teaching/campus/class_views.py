@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 from core.lib.language import tr
 from core.models import Course, Identity, IdentityProvider, ResourceLink
 from core.models.turns import turn
-from core.teaching.campus import grade_service, lti, outbox
+from core.teaching.campus import grade_service, lti, outbox, remedies
 from core.teaching.classroom import gradebook, roster
 from core.teaching.classroom.lookup import course_to_edit
 from core.web.common.security import HtmxHttpRequest
@@ -34,9 +34,11 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     sent = outbox.scores_of(course).filter(retry_at=None).select_related("link", "identity__enrollment")
     undated = sent.exclude(handed_in=None).exclude(accepted_hand_in=F("handed_in"))
     links = ResourceLink.objects.filter(assignment__course=course).exclude(line_item="").select_related("provider")
+    causes = unsent.exclude(cause="").order_by("cause").values_list("cause", flat=True).distinct()
     context = {
         "course": course,
-        "has_platform": IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).exists(),
+        "platforms": IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).order_by("name"),
+        "remedies": [remedies.remedy_for(cause) for cause in causes],
         "problems": sorted({grade_service.host_problem(link.provider, link.line_item) for link in links} - {""}),
         "columns": [(each, f"{url}?{lti.PARAMETER}={lti.assignment_key(each.assignment)}") for each in columns],
         "sent_count": sent.count(),

@@ -16,7 +16,7 @@ from core.simulator.engine.clock import WallClock
 
 TIMEOUT = 10  # wall seconds
 RESPONSE_MAX = 1 << 20
-ERROR_MAX = 300
+ERROR_MAX = 500
 PAUSE_DEFAULT, PAUSE_MAX = 60, 3600  # wall seconds after a rate limit
 REASON_KEYS = ("errors", "error", "error_description", "message", "reason")  # of OAuth, Canvas and Moodle
 LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
@@ -53,10 +53,10 @@ def send(url: str, body: bytes | None = None, headers: Mapping[str, str] | None 
             return bytes(response.read(RESPONSE_MAX))
     except HTTPError as error:
         with error:
-            parts = [urlsplit(url).netloc, f"{error.code} {error.reason}", *_reasons(error)]
+            parts = [_request_line(url, body), f"{error.code} {error.reason}", *_reasons(error)]
             raise EndpointError(": ".join(parts), error.code, _pause(error)) from None
     except (OSError, HTTPException, ValueError) as error:
-        raise EndpointError(f"{urlsplit(url).netloc}: {getattr(error, 'reason', error)}") from None
+        raise EndpointError(f"{_request_line(url, body)}: {getattr(error, 'reason', error)}") from None
 
 
 def fetch_json(url: str, body: bytes | None = None, headers: Mapping[str, str] | None = None) -> dict[str, Any]:
@@ -66,8 +66,12 @@ def fetch_json(url: str, body: bytes | None = None, headers: Mapping[str, str] |
     except orjson.JSONDecodeError:
         found = None
     if not isinstance(found, dict):
-        raise EndpointError(f"{url}: the response is not a JSON object")
+        raise EndpointError(f"{_request_line(url, body)}: the response is not a JSON object", HTTPStatus.OK)
     return found
+
+
+def _request_line(url: str, body: bytes | None) -> str:
+    return f"{'GET' if body is None else 'POST'} {url.partition('?')[0]}"
 
 
 def _reasons(error: HTTPError) -> list[str]:

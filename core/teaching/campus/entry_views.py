@@ -36,9 +36,8 @@ def enter(request: HtmxHttpRequest) -> HttpResponse:
     identities.refresh(login)
     if login.claims.get("is_staff"):
         login_state.finish(login)
-        return render(
-            request, "campus/linked.html", {"code": login.claims["code"], "problems": login.claims.get("problems")}
-        )
+        context = {"code": login.claims["code"], "problems": login.claims.get("problems"), "platform": login.provider}
+        return render(request, "campus/linked.html", context)
     if not login.claims["code"] and "code" not in request.POST and (response := _without_class(request, login)):
         return response
     return _join(request, login)

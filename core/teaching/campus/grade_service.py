@@ -10,6 +10,7 @@ from urllib.parse import urlencode
 
 import jwt
 import orjson
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 from jwt.algorithms import RSAAlgorithm
 
 from core.lib.language import tr
@@ -32,6 +33,13 @@ def public_key(private_pem: str) -> dict[str, Any]:
     return {"kty": "RSA", "alg": "RS256", "use": "sig", "kid": key_id, "n": key["n"], "e": key["e"]}
 
 
+@lru_cache(maxsize=32)
+def public_pem(private_pem: str) -> str:
+    """Return the public half of our key as PEM, for a platform that cannot fetch the keyset."""
+    key = load_pem_private_key(private_pem.encode(), None).public_key()
+    return key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+
+
 def access_token(platform: IdentityProvider, now: float) -> str:
     """Request a token that may post scores. Raises EndpointError."""
     audience = platform.options["token_audience"] or platform.token_url
@@ -43,7 +51,10 @@ def access_token(platform: IdentityProvider, now: float) -> str:
         "client_assertion": jwt.encode(claims, platform.secret, "RS256", {"kid": public_key(platform.secret)["kid"]}),
         "scope": SCORE_SCOPE,
     }
-    return str(fetch_json(platform.token_url, urlencode(form).encode()).get("access_token"))
+    token = fetch_json(platform.token_url, urlencode(form).encode()).get("access_token")
+    if not token:
+        raise EndpointError(f"POST {platform.token_url}: the response has no access_token", HTTPStatus.OK)
+    return str(token)
 
 
 def post_score(platform: IdentityProvider, token: str, score: OutgoingScore, now: float) -> bool:

@@ -2,6 +2,7 @@
 
 from functools import lru_cache
 from hashlib import sha256
+from json import JSONDecodeError
 from typing import Any
 
 import jwt
@@ -16,6 +17,7 @@ ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "ES256", "ES384", "EdDSA")
 LEEWAY = 30  # seconds by which the provider's clock may differ
 ID_MAX, NAME_MAX = 255, 100
 INVALID = marked("the token from {provider} was refused: {reason}")
+NO_KEYS = marked("GET {url} returned no keys ({reason}); ask the operator to check this URL and the firewall")
 
 Claims = dict[str, Any]
 
@@ -30,6 +32,8 @@ def verify(provider: IdentityProvider, token: str, nonce: str) -> Claims:
     """Return the claims of a token that the provider issued for us and for this login. Raises LoginRefused."""
     try:
         claims = _decode_with_current_keys(provider, token)
+    except (jwt.PyJWKClientConnectionError, jwt.PyJWKSetError, JSONDecodeError) as error:
+        raise LoginRefused(tr(NO_KEYS, url=provider.keys_url, reason=str(error))) from None
     except (jwt.PyJWTError, OSError, TypeError, ValueError) as error:
         raise LoginRefused(tr(INVALID, provider=provider.name, reason=str(error))) from None
     is_only_audience = claims["aud"] in (provider.client_id, [provider.client_id])

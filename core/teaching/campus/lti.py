@@ -10,7 +10,10 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 from core.lib.language import tr
 from core.models import Assignment, IdentityProvider, ResourceLink
 from core.models.turns import turn
-from core.teaching.campus.grade_service import host_problem
+from core.simulator.engine.clock import WallClock
+from core.teaching.campus import remedies
+from core.teaching.campus.endpoints import EndpointError
+from core.teaching.campus.grade_service import access_token, host_problem
 from core.teaching.campus.id_tokens import Claims, LoginRefused, expect, person_in, placeholder_name, text_at
 
 SALT = "core.campus.lti"
@@ -99,7 +102,7 @@ def store_link(provider: IdentityProvider, launch: Launch) -> None:
 
 
 def setup_problems(provider: IdentityProvider, launch: Launch) -> list[str]:
-    """Return what the launch shows to be missing from the registration or from the platform's settings."""
+    """Return what the launch, and a request for an access token, show to be missing from the settings."""
     problems = []
     if not launch.line_item:
         problems.append(
@@ -109,6 +112,11 @@ def setup_problems(provider: IdentityProvider, launch: Launch) -> list[str]:
         problems.append(problem)
     if launch.person["name"] == placeholder_name(launch.person["subject"]):
         problems.append(tr("the platform sent no name; let it share names with this tool"))
+    try:
+        access_token(provider, WallClock().wall())
+    except EndpointError as error:
+        cause = remedies.cause_of(error, is_token_request=True)
+        problems.append(f"{error}. {remedies.remedy_for(cause)}")
     return problems
 
 

@@ -13,7 +13,7 @@ from django.db.models import QuerySet
 from core.models import Course, Identity, IdentityProvider, OutgoingScore, ResourceLink
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.campus import grade_service
+from core.teaching.campus import grade_service, remedies
 from core.teaching.campus.active_classes import active_between
 from core.teaching.campus.endpoints import EndpointError
 from core.teaching.classroom import gradebook
@@ -129,14 +129,17 @@ def _deliver(platform: IdentityProvider, began: float) -> float:
         except EndpointError as error:
             delay = error.pause or min(BACKOFF_MAX, ROUND_EVERY << min(score.failures, 10))
             is_down = not token or not error.status or error.pause > 0
+            cause = remedies.cause_of(error, is_token_request=not token)
+            if token and grade_service.host_problem(platform, score.link.line_item):
+                cause = ""  # no request was sent, and the error names its own remedy
             with turn():
                 unchanged.update(failures=score.failures + 1)
-                (due if is_down else unchanged).update(retry_at=now + delay, error=str(error))
+                (due if is_down else unchanged).update(retry_at=now + delay, error=str(error), cause=cause)
             if is_down:
                 return error.pause
         else:
             with turn(), transaction.atomic():
                 if is_submitted:
                     OutgoingScore.objects.filter(pk=score.pk).update(accepted_hand_in=score.handed_in)
-                unchanged.update(retry_at=None, failures=0, error="")
+                unchanged.update(retry_at=None, failures=0, error="", cause="")
     return 0

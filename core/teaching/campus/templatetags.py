@@ -22,6 +22,14 @@ def unconnected_platforms(person: Enrollment) -> QuerySet[IdentityProvider]:
 
 
 @register.simple_tag
+def public_key_of(platform: IdentityProvider) -> str:
+    """Return the PEM with which the platform verifies our requests."""
+    from core.teaching.campus.grade_service import public_pem  # every process that renders a template loads this file
+
+    return public_pem(platform.secret)
+
+
+@register.simple_tag
 def failed_scores(course: Course) -> int:
     """Count the scores that a platform has not accepted."""
     return OutgoingScore.objects.filter(link__assignment__course=course).exclude(error="").count()
