@@ -1,4 +1,4 @@
-"""The Campus page of a class: the URLs for a platform, unsent scores, and connected accounts."""
+"""The Campus page of a class: the links for a platform, unsent scores, and connected accounts."""
 
 from django.contrib import messages
 from django.db.models import F
@@ -12,7 +12,7 @@ from core.lib.language import tr
 from core.models import Course, Identity, IdentityProvider, ResourceLink
 from core.models.turns import turn
 from core.teaching.campus import grade_service, lti, outbox, remedies
-from core.teaching.classroom import gradebook, roster
+from core.teaching.classroom import gradebook, roster, week_grades
 from core.teaching.classroom.lookup import course_to_edit
 from core.web.common.security import HtmxHttpRequest
 
@@ -28,23 +28,27 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
         _act(request, course)
         return redirect("class-campus", course.code)
     outbox.enqueue(course)
-    columns, url = gradebook.columns_of(course), request.build_absolute_uri(reverse("lti-launch"))
-    titles = {column.assignment.pk: column.title for column in columns}
-    unsent = outbox.scores_of(course).exclude(retry_at=None).select_related("link", "identity__enrollment")
-    sent = outbox.scores_of(course).filter(retry_at=None).select_related("link", "identity__enrollment")
+    book = gradebook.Gradebook(course, gradebook.columns_of(course), [])
+    units = outbox.linkable_units(book)
+    scores = outbox.scores_of(course).select_related("link__assignment", "link__week", "identity__enrollment")
+    unsent, sent = scores.exclude(retry_at=None), scores.filter(retry_at=None)
     undated = sent.exclude(handed_in=None).exclude(accepted_hand_in=F("handed_in"))
-    links = ResourceLink.objects.filter(assignment__course=course).exclude(line_item="").select_related("provider")
+    links = ResourceLink.in_course(course.pk).select_related("provider", "assignment", "week")
+    host_problems = {grade_service.host_problem(link.provider, link.line_item) for link in links if link.line_item}
+    listed = {unit.source: unit for unit in week_grades.units_of(book)}
+    listed |= {link.target: units[link.target] for link in links if link.target in units}
     causes = unsent.exclude(cause="").order_by("cause").values_list("cause", flat=True).distinct()
     context = {
         "course": course,
         "platforms": IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).order_by("name"),
         "remedies": [remedies.remedy_for(cause) for cause in causes],
-        "problems": sorted({grade_service.host_problem(link.provider, link.line_item) for link in links} - {""}),
-        "columns": [(each, f"{url}?{lti.PARAMETER}={lti.assignment_key(each.assignment)}") for each in columns],
+        "problems": sorted(host_problems - {""}),
+        "launch_url": request.build_absolute_uri(reverse("lti-launch")),
+        "units": [(unit, f"{lti.PARAMETER}={lti.assignment_key(target)}") for target, unit in listed.items()],
         "sent_count": sent.count(),
-        "undated": [(score, titles.get(score.link.assignment_id)) for score in undated.order_by("pk")[:UNSENT_SHOWN]],
+        "undated": [(score, units.get(score.link.target)) for score in undated.order_by("pk")[:UNSENT_SHOWN]],
         "unsent_count": unsent.count(),
-        "unsent": [(score, titles.get(score.link.assignment_id)) for score in unsent.order_by("pk")[:UNSENT_SHOWN]],
+        "unsent": [(score, units.get(score.link.target)) for score in unsent.order_by("pk")[:UNSENT_SHOWN]],
         "people": course.enrollments.prefetch_related("identities__provider").order_by("name"),
     }
     return render(request, "campus/class.html", context)

@@ -14,7 +14,7 @@ from core.models import Enrollment, VerifiedLogin
 from core.teaching.campus import identities, login_state
 from core.teaching.campus.id_tokens import LoginRefused
 from core.teaching.campus.login_views import shows_refusals
-from core.teaching.classroom import courses, forms, roster, student_views
+from core.teaching.classroom import courses, forms, roster, student_views, week_grades
 from core.teaching.classroom.roster import NotJoined
 from core.web.common.access import student_sessions
 from core.web.common.errors import BadRequest
@@ -66,7 +66,7 @@ def _without_class(request: HtmxHttpRequest, login: VerifiedLogin) -> HttpRespon
 
 
 def _join(request: HtmxHttpRequest, login: VerifiedLogin) -> HttpResponse:
-    is_launch, problem = "assignment" in login.claims, ""
+    is_launch, problem = "context" in login.claims, ""
     code = login.claims["code"] if is_launch else request.POST.get("code", login.claims["code"])[:16]
     person = (login.provider_id, login.claims["subject"])
     try:
@@ -100,6 +100,8 @@ def _open(request: HtmxHttpRequest, login: VerifiedLogin, enrollment: Enrollment
     """An exam has a time limit, so the student starts it from the list."""
     others = [each.enrollment for each in identities.identities_of(login) if each.enrollment]
     _sign_in(request, login, [*others, enrollment])
+    if week := enrollment.course.weeks.filter(pk=login.claims.get("week", 0)).first():
+        return redirect(week_grades.student_url(week))
     assignment = enrollment.course.assignments.filter(pk=login.claims.get("assignment", 0)).exclude(kind="exam").first()
     return student_views.open_or_wait(request, assignment, enrollment) if assignment else redirect("my-labs")
 

@@ -103,7 +103,7 @@ def _body(score: OutgoingScore, now: float, *, is_new: bool) -> bytes:
         body |= {"activityProgress": "Completed", "gradingProgress": "FullyGraded"}
         body |= {"scoreGiven": score.points, "scoreMaximum": score.maximum}
     if score.handed_in is not None:
-        submitted = _timestamp(_submitted(score.handed_in, score.link.assignment.due))
+        submitted = _timestamp(_submitted(score.handed_in, score.link.target.due))
         body["submission"] = {"submittedAt": submitted}
         body[CANVAS_SUBMISSION]["submitted_at"] = submitted
     return orjson.dumps(body)

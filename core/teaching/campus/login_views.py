@@ -11,7 +11,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_GET, require_http_methods
 
 from core.lib.language import tr
-from core.models import IdentityProvider
+from core.models import IdentityProvider, Week
 from core.teaching.campus import grade_service, id_tokens, login_state, lti, oidc
 from core.teaching.campus.endpoints import EndpointError
 from core.teaching.campus.id_tokens import LoginRefused
@@ -84,7 +84,8 @@ def lti_launch(request: HttpRequest) -> HttpResponse:
     fields = request.POST.dict()
     provider, state = _resume(request, fields, LTI)
     launch = lti.read_launch(provider, id_tokens.verify(provider, fields.get("id_token", ""), state.nonce))
-    target = {"code": launch.assignment.code, "assignment": launch.assignment.pk, "context": launch.context}
+    kind = "week" if isinstance(launch.target, Week) else "assignment"
+    target = {"code": launch.target.course.code, kind: launch.target.pk, "context": launch.context}
     staff = {} if launch.is_student else {"is_staff": True, "problems": lti.setup_problems(provider, launch)}
     response = login_state.accept(request, state, launch.person | target | staff)
     lti.store_link(provider, launch)

@@ -1,4 +1,4 @@
-"""LTI 1.3: what a resource link launch says about the person, the assignment and its grade column."""
+"""LTI 1.3: what a resource link launch says about the person, the assignment or week, and its grade column."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.crypto import constant_time_compare, salted_hmac
 
 from core.lib.language import tr
-from core.models import Assignment, IdentityProvider, ResourceLink
+from core.models import Assignment, IdentityProvider, ResourceLink, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import remedies
@@ -20,6 +20,7 @@ SALT = "core.campus.lti"
 CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
 GRADE_SERVICE = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint"
 PARAMETER = "assignment"
+WEEK_PREFIX = "w"
 URL_MAX = 2000
 
 
@@ -29,7 +30,7 @@ class Launch:
 
     person: Claims
     is_student: bool
-    assignment: Assignment
+    target: Assignment | Week
     context: str
     key: str
     line_item: str
@@ -57,10 +58,11 @@ def authorization_query(parameters: Mapping[str, str], callback: str) -> Claims:
     return fixed | hints | {"redirect_uri": callback}
 
 
-def assignment_key(assignment: Assignment) -> str:
-    """Return the value that links an assignment. Other instructors on the platform cannot guess it."""
-    digest = salted_hmac(SALT, f"{assignment.code}/{assignment.pk}", algorithm="sha256").hexdigest()
-    return f"{assignment.pk}-{digest[:20]}"
+def assignment_key(target: Assignment | Week) -> str:
+    """Return the value that links an assignment or a week. Other instructors on the platform cannot guess it."""
+    name = f"{WEEK_PREFIX}{target.pk}" if isinstance(target, Week) else str(target.pk)
+    digest = salted_hmac(SALT, f"{target.course.code}/{name}", algorithm="sha256").hexdigest()
+    return f"{name}-{digest[:20]}"
 
 
 def read_launch(provider: IdentityProvider, claims: Claims) -> Launch:
@@ -82,7 +84,7 @@ def read_launch(provider: IdentityProvider, claims: Claims) -> Launch:
     return Launch(
         person_in(claims, _filled(lti, *provider.options["student_id_claim"].split("."))),
         _is_student([str(role) for role in lti["roles"]]),
-        _assignment(lti),
+        _target(lti),
         f"{deployment} {text_at(lti, 'context', 'id')}",
         key,
         text_at(claims, GRADE_SERVICE, "lineitem", most=URL_MAX),
@@ -90,12 +92,13 @@ def read_launch(provider: IdentityProvider, claims: Claims) -> Launch:
 
 
 def store_link(provider: IdentityProvider, launch: Launch) -> None:
-    """Record where the assignment's scores go. A link with a new assignment or column gets all its scores again."""
+    """Record where the scores go. A link with a new target or column gets all its scores again."""
     with turn(), transaction.atomic():
-        target = {"assignment": launch.assignment, "line_item": launch.line_item}
-        link, is_new = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=target)
-        if is_new or link.assignment != launch.assignment or launch.line_item not in ("", link.line_item):
-            ResourceLink.objects.filter(pk=link.pk).update(**target)
+        week = launch.target if isinstance(launch.target, Week) else None
+        fields = {"assignment": None if week else launch.target, "week": week, "line_item": launch.line_item}
+        link, is_new = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=fields)
+        if is_new or link.target != launch.target or launch.line_item not in ("", link.line_item):
+            ResourceLink.objects.filter(pk=link.pk).update(**fields)
             link.scores.update(retry_at=0, accepted_hand_in=None)
             IdentityProvider.objects.filter(pk=provider.pk).update(last_resync=0)
         IdentityProvider.objects.filter(pk=provider.pk, next_delivery=None).update(next_delivery=0)
@@ -132,13 +135,14 @@ def _is_student(roles: list[str]) -> bool:
     return any(role.rpartition("#")[2] in ("Learner", "Student") for role in in_course or roles)
 
 
-def _assignment(lti: Claims) -> Assignment:
+def _target(lti: Claims) -> Assignment | Week:
     query = dict(parse_qsl(text_at(lti, "target_link_uri", most=URL_MAX).partition("?")[2]))
     key = _filled(lti, "custom", PARAMETER) or query.get(PARAMETER, "").strip()
-    number = key.partition("-")[0]
-    assignment = Assignment.objects.filter(pk=int(number)).first() if number.isdecimal() else None
-    if assignment is None or not constant_time_compare(key, assignment_key(assignment)):
+    number = key.partition("-")[0].removeprefix(WEEK_PREFIX)
+    rows = Week.objects if key.startswith(WEEK_PREFIX) else Assignment.objects
+    target = rows.filter(pk=int(number)).first() if number.isdecimal() else None
+    if target is None or not constant_time_compare(key, assignment_key(target)):
         raise LoginRefused(
-            tr("this link names no assignment; your instructor finds its URL on the Campus page of the class")
+            tr("this link names no assignment; your instructor finds its URL or custom parameter on the Campus page")
         )
-    return assignment
+    return target

@@ -5,18 +5,19 @@ changing a grade has to remember the platform.
 """
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import product
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
-from core.models import Course, Identity, IdentityProvider, OutgoingScore, ResourceLink
+from core.models import Assignment, Course, Identity, IdentityProvider, OutgoingScore, ResourceLink, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.campus import grade_service, remedies
 from core.teaching.campus.active_classes import active_between
 from core.teaching.campus.endpoints import EndpointError
-from core.teaching.classroom import gradebook
+from core.teaching.classroom import gradebook, week_grades
 from core.teaching.classroom.grades import Grade, minutes_late
 
 logger = logging.getLogger(__name__)
@@ -31,7 +32,7 @@ RESYNC_EVERY = 3600
 
 def scores_of(course: Course) -> QuerySet[OutgoingScore]:
     """Return the class's rows in the outbox."""
-    return OutgoingScore.objects.filter(link__assignment__course=course)
+    return OutgoingScore.objects.filter(link__in=ResourceLink.in_course(course.pk))
 
 
 def enqueue(course: Course) -> None:
@@ -50,7 +51,7 @@ def enqueue(course: Course) -> None:
 
 def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
     """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
-    if stored is None:
+    if stored is None or stored.points is None:
         return score.points is not None
     if (score.points, score.maximum) != (stored.points, stored.maximum):
         return True
@@ -78,7 +79,10 @@ def deliver_due() -> None:
 
 def _enqueue_changes(platform: IdentityProvider, now: float) -> None:
     """Activity counts from the time at which the round was due, so downtime hides none."""
-    linked = Course.objects.filter(pk__in=platform.links.exclude(line_item="").values("assignment__course"))
+    links = platform.links.exclude(line_item="")
+    linked = Course.objects.filter(
+        Q(pk__in=links.values("assignment__course")) | Q(pk__in=links.values("week__course"))
+    )
     is_resync = now >= platform.last_resync + RESYNC_EVERY
     for course in linked if is_resync else active_between(linked, (platform.next_delivery or 0) - ACTIVE_SECONDS, now):
         try:
@@ -90,21 +94,34 @@ def _enqueue_changes(platform: IdentityProvider, now: float) -> None:
             IdentityProvider.objects.filter(pk=platform.pk).update(last_resync=now)
 
 
+def linkable_units(book: gradebook.Gradebook) -> dict[Assignment | Week, week_grades.Unit]:
+    """Return every week and every assignment of the class, as the unit whose grade its link carries."""
+    units = [week_grades.unit_of(book, week) for week in book.course.weeks.order_by("number")]
+    units += [week_grades.Unit(column.assignment, {index: column}) for index, column in enumerate(book.columns)]
+    return {unit.source: unit for unit in units}
+
+
 def _current_scores(course: Course) -> Iterator[OutgoingScore]:
-    links = list(ResourceLink.objects.filter(assignment__course=course).exclude(line_item=""))
+    links = list(ResourceLink.in_course(course.pk).exclude(line_item="").select_related("assignment", "week"))
     people = list(Identity.objects.filter(enrollment__course=course))
     book = gradebook.read(course, WallClock().wall())
     rows = {row.enrollment.pk: row for row in book.rows}
-    for index, column in enumerate(book.columns):
-        for link in (each for each in links if each.assignment_id == column.assignment.pk):
-            for person in people:
-                row = rows.get(person.enrollment_id or 0)
-                if row and link.takes_score_of(person):
-                    grade = row.grades[index]
-                    score = OutgoingScore(link=link, identity=person, maximum=column.maximum_of(grade), retry_at=0)
-                    if score.maximum and grade.points is not None:
-                        score.points, score.handed_in = grade.points, _hand_in_of(grade)
-                    yield score
+    units = linkable_units(book)
+    for link, person in product(links, people):
+        unit, row = units.get(link.target), rows.get(person.enrollment_id or 0)
+        if unit and row and link.takes_score_of(person):
+            grade = week_grades.grade_in(unit, row)
+            score = OutgoingScore(link=link, identity=person, maximum=grade.maximum, retry_at=0)
+            if score.maximum and grade.points is not None:
+                score.points = grade.points
+                score.handed_in = _hand_in_of_week(grade.grades) if unit.week else _hand_in_of(grade.grades[0])
+            yield score
+
+
+def _hand_in_of_week(grades: Sequence[Grade]) -> float | None:
+    """The time of the last point. An exercise that is handed in late without points does not make the week late."""
+    times = [_hand_in_of(grade) for grade in grades if grade.points]
+    return max(filter(None, times), default=None)
 
 
 def _hand_in_of(grade: Grade) -> float | None:
@@ -119,7 +136,7 @@ def _deliver(platform: IdentityProvider, began: float) -> float:
     A platform that does not answer, or asks for a pause, ends the round. A refused score holds back no other.
     """
     due, token = OutgoingScore.objects.filter(link__provider=platform, retry_at__lte=began), ""
-    for score in list(due.select_related("link__assignment", "identity").order_by("failures", "pk")):
+    for score in list(due.select_related("link__assignment", "link__week", "identity").order_by("failures", "pk")):
         if (now := WallClock().wall()) > began + ROUND_SECONDS:
             break
         unchanged = due.filter(pk=score.pk, points=score.points, maximum=score.maximum, handed_in=score.handed_in)

@@ -3,7 +3,7 @@
 from django import template
 from django.db.models import QuerySet
 
-from core.models import Course, Enrollment, IdentityProvider, OutgoingScore
+from core.models import Course, Enrollment, IdentityProvider, OutgoingScore, ResourceLink
 
 register = template.Library()
 
@@ -17,7 +17,7 @@ def identity_providers() -> QuerySet[IdentityProvider]:
 @register.simple_tag
 def unconnected_platforms(person: Enrollment) -> QuerySet[IdentityProvider]:
     """Return the platforms that take scores from the class, but have no account for this person."""
-    linked = identity_providers().filter(links__assignment__course=person.course_id, links__line_item__gt="")
+    linked = identity_providers().filter(links__in=ResourceLink.in_course(person.course_id).exclude(line_item=""))
     return linked.exclude(identities__enrollment=person).distinct()
 
 
@@ -32,4 +32,4 @@ def public_key_of(platform: IdentityProvider) -> str:
 @register.simple_tag
 def failed_scores(course: Course) -> int:
     """Count the scores that a platform has not accepted."""
-    return OutgoingScore.objects.filter(link__assignment__course=course).exclude(error="").count()
+    return OutgoingScore.objects.filter(link__in=ResourceLink.in_course(course.pk)).exclude(error="").count()

@@ -31,7 +31,7 @@ def answers_of(enrollment: Enrollment) -> list[tuple[str, list[dict[str, Any]]]]
 
 def grade_recipients(enrollment: Enrollment) -> list[str]:
     """Return the names of the learning platforms that get the person's grades."""
-    links = ResourceLink.objects.filter(assignment__course=enrollment.course_id).select_related("provider")
+    links = ResourceLink.in_course(enrollment.course_id).select_related("provider")
     identities = list(enrollment.identities.all())
     return sorted({link.provider.name for link in links if any(map(link.takes_score_of, identities))})
 
