@@ -23,7 +23,7 @@ from core.hosting.backup.progress import Progress
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.instance import instances, restarts
 from core.lib.instance.environment import DATABASE
-from core.models import Cluster
+from core.models import Cluster, Course, IdentityProvider
 from core.models.schema import newer_migrations
 
 STOP_SECONDS = 60.0  # for a running instance to stop its processes
@@ -79,6 +79,17 @@ def restore(path: Path, progress: Progress) -> Restored:
             return Restored(clusters, _swap(staged, data, progress), is_running)
 
 
+def held_scores_warning() -> str:
+    """Return what the operator must tell the instructors after a restore, or an empty string."""
+    names = IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).values_list("name", flat=True)
+    if not names or not Course.objects.filter(holds_scores=True).exists():
+        return ""
+    return (
+        f"Warning: {', '.join(sorted(names))} may hold newer grades than the restored data. "
+        "A restored class sends no scores until its instructor decides on its Campus page."
+    )
+
+
 def wait_until_serving() -> bool:
     """Wait for the restarted instance to open its ports; whether it did in time."""
     note = instances.note_of(settings.DATA_DIR)
@@ -117,6 +128,7 @@ def _prepare(staged: Path, progress: Progress, *, needs_instructor: bool) -> int
             raise BackupError(
                 "it has no instructor, and a shared instance does not start without one; stop the instance first"
             )
+        Course.objects.update(holds_scores=True)  # also without links, which can be newer than the backup
         clusters = Cluster.objects.count()
     for file in filter(Path.is_file, staged.rglob("*")):
         with file.open("rb") as opened:

@@ -8,8 +8,9 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.urls import reverse
 
+from core.hosting.backup.operations import held_scores_warning
 from core.management.commands._command import ClusterCommand, command_errors
-from core.models import IdentityProvider, OutgoingScore
+from core.models import Course, IdentityProvider, OutgoingScore
 from core.models.schema import update_schema
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.teaching.campus import grade_service, registration
@@ -52,6 +53,7 @@ class Command(ClusterCommand):
         lti.add_argument("--token-audience", metavar="TEXT", help="if it is not the token URL")
         key = actions.add_parser("key", help="print the public key for a learning platform as PEM")
         key.add_argument("name", metavar="NAME", help="name of the platform")
+        actions.add_parser("hold", help="send no scores until each instructor decides, as after `restore`")
         remove = actions.add_parser("remove", help="remove a provider; students keep their work and their words")
         remove.add_argument("name", metavar="NAME", help="name of the provider")
         remove.add_argument("--force", action="store_true", help="remove it although scores are unsent")
@@ -60,6 +62,10 @@ class Command(ClusterCommand):
         update_schema()  # it may come before the first start
         if action == "key":
             self.stdout.write(_public_key(options["name"]))
+            return
+        if action == "hold":
+            Course.objects.update(holds_scores=True)
+            self.stdout.write(held_scores_warning() or "no class sends scores")
             return
         with command_errors(ValueError, OSError, EndpointError):
             if action != "list":

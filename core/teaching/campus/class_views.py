@@ -22,7 +22,7 @@ UNSENT_SHOWN = 200
 @never_cache
 @require_http_methods(["GET", "POST"])
 def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Show the page, send all scores again, or disconnect an account."""
+    """Show the page, send all scores again, resume after a restore, or disconnect an account."""
     course = course_to_edit(request, code)
     if request.method == "POST":
         _act(request, course)
@@ -56,6 +56,9 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
 
 def _act(request: HtmxHttpRequest, course: Course) -> None:
     number = request.POST.get("disconnect", "")[:18]
+    if "overwrite" in request.POST or "keep" in request.POST:
+        outbox.resume(course, overwrite="keep" not in request.POST)
+        messages.info(request, tr("This class sends scores again."))
     with turn():
         if "resend" in request.POST:
             outbox.scores_of(course).update(retry_at=0, failures=0)

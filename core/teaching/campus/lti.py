@@ -115,6 +115,10 @@ def setup_problems(provider: IdentityProvider, launch: Launch) -> list[str]:
         problems.append(problem)
     if launch.person["name"] == placeholder_name(launch.person["subject"]):
         problems.append(tr("the platform sent no name; let it share names with this tool"))
+    if launch.target.course.holds_scores:
+        problems.append(
+            tr("this class was restored from a backup, and sends no scores until you decide on its Campus page")
+        )
     try:
         access_token(provider, WallClock().wall())
     except EndpointError as error:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import product
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from core.models import Assignment, Course, Identity, IdentityProvider, OutgoingScore, ResourceLink, Week
 from core.models.turns import turn
@@ -47,6 +47,15 @@ def enqueue(course: Course) -> None:
                 unique_fields=["link", "identity"],
                 update_fields=["points", "maximum", "handed_in", "retry_at"],
             )
+
+
+def resume(course: Course, *, overwrite: bool) -> None:
+    """End the hold after a restore. Either send all scores, or count them as sent, so that only later changes go out."""
+    enqueue(course)
+    with turn(), transaction.atomic():
+        if Course.objects.filter(pk=course.pk, holds_scores=True).update(holds_scores=False):
+            fields = {"retry_at": 0} if overwrite else {"retry_at": None, "accepted_hand_in": F("handed_in")}
+            scores_of(course).update(failures=0, error="", cause="", **fields)
 
 
 def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
@@ -136,6 +145,7 @@ def _deliver(platform: IdentityProvider, began: float) -> float:
     A platform that does not answer, or asks for a pause, ends the round. A refused score holds back no other.
     """
     due, token = OutgoingScore.objects.filter(link__provider=platform, retry_at__lte=began), ""
+    due = due.filter(identity__enrollment__course__holds_scores=False)
     for score in list(due.select_related("link__assignment", "link__week", "identity").order_by("failures", "pk")):
         if (now := WallClock().wall()) > began + ROUND_SECONDS:
             break

@@ -30,6 +30,12 @@ def public_key_of(platform: IdentityProvider) -> str:
 
 
 @register.simple_tag
+def has_held_scores(course: Course) -> bool:
+    """Return whether a restored class has a link whose scores wait for the instructor's decision."""
+    return course.holds_scores and ResourceLink.in_course(course.pk).exclude(line_item="").exists()
+
+
+@register.simple_tag
 def failed_scores(course: Course) -> int:
     """Count the scores that a platform has not accepted."""
     return OutgoingScore.objects.filter(link__in=ResourceLink.in_course(course.pk)).exclude(error="").count()
