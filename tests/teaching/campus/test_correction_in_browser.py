@@ -120,6 +120,7 @@ def test_a_correction_of_the_graded_work_arrives_everywhere_and_is_not_late():
     ):
         for platform in (canvas, moodle):
             server.manage(*platform.registration, "--student-id-claim=lis.person_sourcedid", "--student-id-is=locked")
+            platform.configure(server.manage)
             platform.student_ids, platform.allowed_attempts = {"u1": "S1"}, 1
         teacher, student = log_in(browser, f"{url}/class/", "owner", password), visit(browser, "about:blank")
         course, assignment, launch_url = assign_exam(teacher)

@@ -121,8 +121,13 @@ def test_students_and_an_instructor_log_in_through_the_provider(server, browser,
 def test_a_launch_opens_the_lab_and_a_worker_returns_its_score(server, browser, teacher):
     with running_platform(server.url, Moodle) as platform:
         server.manage(*platform.registration)
+        platform.configure(server.manage)
         teacher.goto(f"{server.url}/class/{teacher.code}/campus/")
-        course = visit(browser, platform.framed(platform.login_url(teacher.locator(".launch-url").inner_text(), "u1")))
+        url = teacher.locator(".launch-url").inner_text()
+        platform.settings["Public key type"], platform.has_http_security = "Keyset URL", False
+        trial = visit(browser, platform.login_url(url, "t1", role="instructor"))
+        expect(trial.locator("h1")).to_have_text("The link works")  # the server serves its keyset during the launch
+        course = visit(browser, platform.framed(platform.login_url(url, "u1")))
         with course.context.expect_page() as opened:
             course.frame_locator("iframe").get_by_role("link").click()
         expect(course.frame_locator("iframe").get_by_role("link")).to_be_hidden()

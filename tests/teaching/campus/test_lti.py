@@ -5,12 +5,11 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from core.models import AssignmentWork, Enrollment, IdentityProvider, OutgoingScore
+from core.models import Enrollment, OutgoingScore
 from core.teaching.campus import outbox
 from core.teaching.campus.lti import CLAIM
-from core.teaching.classroom import runs
 from core.web.common.access import student_sessions
-from tests.support.teaching.campus.launches import ENTER, LAUNCH, begin, launch
+from tests.support.teaching.campus.launches import ENTER, LAUNCH, begin, grade, launch
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
@@ -72,17 +71,6 @@ def test_a_student_id_counts_only_if_the_operator_trusts_it(platform, exam):
 def test_an_instructor_of_the_platform_gets_no_seat_and_no_login(platform, exam):
     assert not launch(platform, exam, role="instructor").session.keys()
     assert (exam.links.count(), Enrollment.objects.count()) == (1, 0)
-
-
-def grade(exam, points):
-    """Give every student these points, and run a round."""
-    for enrollment in Enrollment.objects.all():
-        runs.work_in(exam, enrollment)
-    submissions = [] if points is None else [{"time": 1, "points": points, "seconds": 1}]
-    AssignmentWork.objects.update(maximum=8, submissions=submissions)
-    IdentityProvider.objects.update(next_delivery=0)
-    OutgoingScore.objects.exclude(retry_at=None).update(retry_at=0)
-    outbox.deliver_due()
 
 
 def test_scores_wait_for_a_platform_that_is_down(platform, exam):

@@ -8,17 +8,12 @@ from django.test import Client
 from core.models import Enrollment
 from core.teaching.campus.lti import CLAIM, GRADE_SERVICE
 from core.teaching.campus.registration import _new_key
-from tests.support.teaching.campus.launches import LAUNCH, begin, launch
+from tests.support.teaching.campus.launches import LAUNCH, begin, launch, trial
 from tests.support.teaching.campus.modes import Canvas
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 SUBJECT = "0b6f3c1e-52a7-4c0e-9d55-7e1f2a3b4c5d"
-
-
-def trial(platform, exam, **options):
-    browser, form = begin(platform, exam, role="instructor", **options)
-    return browser.post(LAUNCH, form, follow=True).text
 
 
 @pytest.mark.parametrize("mode", [Canvas])

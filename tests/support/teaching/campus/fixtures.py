@@ -1,11 +1,20 @@
 """Fixtures for a running, registered learning platform."""
 
+from io import StringIO
+
 import pytest
 from django.core.management import call_command
 from django.test import Client
 
 from core.teaching.campus import id_tokens
 from tests.support.teaching.campus.platform import Platform, running_platform
+
+
+def manage(*arguments):
+    """Run a command, and return its output."""
+    output = StringIO()
+    call_command(*arguments, stdout=output)
+    return output.getvalue()
 
 
 @pytest.fixture
@@ -20,4 +29,5 @@ def platform(mode):
         call_command(*started.registration)
         started.tool_keys = Client().get("/campus/lti/keys").json()
         started.lti.tool_jwt.keyset_url = f"{started.url}/tool-keys"
+        started.configure(manage)
         yield started

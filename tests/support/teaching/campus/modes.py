@@ -1,12 +1,26 @@
 """The test platform with the rules of Canvas or Moodle. The rules were read in their source; none of their code runs."""
 
+import re
 from collections import Counter
 from datetime import datetime
+from ipaddress import ip_address
+from urllib.parse import parse_qsl, urlsplit
 
+import jwt
+
+from core.lib.instance.paths import ROOT
 from core.teaching.campus.lti import CLAIM
 from tests.support.teaching.campus.platform import Platform, Refused
 
 EXTENSION = "https://canvas.instructure.com/lti/submission"
+MOODLE_DEFAULTS = {
+    "Public key type": "Keyset URL",
+    "Public key": "",
+    "Tool configuration usage": "Show as preconfigured tool when adding an external tool",
+    "IMS LTI Assignment and Grade Services": "Do not use this service",
+    "Share launcher's name with tool": "Never",
+    "Accept grades from the tool": "As specified in Deep Linking definition or Delegate to teacher",
+}
 
 
 def seconds(text):
@@ -76,7 +90,62 @@ class Canvas(Mode):
 
 
 class Moodle(Mode):
-    """After `token.php` and the grade service's `scores.php`. It stores no submission, so nothing is late."""
+    """After `mod/lti`: its two forms, `token.php` and `scores.php`. It stores no submission, so nothing is late.
+
+    `settings` are the tool's, by label. `has_http_security` stands for the default blocked hosts and allowed ports.
+    It only inspects `keyset_url`; the keys always come from loopback.
+    """
+
+    def __init__(self, tool):
+        super().__init__(tool)
+        self.settings, self.has_http_security = dict(MOODLE_DEFAULTS), True
+        self.keyset_url = f"{tool}/campus/lti/keys"
+
+    def configure(self, manage):
+        """Follow the manual's recipe."""
+        recipe = (ROOT / "docs/deployment.md").read_text().partition("### Connect Moodle")[2].partition("\n## ")[0]
+        for labels, value in re.findall(r"\| (.+) \| (.+) \|", recipe):
+            self.settings |= dict.fromkeys(labels.split(", "), value)
+        for command, label in re.findall(r'output of `./manage.py (.+)` into "(.+)"', recipe):
+            self.settings[label] = manage(*command.split())
+
+    def login_url(self, target, user, name="Student", role="student"):
+        if self.settings["Tool configuration usage"] != "Show in activity chooser and as a preconfigured tool":
+            raise LookupError("the tool is not in the activity chooser")
+        shares_name = self.settings["Share launcher's name with tool"] == "Always"
+        return super().login_url(target, user, name if shares_name else "", role)
+
+    def set_target(self, url):
+        """An activity has no URL field, so the teacher pastes the query as a custom parameter."""
+        self.lti.set_custom_parameters(dict(parse_qsl(urlsplit(url).query)))
+
+    def grade_column(self):
+        return (
+            self.line_item if self.syncs_grades() and self.settings["Accept grades from the tool"] == "Always" else None
+        )
+
+    def syncs_grades(self):
+        return self.settings["IMS LTI Assignment and Grade Services"].startswith("Use this service for grade sync")
+
+    def is_keyset_blocked(self):
+        url = urlsplit(self.keyset_url)
+        try:
+            is_private = ip_address(url.hostname).is_private
+        except ValueError:
+            is_private = url.hostname in ("localhost", "testserver")
+        return self.has_http_security and (is_private or url.port not in (None, 80, 443))
+
+    def issue_token(self, form):
+        if self.settings["Public key type"] == "RSA key":
+            try:
+                jwt.PyJWS().decode(form["client_assertion"], self.settings["Public key"], ["RS256"])
+            except (jwt.PyJWTError, ValueError):
+                raise Refused(400, {"error": "invalid_client"}) from None
+        elif self.is_keyset_blocked():
+            raise Refused(404, "<html>")
+        if not self.syncs_grades():
+            raise Refused(400, {"error": "invalid_scope"})
+        return super().issue_token(form)
 
     def take_score(self, score):
         user = score["userId"]

@@ -60,7 +60,7 @@ class Platform(ThreadingHTTPServer):
         self.tool, self.url = tool, f"http://localhost:{self.server_port}"  # another site than the tool's
         self.scores, self.refused, self.is_down, self.tool_keys = {}, set(), False, None
         self.now, self.posted, self.refusal = time.time, 0, None
-        self.line_item = f"{self.url}/items/1?type=2"
+        self.link, self.line_item = "link-1", f"{self.url}/items/1?type=2"
         self.lti = open_edx().LtiAdvantageConsumer(
             *(self.url, f"{tool}/campus/lti/login", f"{tool}/campus/lti/launch", "tool", "1", _new_key(), "key-1"),
             redirect_uris=[f"{tool}/campus/lti/launch"],
@@ -81,6 +81,9 @@ class Platform(ThreadingHTTPServer):
             *urls,
         ]
 
+    def configure(self, manage):
+        """Finish the setup of the registered tool. `manage` runs a command, and returns its output."""
+
     def login_url(self, target, user, name="Student", role="student"):
         """Return the address at which a launch of the assignment `target` begins."""
         launch = SimpleNamespace(external_user_id=user, target=target, name=name, role=role, key=uuid4().hex)
@@ -92,12 +95,18 @@ class Platform(ThreadingHTTPServer):
     def authorize(self, query):
         """Return the fields of the launch's form."""
         launch = json.loads(query["lti_message_hint"])
-        self.lti.set_dl_content_launch_parameters(url=launch["target"])
+        self.set_target(launch["target"])
         self.lti.set_user_data(query["login_hint"], launch["role"], launch["name"], "same@example.com")
-        self.lti.set_resource_link_claim("link-1")
+        self.lti.set_resource_link_claim(self.link)
         self.lti.set_context_claim("course-1")
-        self.lti.enable_ags(f"{self.url}/items", self.line_item)
+        self.lti.enable_ags(f"{self.url}/items", self.grade_column())
         return self.lti.generate_launch_request(query)
+
+    def set_target(self, url):
+        self.lti.set_dl_content_launch_parameters(url=url)
+
+    def grade_column(self):
+        return self.line_item
 
     def issue_token(self, form):
         claims = jwt.decode(form["client_assertion"], options={"verify_signature": False})
