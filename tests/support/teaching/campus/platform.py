@@ -60,7 +60,7 @@ class Platform(ThreadingHTTPServer):
         self.tool, self.url = tool, f"http://localhost:{self.server_port}"  # another site than the tool's
         self.scores, self.refused, self.is_down, self.tool_keys = {}, set(), False, None
         self.now, self.posted, self.refusal = time.time, 0, None
-        self.link, self.line_item = "link-1", f"{self.url}/items/1?type=2"
+        self.line_item = f"{self.url}/items/1?type=2"
         self.lti = open_edx().LtiAdvantageConsumer(
             *(self.url, f"{tool}/campus/lti/login", f"{tool}/campus/lti/launch", "tool", "1", _new_key(), "key-1"),
             redirect_uris=[f"{tool}/campus/lti/launch"],
@@ -97,7 +97,7 @@ class Platform(ThreadingHTTPServer):
         launch = json.loads(query["lti_message_hint"])
         self.set_target(launch["target"])
         self.lti.set_user_data(query["login_hint"], launch["role"], launch["name"], "same@example.com")
-        self.lti.set_resource_link_claim(self.link)
+        self.lti.set_resource_link_claim("link-1")
         self.lti.set_context_claim("course-1")
         self.lti.enable_ags(f"{self.url}/items", self.grade_column())
         return self.lti.generate_launch_request(query)
