@@ -34,6 +34,7 @@ JOBS = {
     "exam-heartbeat": Job("core.teaching.labs.exams.timing.beat_all", 5, (WEB,)),
     "exam-early-checks": Job("core.teaching.labs.exams.early_checks.check_due", 10, (WEB,)),
     "freeze-submissions": Job("core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True),
+    "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,)),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
     "caches": Job("core.simulator.engine.memory.trim_caches", 10, (WEB, WORKER)),
     "memory": Job("core.simulator.engine.memory.give_back", 60, (WEB, WORKER)),

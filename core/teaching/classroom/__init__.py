@@ -4,6 +4,7 @@
     topic_assignments, next_assignment          assigning whole topics, and where Continue leads a student
     roster, roster_import, roster_file/         the people: joining, and the import of a roster
     runs, scores                                starting a student's run, storing its score, and handing it in
+    step_checks                                 checking labs and game days while their pages are closed
     submissions/, review_views                  frozen copies of the work, and their review
     waiting, load_views                         the line for new clusters and the console's warning, under overload
     grades, gradebook, gradebook_csv            grades and lateness, for the gradebook and its export

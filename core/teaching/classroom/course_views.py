@@ -163,7 +163,7 @@ def _rows(course: Course) -> list[dict[str, Any]]:
             "due": dates.as_text(column.assignment.due, course.time_zone),
             "is_near": column.assignment.due is None or abs(column.assignment.due - now) < WEEK,
             "started": sum(row.grades[index].work.joined is not None for row in book.rows),
-            "handed_in": sum(row.grades[index].handed_in is not None for row in book.rows),
+            "handed_in": sum(row.grades[index].is_handed_in for row in book.rows),
         }
         for index, column in enumerate(book.columns)
     ]

@@ -11,6 +11,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, dates, exam_scores, gradebook, pinning, scores
 from core.teaching.classroom.grade_history import Reason as Reason
 from core.teaching.classroom.grade_history import assignment_of, format_change, locked, log_change, logging_regrade
+from core.teaching.classroom.grades import Work
 from core.teaching.classroom.submissions import answer_regrading, closing, drill_regrading
 from core.teaching.labs.exams import ending, regrading
 from core.teaching.labs.exams.results import points_of_task, review_choices, tasks_to_review
@@ -40,9 +41,8 @@ def override(work: AssignmentWork, points: float | None, reason: Reason) -> None
         check_range(points, maximum)
     with locked(work):
         if work.override != points:
-            submissions = gradebook.submissions_of(work, WallClock().wall())
-            earned = submissions[-1]["points"] if submissions else None
-            before = earned if work.override is None else work.override
+            earned = Work.of(work)._replace(is_excused=False)
+            before = gradebook.grade_in(earned, work.classroom, WallClock().wall()).points
             work.override = points
             work.save(update_fields=["override"])
             log_change(work, Action.OVERRIDE, reason, format_change(before, points))

@@ -68,7 +68,7 @@ class WorkLabels:
     @property
     def can_hand_in(self) -> bool:
         """Whether the list offers to hand in. An exam ends on its own page, which asks first."""
-        is_due = self.grade.handed_in is None or self.grade.has_more_points
+        is_due = not self.grade.is_handed_in
         return is_due and self.grade.work.joined is not None and self.column.assignment.kind != "exam"
 
     @property
@@ -98,7 +98,7 @@ def _labels(column: Column, grade: Grade, now: float, zone: str, *, is_reopened:
         is_open=runs.is_open(column.assignment, now),
         opens=dates.as_text(column.assignment.opens, zone),
         due=dates.as_text(grade.due, zone),
-        handed_in=dates.as_text(grade.handed_in, zone),
+        handed_in=dates.as_text(grade.handed_in, zone) if grade.is_handed_in else "",
         extension_field=dates.as_field(grade.work.extension, zone),
         policy=policy,
         is_reopened=is_reopened,
@@ -138,10 +138,9 @@ class Cells:
         if grade.needs_review:
             url = reverse("grade", args=[self._book.course.code, row.enrollment.pk, column.assignment.pk])
             notes.append(f'<small><a class="tone-bad" href="{url}">{self._review}</a></small>')
+        points = "–" if grade.points is None else self._number(grade.points)
         if grade.work.joined is None:
-            points = "–" if grade.points is None else self._number(grade.points)
             return f"<td>{points}{''.join(notes)}</td>"
-        points = f"({self._number(grade.work.points)})" if grade.points is None else self._number(grade.points)
         spent = short_span(round((grade.seconds or 0) / 60))
         return f'<td><a href="{self._run_url}{grade.work.pk}/">{points}</a> <span>{spent}</span>{"".join(notes)}</td>'
 

@@ -6,7 +6,7 @@ from statistics import fmean
 
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.teaching.classroom import assignments, names
-from core.teaching.classroom.grades import Grade, Work, collected, grade_of
+from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of
 from core.teaching.labs.runs.activities import activities
 from core.teaching.labs.runs.policy import policy_in
 
@@ -33,7 +33,7 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A student, with one grade for each column, and the sums of the handed-in and of the maximum points."""
+    """A student, with one grade for each column, and the sums of the earned and of the maximum points."""
 
     enrollment: Enrollment
     grades: Sequence[Grade]
@@ -106,20 +106,16 @@ def grade_in(work: Work, assignment: Assignment, now: float) -> Grade:
 
 
 def counted(work: Work, assignment: Assignment, now: float) -> Work:
-    """Return the work with the submissions that count. Read them only through this function.
-
-    Closing hands in unfinished work. An exam hands itself in, and its extra time can outlast the closing.
-    Work without a date stays open after the end of the class, but its points count from then on.
-    """
-    if assignment.kind == "exam":
+    """Return the work with the history of its points. Homework that is over is marked as handed in."""
+    if assignment.kind == "exam" or work.joined is None:
         return work
+    if work.points and not work.point_history:
+        work = work._replace(point_history=history_of(work))
     policy = policy_in(assignment, work)
-    if policy.is_graded:
-        return collected(work) if policy.is_closed(now) else work
-    return collected(work) if assignment.closed is not None and work.points else work
+    is_over = policy.is_closed(now) if policy.is_graded else assignment.closed is not None and work.points > 0
+    return collected(work) if is_over else work
 
 
 def submissions_of(work: AssignmentWork, now: float) -> list[dict[str, float]]:
-    """Return the submissions that count for one student, oldest first."""
-    columns = Work._make(getattr(work, name) for name in Work._fields)
-    return list(counted(columns, work.classroom, now).submissions)
+    """Return the hand-ins of one student, oldest first."""
+    return list(counted(Work.of(work), work.classroom, now).submissions)

@@ -1,7 +1,9 @@
 """The grade of one student in one assignment, from the stored score and the due date. Pure."""
 
+from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
 from enum import StrEnum
+from math import inf
 from typing import Any, NamedTuple
 
 from core.lib.language import marked
@@ -22,6 +24,7 @@ class Attempt(NamedTuple):
     points: float
     answered: float
     ended: float
+    history: Sequence[list[float]] = ()
 
 
 class Work(NamedTuple):
@@ -42,6 +45,12 @@ class Work(NamedTuple):
     override: float | None = None
     is_excused: bool = False
     needs_review: bool = False
+    point_history: Any = ()
+
+    @classmethod
+    def of(cls, row: object) -> "Work":
+        """Return the columns of a model instance."""
+        return cls._make(getattr(row, name) for name in cls._fields)
 
     @property
     def seconds(self) -> float:
@@ -62,9 +71,9 @@ class Status(StrEnum):
 
 
 class Grade(NamedTuple):
-    """`points` and `points_on_time` count only work that was handed in; the other work is in `work.points`.
+    """A point of homework counts from the time of its check, and one of an exam from the exam's end.
 
-    `handed_in` and `minutes_late` are those of the best submission.
+    `handed_in` and `minutes_late` are those of the last point, or without points those of the hand-in.
     """
 
     work: Work
@@ -82,19 +91,49 @@ class Grade(NamedTuple):
         return self.status.value if self.status in (Status.GRADED, Status.EXCUSED) else ""
 
     @property
+    def is_handed_in(self) -> bool:
+        """Whether the work is finished, handed in or closed. The points of homework count before that."""
+        return bool(self.work.submissions)
+
+    @property
     def is_pending(self) -> bool:
         """Whether the student still owes the work."""
-        return self.points is None and not self.work.is_excused
+        return not (self.is_handed_in or self.note)
 
     @property
     def needs_review(self) -> bool:
         """Whether an undecided check can still change the grade."""
         return self.work.needs_review and self.work.override is None and not self.work.is_excused
 
-    @property
-    def has_more_points(self) -> bool:
-        """Whether handing in now would raise the grade."""
-        return self.work.override is None and not self.work.is_excused and self.work.points > (self.points or 0)
+
+def rises(history: Iterable[Sequence[float]]) -> list[list[float]]:
+    """Return the pairs of a time and points that have more points than every earlier pair, oldest first."""
+    kept: list[list[float]] = []
+    for time, points in sorted(history, key=lambda pair: (pair[0], -pair[1])):
+        if points > (kept[-1][1] if kept else 0):
+            kept.append([time, points])
+    return kept
+
+
+def history_of(work: Work) -> Sequence[Sequence[float]]:
+    """Return the rises of the points of homework. Earlier releases stored only the hand-ins and the last rise."""
+    return work.point_history or rises((each["time"], each["points"]) for each in collected(work).submissions)
+
+
+def regraded_history(work: Work, attempts: list[Attempt]) -> list[list[float]]:
+    """Return the history that the attempts have after an instructor's change.
+
+    Points without a time, such as those of an earlier release, are spread over the stored rises before the first dated one.
+    """
+    pairs = [pair for attempt in attempts for pair in attempt.history]
+    dated = [pair for pair in pairs if pair[0]]
+    undated = max((points for time, points in pairs if not time), default=0)
+    if work.points > best_of(attempts):  # the run was not archived
+        undated = work.points
+    first = min((time for time, _ in dated), default=inf)
+    stored = history_of(work)
+    earlier = [pair for pair in stored if pair[0] < first] or stored[:1]
+    return rises([*dated, *([time, round(undated * points / earlier[-1][1], 2)] for time, points in earlier)])
 
 
 def adjusted(submissions: list[dict[str, float]], answered: float, change: float) -> list[dict[str, float]]:
@@ -167,12 +206,16 @@ def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
     """An extension counts only while it is later than the assignment's due date."""
     if due is not None and work.extension is not None:
         due = max(due, work.extension)
-    if not work.submissions:
-        is_started = work.joined is not None
-        status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
-        return Grade(work, status, due, work.seconds if is_started else None)
-    best = next(each for each in work.submissions if each["points"] == work.submissions[-1]["points"])
-    late = minutes_late(best["time"], due)
-    on_time = max((each["points"] for each in work.submissions if not minutes_late(each["time"], due)), default=0)
-    status = Status.LATE if late else Status.ON_TIME
-    return Grade(work, status, due, best["seconds"], best["points"], on_time, best["time"], late)
+    is_started = work.joined is not None
+    status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
+    seconds = work.seconds if is_started else None
+    history = work.point_history or [(each["time"], each["points"]) for each in work.submissions]
+    if not history:
+        return Grade(work, status, due, seconds)
+    time, points = next(pair for pair in history if pair[1] == history[-1][1])
+    late = minutes_late(time, due)
+    on_time = max((each for gained, each in history if not minutes_late(gained, due)), default=0) if late else points
+    if work.submissions:
+        status = Status.LATE if late else Status.ON_TIME
+        seconds = next((each["seconds"] for each in work.submissions if each["points"] == points), seconds)
+    return Grade(work, status, due, seconds, points, on_time, time, late)

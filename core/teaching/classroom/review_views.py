@@ -62,11 +62,12 @@ def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
 
 def _graded_cards(work: AssignmentWork, submissions: list[FrozenSubmission]) -> list[Card]:
     handed_in = gradebook.submissions_of(work, WallClock().wall())
-    if not handed_in and work.cluster and work.classroom.closed is None:
+    if not (handed_in or work.points) and work.cluster and work.classroom.closed is None:
         return _current_cards(work)
-    if found := earning(submissions, handed_in[-1]["points"] if handed_in else work.points):
+    if found := earning(submissions, work.points):
         return [_frozen(each) for each in work.frozen_submissions.filter(pk__in=[each.pk for each in found])]
-    return [card | {"is_missing": bool(handed_in)} for card in _current_cards(work)]
+    is_missing = any(each["points"] == work.points for each in handed_in)
+    return [card | {"is_missing": is_missing} for card in _current_cards(work)]
 
 
 def _exam_cards(work: AssignmentWork) -> list[Card]:

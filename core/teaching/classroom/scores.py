@@ -1,6 +1,6 @@
 """Stores each student's score, and hands work in.
 
-Only a better score replaces a stored one, so trying something else, starting over or losing the cluster costs no points.
+A student's actions only add to the history of the points, so they never lower the points by any date.
 """
 
 from collections.abc import Collection, Iterator
@@ -17,18 +17,28 @@ from django.dispatch import receiver
 from core.models import Assignment, AssignmentWork, Exam, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import exam_scores
-from core.teaching.classroom.grades import Attempt, Submission, adjusted_by_attempt, best_of, rescaled
+from core.teaching.classroom import exam_scores, step_checks
+from core.teaching.classroom.grades import (
+    Attempt,
+    Submission,
+    Work,
+    adjusted_by_attempt,
+    best_of,
+    history_of,
+    regraded_history,
+    rescaled,
+    rises,
+)
 from core.teaching.classroom.submissions import freezing
 from core.teaching.classroom.submissions.freezing import Reason
 from core.teaching.classroom.submissions.points import rescore
 from core.teaching.labs.exams import ending
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.runs.activities import Score, activities, score_changed
-from core.teaching.labs.runs.points import points_on_scale
+from core.teaching.labs.runs.points import point_history, points_on_scale
 from core.teaching.labs.runs.policy import policy_of
 
-FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review")
+FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review", "point_history")
 DOUBLE_CLICK = 10.0  # wall seconds
 UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
 
@@ -41,6 +51,8 @@ def record(work: AssignmentWork) -> None:
 
 def hand_in(work: AssignmentWork, *, now: float, reason: str = Reason.HAND_IN) -> None:
     """End the run if its kind can end, and hand in its best score at the wall-clock time `now`."""
+    if reason == Reason.HAND_IN:
+        step_checks.check_work(work)
     activities()[work.classroom.kind].finish(work)
     stored = Score(work.points, work.maximum or 0, work.reported_seconds, needs_review=work.needs_review)
     _store(work, _score_of(work) or stored, is_handed_in=True, now=now, reason=reason)
@@ -86,6 +98,7 @@ def regrading(work: AssignmentWork, answered: float) -> Iterator[None]:
         row.points = round(row.points + change, 2)
         row.submissions = adjusted_by_attempt(row.submissions, answered, before, after)
         row.scored = max(row.scored, answered) if change > 0 else row.scored
+        _replace_history(row, after)
         row.save(update_fields=FIELDS)  # replaces what `_on_saved_run` has stored in the meantime
         work.frozen_submissions.exclude(pk__in=frozen).delete()  # likewise
         _rescore_frozen(row)
@@ -93,15 +106,23 @@ def regrading(work: AssignmentWork, answered: float) -> Iterator[None]:
 
 def recompute(work: AssignmentWork, maximum: float) -> None:
     """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
-    found = [attempt.points for attempt in _attempts(work) if attempt.ended < inf]
+    attempts = _attempts(work)
+    found = [attempt.points for attempt in attempts if attempt.ended < inf]
     if score := _score_of(work):
         found.append(score.points)
         maximum = score.maximum
     points = max(found, default=min(work.points, maximum))
     work.submissions = rescaled(work.submissions, work.points, points)
     work.points, work.maximum = points, maximum
+    _replace_history(work, attempts)
     work.save(update_fields=FIELDS)
     _rescore_frozen(work)
+
+
+def _replace_history(work: AssignmentWork, attempts: list[Attempt]) -> None:
+    """Work that is entirely from an earlier release has no history, and follows its hand-ins."""
+    if work.point_history or any(time for attempt in attempts for time, _ in attempt.history):
+        work.point_history = regraded_history(Work.of(work), attempts)
 
 
 def _rescore_frozen(work: AssignmentWork) -> None:
@@ -122,7 +143,11 @@ def _attempts(work: AssignmentWork) -> list[Attempt]:
         return []
     runs = [(each.as_run(), each.ended) for each in work.archived_runs.order_by("pk")]
     runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=work)]
-    return [Attempt(points_on_scale(run, lab, assignment.scale), _last_answered(run), ended) for run, ended in runs]
+    scale = assignment.scale
+    return [
+        Attempt(points_on_scale(run, lab, scale), _last_answered(run), ended, point_history(run, lab, scale))
+        for run, ended in runs
+    ]
 
 
 def _last_answered(run: LabRun) -> float:
@@ -151,11 +176,16 @@ def _store(
             return
         before = [getattr(row, name) for name in FIELDS]
         is_first_score, has_risen, hand_ins = row.maximum is None, score.points > row.points, len(row.submissions)
+        history = [*history_of(Work.of(row)), *(pair for pair in score.history if pair[0])]
         if has_risen:
             row.points, row.scored = score.points, row.seen if row.maximum is None else WallClock().wall()
+            history.append([row.scored, row.points])
+        has_new_points = all(earlier["points"] < row.points for earlier in row.submissions)
+        if work.classroom.kind != "exam" and (row.point_history or has_new_points):
+            row.point_history = rises(history)
         row.maximum, row.reported_seconds = max(score.maximum, row.points), score.seconds
         row.needs_review = score.needs_review
-        if is_handed_in and all(earlier["points"] < row.points for earlier in row.submissions):
+        if is_handed_in and has_new_points:
             seconds = row.active_seconds if score.seconds is None else score.seconds
             submission = Submission(score.ended or now or max(row.scored, row.seen), row.points, seconds)
             row.submissions = [*row.submissions, asdict(submission)]

@@ -175,7 +175,7 @@ def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
     now = WallClock().wall()
     is_closed = policy_of(work).is_closed(now)  # the points are then from before, so they are not late
     scores.hand_in(work, now=(work.scored or work.joined or now) if is_closed else now)
-    messages.info(request, tr("Your work is handed in. The best result that you have handed in counts."))
+    messages.info(request, tr("Your work is handed in. Your best result counts."))
     return redirect("my-labs")
 
 

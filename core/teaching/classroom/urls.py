@@ -103,7 +103,7 @@ urlpatterns = [
     route("join/", student_views.join, "join", ENTER, "classroom/#recovery-words"),
     route("join/<slug:code>", student_views.join, "join-class", ENTER, "classroom/#recovery-words"),
     route("me/", student_views.me, "me", ENTER, "security/#student-data"),
-    route("me/labs/", student_views.my_assignments, "my-labs", ENTER, "grades/#handing-in"),
+    route("me/labs/", student_views.my_assignments, "my-labs", ENTER, "grades/#when-points-count"),
     route("me/assignments/next", student_views.open_next_assignment, "next-assignment", ENTER),
     route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", OWN_ASSIGNMENT),

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods
 from core.lib.language import decimal, tr, trn
 from core.models import ArchivedRun, Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom import assignments, grade_changes
+from core.teaching.classroom.grades import minutes_late
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.numbers import read_number
@@ -30,6 +31,12 @@ class Row(NamedTuple):
     def is_archived(self) -> bool:
         """Whether the answer is from an earlier attempt, or from a deleted cluster."""
         return isinstance(self.run, ArchivedRun)
+
+    @property
+    def is_late(self) -> bool:
+        """Whether the student wrote this text after the due date. Its points count from the first answer."""
+        due = self.work.classroom.due
+        return due is not None and minutes_late(self.answer.answered, max(due, self.work.extension or due)) > 0
 
     @property
     def key(self) -> str:

@@ -34,7 +34,9 @@ class Record:
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
     has_earlier_pass  the step was passed before the student started over
     passing_answer    the answer that passed, if the student has changed it since
-    answered of a written answer: the wall-clock time at which it was given
+    answered the wall-clock time of the last written answer or check, or of the start of the first passing experiment
+    answers  of a step that a regrade judges again: the wall-clock time and the value of each distinct answer
+    gains    the wall-clock time of each rise of the step's points, and the share of them that it reached
     awarded  of a written answer: the points from an instructor
     setup    the journal position at which the step's set-up ended; None if the cluster does not have the set-up
     setup_error  why the last set-up failed
@@ -70,6 +72,8 @@ class Record:
     follows_repair: bool = False
     is_abandoned: bool = False
     reasons: dict[str, list[Any]] = field(default_factory=dict)
+    answers: list[list[Any]] = field(default_factory=list)
+    gains: list[list[float]] = field(default_factory=list)
 
 
 def record_of(kept: dict[str, Any]) -> Record:
@@ -82,6 +86,20 @@ def record_of(kept: dict[str, Any]) -> Record:
 def has_passed(record: Mapping[str, Any]) -> bool:
     """Return whether a stored step has ever been passed."""
     return record.get("passed") is not None or bool(record.get("has_earlier_pass"))
+
+
+def share_of(record: Mapping[str, Any]) -> float:
+    """Return the share of its points that a stored step has earned by its checks."""
+    return 1.0 if has_passed(record) else float(record.get("earned", 0) / (record.get("maximum") or 1))
+
+
+def gains_of(record: Mapping[str, Any]) -> list[list[float]]:
+    """Return the `gains` of a stored step. Points from a release that stored no times get the time 0."""
+    if record.get("gains"):
+        return list(record["gains"])
+    if record.get("awarded"):
+        return [[min((time for time, _ in record.get("answers", ())), default=0.0), 1.0]]
+    return [[0.0, share]] if (share := share_of(record)) else []
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,7 +51,7 @@ def close(work, way):
     ending.end_due_exams()
 
 
-def counts(kind, due, closes, extension, way):
+def is_handed_in(kind, due, closes, extension, way):
     """The rules of the manual. A closing date does not move the deadline of an exam that has started."""
     if way in ("collect", "hand in"):
         return True
@@ -65,7 +65,7 @@ def counts(kind, due, closes, extension, way):
 
 
 def readers(work, points):
-    """Return, for each reader, whether it counts the points."""
+    """Return, for each reader, whether it counts the points or shows the hand-in."""
     outbox.enqueue(Assignment.objects.get().course)
     console = work.teacher.get(work.base, headers={"HX-Request": "true"}).text
     return {
@@ -95,7 +95,10 @@ def test_all_readers_agree(kind, way):
             AssignmentWork.objects.update(extension=in_hours(extension))
             close(work, way)
             found = readers(work, points)
-            assert found == dict.fromkeys(found, counts(kind, due, closes, extension, way)), (due, closes, extension)
+            expected = dict.fromkeys(found, is_handed_in(kind, due, closes, extension, way))
+            if points and kind != "exam":
+                expected |= dict.fromkeys(("outbox", "CSV", "gradebook", "student's list"), True)
+            assert found == expected, (due, closes, extension)
             transaction.set_rollback(True)
 
 

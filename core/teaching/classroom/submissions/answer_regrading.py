@@ -40,10 +40,13 @@ def _judged_records(records: dict[str, Any], earlier: Lab, lab: Lab) -> dict[str
 
 def _changes(record: dict[str, Any], before: Write | Arrange, step: Write | Arrange) -> dict[str, Any]:
     """A pass stays if the answer that earned it is no longer stored."""
+    dated = record.get("answers", ())
     answers = [record[name] for name in ("given", "passing_answer", "first") if record.get(name) is not None]
+    answers += [answer for _, answer in dated]
     accepted = [answer for answer in answers if step.accepts(answer)]
+    gains = [[time, 1.0] for time, answer in dated if step.accepts(answer)][:1]
     if accepted and not has_passed(record):
-        return {"passed": record["began"]["time"], "passing_answer": accepted[0]}
+        return {"passed": record["began"]["time"], "passing_answer": accepted[0], "gains": gains}
     if not accepted and any(map(before.accepts, answers)):
-        return {"passed": None, "has_earlier_pass": False}
-    return {}
+        return {"passed": None, "has_earlier_pass": False, "gains": []}
+    return {"gains": gains} if gains and record.get("gains") else {}

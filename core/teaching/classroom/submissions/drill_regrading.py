@@ -21,6 +21,7 @@ from core.teaching.labs.frozen.capture import add_verdict
 from core.teaching.labs.frozen.reports import reports_of
 from core.teaching.labs.frozen.session import FrozenSession, exercise_of
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.records import share_of
 from core.teaching.labs.runner import checks
 
 logger = logging.getLogger(__name__)
@@ -28,7 +29,7 @@ logger = logging.getLogger(__name__)
 Attempt = list[FrozenSubmission]  # those of one cluster, oldest first
 Json = dict[str, Any]
 Occasion = FrozenSubmission.Reason
-POINT_FIELDS = ("passed", "earned", "maximum")
+POINT_FIELDS = ("passed", "earned", "maximum", "gains")
 RESULT_FIELDS = (*POINT_FIELDS, "verdict", "met", "failures", "reasons")
 LARGE_FIELDS = ("cluster", "packed_files", "timelines", "reports")
 
@@ -66,7 +67,7 @@ def _attempts(**filters: object) -> list[Attempt]:
 
 def _lacks_its_check(first: FrozenSubmission) -> bool:
     """Return whether the attempt earned points in a release that did not freeze checks."""
-    return first.reason != Occasion.CHECK and first.regrade_id is None and _share(first.steps[Repair.kind]) > 0
+    return first.reason != Occasion.CHECK and first.regrade_id is None and share_of(first.steps[Repair.kind]) > 0
 
 
 def _regrade(student_id: int) -> None:
@@ -146,7 +147,8 @@ def _update_submissions(attempt: Attempt, lab: Lab, verdicts: dict[int, Verdict]
                 record["maximum"] = verdict.maximum
             add_verdict(submission, lab, verdict)
         has_own_result = verdict is not None or submission.reason == Occasion.CHECK
-        if has_own_result and (not best or _share(record) > _share(best)):
+        if has_own_result and (not best or share_of(record) > share_of(best)):
+            record["gains"] = [*best.get("gains", ()), [_time_of(submission), share_of(record)]]
             best = {name: record[name] for name in RESULT_FIELDS if name in record}
         record |= {name: value for name, value in best.items() if name in POINT_FIELDS or not has_own_result}
         submission.exercise_digest, submission.reports = lab.edition, reports_of(submission, lab)
@@ -168,5 +170,6 @@ def _update_run(run: LabRun, result: Json) -> None:
     LabRun.objects.filter(pk=run.pk).update(steps=run.steps)  # `save` would score it as new work
 
 
-def _share(record: Json) -> float:
-    return 1.0 if record["passed"] is not None else float(record.get("earned", 0) / (record.get("maximum") or 1))
+def _time_of(submission: FrozenSubmission) -> float:
+    """Return when its points count: at the student's last check, or 0 if that is unknown."""
+    return float(submission.steps[Repair.kind].get("answered", 0))

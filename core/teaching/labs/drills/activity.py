@@ -11,9 +11,8 @@ from core.teaching.labs.drills.session import NOT_EVALUATED, lab_of
 from core.teaching.labs.drills.starting import set_up_error, start_drill
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.loading.registry import drill_catalog
-from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.activities import Choice, LabActivity, Score, assign_cluster, assigned_points
-from core.teaching.labs.runs.points import maximum_of
+from core.teaching.labs.runs.points import maximum_of, point_history
 
 
 class DrillActivity(LabActivity):
@@ -49,8 +48,5 @@ class DrillActivity(LabActivity):
         failed_regrades = work.frozen_submissions.filter(regrade__isnull=False, exercise_digest="")
         needs_review = needs_review or failed_regrades.exists()
         points, maximum = assigned_points(run, lab, work.classroom)
-        return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
-
-    def is_busy(self, work: AssignmentWork) -> bool:
-        """Return whether a check is queued or running."""
-        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=work))
+        history = point_history(run, lab, work.classroom.scale)
+        return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review, history=history)

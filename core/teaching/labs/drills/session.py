@@ -28,7 +28,7 @@ from core.teaching.labs.drills.results import DrillResult, goal_fields, result_o
 from core.teaching.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
 from core.teaching.labs.drills.verdict import Expectations, Verdict
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import Record, record_of
+from core.teaching.labs.records import Record, gains_of, record_of, share_of
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runner.virtual_cluster import state_of
 from core.teaching.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
@@ -65,6 +65,7 @@ class DrillSession:
         self.run, self.drill = run, DrillLab(lab)
         self._files = files
         self._home: Tree = {}  # when the check was requested
+        self._requested = 0.0  # wall-clock time
 
     @property
     def result(self) -> DrillResult:
@@ -152,9 +153,10 @@ class DrillSession:
                 raise BadAnswer(INCOMPLETE)
             passed = now if cause.is_correct(given, seed) else None
             self.run.steps[Cause.kind] |= {"given": given, "first": given, "tries": 1, "passed": passed}
+            self.run.steps[Cause.kind]["gains"] = [] if passed is None else [[WallClock().wall(), 1.0]]
 
     def check(self) -> None:
-        """Queue a check of the cluster as it is now. It counts unless the learner has given up."""
+        """Queue a check of the cluster as it is now. It counts from now, unless the learner has given up."""
         self._refuse_in_exam()
         self._refuse_if_closed()
         if checks.position(self.run.pk) is None:
@@ -162,7 +164,7 @@ class DrillSession:
             home = learner_files(self.run)
             files = checked_files(home, self.drill.repair.criteria)
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
-            own._home = home
+            own._home, own._requested = home, WallClock().wall()
             counts = not (own.result.has_debrief or own.result.is_abandoned)
             checks.submit(
                 self.run.pk, partial(own.judge, state, counts=counts), requester=requester_of(own.run.cluster)
@@ -215,7 +217,7 @@ class DrillSession:
         """Forget every check, so that the next one counts even if it is worse."""
         with self._locked():
             self.run.steps[Repair.kind] |= {"verdict": [], "met": [], "failures": {}, "reasons": {}}
-            self.run.steps[Repair.kind] |= {"earned": 0, "tries": 0, "passed": None}
+            self.run.steps[Repair.kind] |= {"earned": 0, "tries": 0, "passed": None, "gains": []}
             self.run.events.filter(kind=DrillEvent.Kind.RECOVERY).delete()
 
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
@@ -252,14 +254,17 @@ class DrillSession:
         stage, problems = verdict.stage, verdict.problems
         with suppress(LabRun.DoesNotExist), self._locked():
             stored, before = self.run.steps[Repair.kind], self.result
+            gains = gains_of(stored)
             stored["verdict"] = [stage or PASSED, *problems]
             stored |= goal_fields(stored, verdict, counts=counts)
             if counts and stage != NOT_EVALUATED and stored["passed"] is None:
                 stored |= {"tries": stored["tries"] + 1, "passed": None if stage else state.time}
+                stored["answered"] = self._requested
                 if not stage:
                     (cluster,) = state.cluster
                     self.run.events.create(kind=DrillEvent.Kind.RECOVERY, time=state.time, revision=cluster["revision"])
             if (self.result.earned, self.result.is_repaired) != (before.earned, before.is_repaired):
+                stored["gains"] = [*gains, [self._requested, share_of(stored)]]
                 check_scored.send(DrillSession, session=self, state=state, home=self._home)
 
     def _refuse_in_exam(self) -> None:

@@ -16,6 +16,7 @@ from core.journal.traffic import counts_between
 from core.lib.language import noted, phrase
 from core.models import ChaosExperiment, ExperimentRun, LabRun, SavedCheckpoint
 from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.engine.history.skips import active_skip
@@ -69,9 +70,15 @@ def best_of(runs: list[ExperimentRun]) -> ExperimentRun | None:
     return min(ranks, key=ranks.__getitem__, default=None)
 
 
+def first_pass(runs: list[ExperimentRun]) -> float:
+    """Return the wall-clock time at which the first passing run was started, or 0."""
+    return next((run.requested for run in runs if (result := outcome_of(run)) and result.is_met), 0.0)
+
+
 def add_run(lab_run: LabRun, runs: list[ExperimentRun], **values: object) -> ExperimentRun:
     """Store the run that follows `runs`, and delete the oldest ones, except for the best."""
     number = runs[-1].number + 1 if runs else 1
+    values["requested"] = WallClock().wall()
     surplus = [run.pk for run in runs[: 1 - RUNS_MAX] if run != best_of(runs)]
     with turn(), transaction.atomic():
         ExperimentRun.objects.filter(pk__in=surplus).delete()
@@ -195,7 +202,7 @@ class GameDaySession:
             if run.outcome is None:
                 self._queue(run)
         if (best := best_of(self.runs)) and (result := result_of(best)):
-            self.session.store_result(result.spent, tries=self.runs[-1].number)
+            self.session.store_result(result.spent, tries=self.runs[-1].number, requested=first_pass(self.runs))
 
     def _queue(self, run: ExperimentRun) -> None:
         objective = self.step.objective

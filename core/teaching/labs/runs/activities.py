@@ -6,6 +6,7 @@ The class asks for the score whenever one of the student's `LabRun` rows is save
 """
 
 from abc import ABC, abstractmethod
+from collections.abc import Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache
@@ -24,9 +25,10 @@ from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.loading.registry import UnknownLab, current_folders, lab_catalog, lab_named
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
+from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.class_images import with_class_images
 from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.runs.points import maximum_of, points_on_scale
+from core.teaching.labs.runs.points import maximum_of, point_history, points_on_scale
 from core.teaching.labs.runs.result import is_finished
 from core.web.dashboard import gallery
 
@@ -53,6 +55,7 @@ class Score:
     `seconds` is the time spent. If it is None, the gradebook uses the time for which the student had the run's pages open.
     `ended` is the wall-clock time at which the work ended, if points can arrive later, as those of an exam do.
     `needs_review` says that a check is undecided. It has earned nothing so far.
+    `history` has the wall-clock time of each gain in homework, with the points at that time.
     """
 
     points: float
@@ -61,6 +64,7 @@ class Score:
     is_finished: bool = False
     ended: float | None = None
     needs_review: bool = False
+    history: Sequence[list[float]] = ()
 
 
 class Activity(ABC):
@@ -165,7 +169,12 @@ class LabActivity(Activity):
         if run is None:
             return None
         lab = lab_named(run.lab, edition=run.edition)
-        return Score(*assigned_points(run, lab, work.classroom), is_finished=is_finished(run, lab))
+        history = point_history(run, lab, work.classroom.scale)
+        return Score(*assigned_points(run, lab, work.classroom), is_finished=is_finished(run, lab), history=history)
+
+    def is_busy(self, work: AssignmentWork) -> bool:
+        """Return whether a check or a measurement is queued or running."""
+        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=work))
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab. Raises UnknownLab."""

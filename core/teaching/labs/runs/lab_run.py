@@ -1,7 +1,7 @@
 """A student's run of a lab: the current step, the answers and the results.
 
 Every action is stored at once in the `LabRun` row, so a reload, another browser or a server restart loses nothing. A step
-is judged on request, from everything that happened since it started, so no background process has to watch the cluster.
+is judged on request, from everything that happened since it started.
 Judging sees the whole cluster, including the components that the dashboard hides.
 """
 
@@ -35,8 +35,11 @@ from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.result import hidden_parts
 from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.teaching.labs.steps.broken import broken_result
+from core.teaching.labs.steps.order import Arrange
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
+
+ANSWERS_MAX = 20  # that a step keeps for a regrade
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
 LOCKED = phrase("The answer is known, so this prediction is locked.")
@@ -119,9 +122,13 @@ class LabSession:
         except BadExpression as error:
             return broken_result(str(error))
         if verdict.standing == StepStatus.PASSED and record.passed is None:
-            if self.policy.is_closed(WallClock().wall()):
+            is_measured = self.step is self.lab.experiment and record.answered > 0
+            earned = record.answered if is_measured else WallClock().wall()
+            if self.policy.is_closed(earned):
                 self.inputs.is_volatile = True  # an extension can reopen it
                 return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
+            if not record.has_earlier_pass:
+                record = replace(record, gains=[[earned, 1.0]])
             self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self._here(), sent=context.sent))
             self.lock_predictions()
         self._veil()
@@ -148,14 +155,16 @@ class LabSession:
         first = record.first if record.tries else given
         if isinstance(self.step, Write) and given != record.given:
             record = replace(record, answered=WallClock().wall())
+        if _is_kept_for_regrade(self.step, record, given):
+            record = replace(record, answers=[*record.answers, [WallClock().wall(), given]])
         if record.passed is not None and record.passing_answer is None and not isinstance(self.step, Predict):
             record = replace(record, passing_answer=record.given)
         self._keep(self.step, replace(record, given=given, first=first, tries=record.tries + 1, draft=None))
         return self.judge()
 
-    def store_result(self, given: Any, *, tries: int) -> None:
+    def store_result(self, given: Any, *, tries: int, requested: float = 0.0) -> None:
         """Store what the server has measured for a step that takes no answer from the student."""
-        if (record := self._own()) != (changed := replace(record, given=given, tries=tries)):
+        if (record := self._own()) != (changed := replace(record, given=given, tries=tries, answered=requested)):
             self._keep(self.step, changed)
 
     def locked(self) -> str:
@@ -227,6 +236,7 @@ class LabSession:
             mark(self.cluster_view), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first
         )
         fresh = replace(fresh, has_earlier_pass=has_passed(asdict(record)), setup=record.setup)
+        fresh = replace(fresh, gains=record.gains, answers=record.answers)
         if isinstance(self.step, Write):
             fresh = replace(fresh, given=record.given, answered=record.answered, awarded=record.awarded)
         if is_locked:  # by the class's poll: this run has yet to show the answer
@@ -371,6 +381,11 @@ def is_revealed(cluster: Cluster, step: Step) -> bool:
 @prepared
 def _assignments(cluster_id: int) -> QuerySet[Assignment]:
     return Assignment.objects.filter(students__cluster=cluster_id).only("told", "revealed")
+
+
+def _is_kept_for_regrade(step: Step, record: Record, given: Any) -> bool:
+    has_answer_key = isinstance(step, Arrange) or (isinstance(step, Write) and bool(step.accepted))
+    return has_answer_key and len(record.answers) < ANSWERS_MAX and all(given != each for _, each in record.answers)
 
 
 def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:

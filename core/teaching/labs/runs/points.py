@@ -5,7 +5,7 @@ from typing import Any
 
 from core.models import LabRun
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import has_passed
+from core.teaching.labs.records import gains_of, has_passed
 from core.teaching.labs.steps import Step, Write
 
 
@@ -50,6 +50,21 @@ def points_on_scale(run: LabRun, lab: Lab, scale: Mapping[str, float]) -> float:
         return points_of(run, lab)
     steps = {step.id: step for step in lab.steps if step.points}
     return total([_rescaled(steps.get(key), run.steps.get(key, {}), points) for key, points in scale.items()])
+
+
+def point_history(run: LabRun, lab: Lab, scale: Mapping[str, float]) -> list[list[float]]:
+    """Return the wall-clock time of each gain, with the run's points at that time."""
+    history = []
+    for time in sorted({time for record in run.steps.values() for time, _ in gains_of(record)}):
+        steps = {key: _record_at(record, time) for key, record in run.steps.items()}
+        history.append([time, points_on_scale(LabRun(steps=steps), lab, scale)])
+    return history
+
+
+def _record_at(record: Mapping[str, Any], time: float) -> Mapping[str, Any]:
+    gains = gains_of(record)
+    shares = [share for gained, share in gains if gained <= time]
+    return record if len(shares) == len(gains) else {"earned": max(shares, default=0), "maximum": 1}
 
 
 def _rescaled(step: Step | None, record: Mapping[str, Any], points: float) -> float:

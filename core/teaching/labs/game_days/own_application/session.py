@@ -14,7 +14,7 @@ from core.teaching.labs.game_days.application_result import ApplicationResult
 from core.teaching.labs.game_days.own_application import guard_rails
 from core.teaching.labs.game_days.own_application.jobs import measure_application
 from core.teaching.labs.game_days.own_application.step import Resilience
-from core.teaching.labs.game_days.session import NOT_READY, add_run, best_of, outcome_of, queue_measurement
+from core.teaching.labs.game_days.session import NOT_READY, add_run, best_of, first_pass, outcome_of, queue_measurement
 from core.teaching.labs.runs.lab_run import LabSession
 
 NOT_MEASURED = noted("The run could not be measured. Try again, or deploy fewer workloads.")
@@ -58,7 +58,8 @@ class ApplicationSession:
             if run.outcome is None:
                 self._queue(run)
         if (best := best_of(self.runs)) and (result := outcome_of(best)):
-            self.session.store_result(result.spent if result.is_met else None, tries=self.runs[-1].number)
+            spent = result.spent if result.is_met else None
+            self.session.store_result(spent, tries=self.runs[-1].number, requested=first_pass(self.runs))
 
     def _queue(self, run: ExperimentRun) -> None:
         failure = ApplicationResult(self.step.max_outage, problems=[NOT_MEASURED])
