@@ -91,6 +91,13 @@ def no_background_wakeups() -> Iterator[None]:
         yield
 
 
+@pytest.fixture(scope="session", autouse=True)
+def no_released_names() -> Iterator[None]:
+    """Otherwise, code that uses an old name would pass whenever an earlier test has imported an old path."""
+    with patch("core.moved.finder.add_aliases", autospec=True):
+        yield
+
+
 @pytest.fixture(autouse=True)
 def machine_clock() -> Iterator[None]:
     """Start each test on the machine's clock, even if an earlier test or a shared fixture has stopped it."""
@@ -117,6 +124,16 @@ def django_db_setup(request: pytest.FixtureRequest, django_db_modify_db_settings
     # Otherwise, Django writes all its permissions again whenever it empties the tables: a quarter of a test's time.
     post_migrate.receivers.clear()
     post_migrate.sender_receivers_cache.clear()
+
+
+@pytest.fixture
+def permissions(django_db_setup: None) -> Iterator[None]:
+    """Let `migrate` create permissions again, which `django_db_setup` has turned off."""
+    from django.contrib.auth.management import create_permissions
+
+    post_migrate.connect(create_permissions)
+    yield
+    post_migrate.disconnect(create_permissions)
 
 
 @pytest.fixture(scope="session")

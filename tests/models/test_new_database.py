@@ -3,12 +3,10 @@
 from contextlib import contextmanager
 
 import pytest
-from django.contrib.auth.management import create_permissions
 from django.contrib.contenttypes.models import ContentType
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.recorder import MigrationRecorder
-from django.db.models.signals import post_migrate
 
 from core.models.schema import is_migrated, update_schema
 from tests.support.upgrade.databases import default_database
@@ -36,14 +34,6 @@ def describe(table):
 
 def schema():
     return {table: describe(table) for table in connection.introspection.table_names()}
-
-
-@pytest.fixture
-def permissions():
-    """The test session has disconnected the receivers of `post_migrate`."""
-    post_migrate.connect(create_permissions)
-    yield
-    post_migrate.disconnect(create_permissions)
 
 
 def test_models_give_the_same_schema_as_migrations(tmp_path, permissions):

@@ -2,13 +2,12 @@
 
 import subprocess
 import sys
-from functools import reduce
 from importlib import import_module
 from types import ModuleType
 
 import pytest
 
-from core.analysis.readmodel.cluster_view import ClusterView
+from core.kubernetes.etcd.transaction import Transaction
 from core.moved import MOVED, RENAMED, RENAMED_PARAMETERS
 from core.moved.aliases import add_aliases
 from tests.support.structure.code import ROOT
@@ -19,18 +18,10 @@ def test_an_old_path_returns_the_moved_module(old, new):
     assert import_module(old if old.startswith("cluster_viz.") else f"core.{old}") is import_module(f"core.{new}")
 
 
-@pytest.mark.parametrize(("path", "names"), RENAMED.items())
-def test_an_old_path_has_the_old_names(path, names):
+def test_an_old_path_adds_no_old_name_to_the_test_process():
+    assert "Transaction.forget" in RENAMED[Transaction.__module__.removeprefix("core.")]
     import_module("core.kube")
-    module = import_module(f"core.{path}")
-    for old, new in names.items():
-        if "." not in old:
-            home, _, name = new.rpartition(":")
-            assert getattr(module, old) == reduce(getattr, name.split("."), import_module(f"core.{home or path}"))
-
-
-def test_the_read_model_keeps_its_documented_name():
-    assert import_module("core.dashboard.inspect.moment").Moment is ClusterView
+    assert not hasattr(Transaction, "forget")
 
 
 def test_a_module_of_a_moved_package_is_not_loaded_twice():
@@ -66,6 +57,15 @@ from core.moved import RENAMED, RENAMED_PARAMETERS
 assert queue.__name__ == "core.kubernetes.client.workqueue"
 (old,) = (old for old, new in RENAMED["kubernetes.client.informer"].items() if new == "by_index")
 assert getattr(Informer, old.removeprefix("Informer.")) is Informer.by_index
+
+assert import_module("core.dashboard.inspect.moment").Moment.__name__ == "ClusterView"
+
+for path, names in RENAMED.items():
+    module = import_module(f"core.{path}")
+    for old, new in names.items():
+        if "." not in old:
+            home, _, name = new.rpartition(":")
+            assert getattr(module, old) == reduce(getattr, name.split("."), import_module(f"core.{home or path}")), old
 
 for path, functions in RENAMED_PARAMETERS.items():
     for name, renamed in functions.items():

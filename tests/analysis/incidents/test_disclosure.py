@@ -80,7 +80,7 @@ def test_a_cause_before_the_kept_history_says_so():
     world = crashing()
     with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
         transaction.compact(transaction.revision)
-        transaction.forget(transaction.revision)
+        transaction.purge(transaction.revision)
     world.run(15)
     assert causes(world) == [None]
     assert "older than the history" in why(world)

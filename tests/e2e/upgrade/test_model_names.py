@@ -39,11 +39,12 @@ INSERT INTO django_admin_log (user_id, content_type_id, object_id, object_repr, 
 
 
 @pytest.fixture
-def released_database(tmp_path, django_db_blocker):
+def released_database(tmp_path, django_db_blocker, permissions):
     """Use the database of 2f1a4656, not yet migrated, with a row in every table that depends on a model's name."""
     path = tmp_path / "release.sqlite3"
     with closing(sqlite3.connect(path)) as database:
         database.executescript(lzma.decompress((FIXTURES / "2f1a4656.sql.xz").read_bytes()).decode() + ROWS)
+    ContentType.objects.clear_cache()
     original = connections["default"]
     connections["default"] = type(original)(original.settings_dict | {"NAME": str(path)}, "default")
     with django_db_blocker.unblock(), closing(connections["default"]):

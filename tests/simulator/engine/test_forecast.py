@@ -1,7 +1,6 @@
 """What is predicted of a cluster is what then happens to it."""
 
 from dataclasses import replace
-from importlib import import_module
 
 import pytest
 
@@ -16,6 +15,7 @@ from core.simulator.engine.creation import clusters, demo
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
+from tests.support.upgrade.modules import released_module
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -94,7 +94,7 @@ def test_what_is_so_already_cannot_be_predicted(world):
 
 
 def test_released_names_and_keywords_still_predict(world):
-    released = import_module("core.engine.analysis.forecast")
+    released = released_module("core.engine.analysis.forecast")
     state = checkpoint.take(world.cluster, now=world.now)
     impact = released.foretell(state=state, wish=released.Wish("pause", "scheduler"), ahead=5)
     assert report_of(impact)["fault"]["target"] == "scheduler"

@@ -1,7 +1,5 @@
 """Every route has a policy, and a route without one is closed."""
 
-from importlib import import_module
-
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.http import HttpResponse
@@ -12,6 +10,7 @@ from core.web.common.policies import ENTER, route
 from core.web.dashboard import socket_guard
 from core.web.dashboard.api.operations import OPERATIONS
 from core.web.dashboard.routing import SOCKETS
+from tests.support.upgrade.modules import released_module
 from tests.support.web.dashboard.routes.policies import HTTP_ROUTES, POLICIES
 
 
@@ -49,8 +48,8 @@ def test_a_second_declaration_cannot_open_a_route():
 
 
 def test_the_released_tables_follow_the_policies():
-    permissions = import_module("core.dashboard.guards.permissions")
+    permissions = released_module("core.dashboard.guards.permissions")
     assert [permissions.BY_ROUTE[name] for name in ("admin", "feed")] == [Permission.TEACH, Permission.LOOK]
     assert permissions.BY_METHOD["DELETE", "/api/clusters/{name}"] == Permission.KEEP
-    assert import_module("core.dashboard.manual.topics").TOPICS["class-kit"] == "kits/"
-    assert import_module("core.hosting.limits").ROUTES["import-roster"].size == 2 << 20
+    assert released_module("core.dashboard.manual.topics").TOPICS["class-kit"] == "kits/"
+    assert released_module("core.hosting.limits").ROUTES["import-roster"].size == 2 << 20
