@@ -111,7 +111,7 @@ BUDGETS = {
     "exam_frozen_task_kb": Budget(high=300),
     "drill_open_s": Budget(high=2),
     "drill_verdict_s": Budget(high=3),
-    "drill_verdicts_together_s": Budget(high=10),
+    "drill_verdict_cpu_s": Budget(high=1.5),  # two cores then check 40 repairs in half a minute
 }
 BUDGETS |= {f"shop_{name}": each for name, each in BUDGETS.items() if name.startswith("class_") and "rss" not in name}
 

@@ -1,16 +1,18 @@
-"""A class solves a drill: each student opens it with their own seed and repairs it, and then all ask for a check at once."""
+"""A class solves a drill: each student opens it with their own seed and repairs it, and a few ask for a check."""
 
 import re
 import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
+from statistics import median
 
 from bench.classroom import STUDENTS, p95
 from bench.student import MERGE
+from bench.usage import usage
 from bench.visitor import Browser
 from tests.support.machine import Machine
 
 DRILL = "service-unreachable"
+CHECKS = 5
 PASSED, POLL = "Your repair works", re.compile(r'hx-trigger="every (\d+)ms"')
 
 
@@ -44,8 +46,15 @@ class Student:
 
 def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     """The first student also starts the process that runs drills, so the percentile leaves that one out."""
-    students = [Student(machine, seed) for seed in range(1, STUDENTS + 1)]
+    first = Student(machine, 1)
+    yield "drill_verdict_cpu_s", median(_check_cpu_seconds(machine, first) for _ in range(CHECKS))
+    students = [first, *(Student(machine, seed) for seed in range(2, STUDENTS + 1))]
     yield "drill_open_s", p95([student.opening for student in students])
     yield "drill_verdict_s", max(student.check() for student in students[:3])
-    with ThreadPoolExecutor(STUDENTS) as pool:
-        yield "drill_verdicts_together_s", max(pool.map(Student.check, students))
+
+
+def _check_cpu_seconds(machine: Machine, student: Student) -> float:
+    """Return the CPU time of all the instance's processes during one check."""
+    before = sum(usage(machine).cpu_seconds.values())
+    student.check()
+    return sum(usage(machine).cpu_seconds.values()) - before
