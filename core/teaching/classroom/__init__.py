@@ -2,6 +2,7 @@
 
     courses, assignments, dates                 a class, its assignments and their dates
     topic_assignments, next_assignment          assigning whole topics, and where Continue leads a student
+    pinning, edition_preview                    an assignment's edition, and what a newer one would change
     roster, roster_import, roster_file/         the people: joining, and the import of a roster
     runs, scores                                starting a student's run, storing its score, and handing it in
     step_checks                                 checking labs and game days while their pages are closed

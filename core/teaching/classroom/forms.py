@@ -206,6 +206,7 @@ class GradeChangeForm(CommandForm):
     due = ShortText()
     task = Count()
     name = ShortText()
+    edition = ShortText()
     scales_manual_grades = forms.BooleanField(required=False)
 
 

@@ -14,7 +14,7 @@ from core.lib.language import marked, tr
 from core.lib.language.speech import decimal
 from core.models import Assignment, AssignmentWork, Exam, ExamTask, GradeChange
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import assignments, dates, exam_corrections, grade_changes, runs
+from core.teaching.classroom import assignments, dates, exam_corrections, grade_changes, pinning, runs
 from core.teaching.classroom.forms import GradeChangeForm
 from core.teaching.classroom.grade_history import Reason, assignment_of
 from core.teaching.classroom.grade_labels import work_of
@@ -118,6 +118,8 @@ def _change_assignment(assignment: Assignment, fields: dict[str, Any], reason: R
         grade_changes.set_maximum(assignment, fields["points"] or 0, reason, scales_manual_grades=scales)
     elif action in ("drop", "restore"):
         exam_corrections.set_dropped(assignment, fields["name"], reason, is_dropped=action == "drop")
+    elif fields["edition"] and fields["edition"] != pinning.newest_edition(assignment):
+        raise BadRequest(tr("the files have changed again; review the changes before you regrade"))
     else:
         grade_changes.regrade(assignment, reason, scales_manual_grades=scales)
 

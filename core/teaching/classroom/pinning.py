@@ -24,6 +24,7 @@ from core.teaching.labs.loading.registry import (
 )
 from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
 from core.teaching.labs.runs.activities import activities
+from core.teaching.labs.runs.points import scale_of
 from core.web.common.errors import BadRequest
 
 logger = logging.getLogger(__name__)
@@ -55,9 +56,16 @@ def _differs(pinned: Path | None, current: Path) -> bool:
     return not is_unchanged_built_in(pinned) and editions.files_of(pinned) != editions.files_of(current)
 
 
-def is_outdated(assignment: Assignment) -> bool:
-    """Return whether the catalog has other files than the assignment."""
-    return bool(changed_folders(assignment))
+def has_earlier_points(assignment: Assignment) -> bool:
+    """Return whether an earlier release stored other points for the assignment than its exercise has now."""
+    with suppress(UnknownLab):
+        return bool(assignment.scale and assignment.scale != scale_of(lab_named(assignment.lab)))
+    return False
+
+
+def newest_edition(assignment: Assignment) -> str:
+    """Return the name of the edition to which `update` would move the assignment."""
+    return editions.name_of(activities()[assignment.kind].assigned_sources(assignment) or ())
 
 
 def leniencies_of(assignment: Assignment) -> list[Leniency]:

@@ -24,11 +24,12 @@ def judge_again(assignment: Assignment, earlier: Lab, lab: Lab) -> None:
     ]
     for rows in tables:
         for pk, records in list(rows.select_for_update().values_list("pk", "steps")):
-            if (judged := _judged_records(records, earlier, lab)) != records:
+            if (judged := judged_records(records, earlier, lab)) != records:
                 rows.filter(pk=pk).update(steps=judged)  # `save` would score it as new work
 
 
-def _judged_records(records: dict[str, Any], earlier: Lab, lab: Lab) -> dict[str, Any]:
+def judged_records(records: dict[str, Any], earlier: Lab, lab: Lab) -> dict[str, Any]:
+    """Return a run's records with the passes that its answers earn in `lab`."""
     earlier_steps = {step.id: step for step in earlier.steps}
     judged = dict(records)
     for step in lab.steps:

@@ -17,19 +17,24 @@ def queue(assignment: Assignment) -> bool:
 
     A task without a frozen submission keeps its result.
     """
-    ended = list(ExamTask.objects.filter(exam__student__classroom=assignment).exclude(exam__ended=None))
-    digests = {name: _digest_of(name, assignment.edition) for name in {task.drill for task in ended}}
-    changed = [task for task in ended if _is_outdated(task, digests[task.drill])]
+    changed = outdated_tasks(assignment, assignment.edition)
     if any(task.outcome in ending.UNDECIDED for task in changed):
         raise BadRequest(tr(STILL_GRADING))
-    for task in changed:
-        _add_pending_copy(task.frozen_submissions.latest("pk"), assignment.edition, digests[task.drill])
+    for task, digest in changed.items():
+        _add_pending_copy(task.frozen_submissions.latest("pk"), assignment.edition, digest)
         task.outcome = ExamTask.Outcome.WAITING
         task.save(update_fields=["outcome"])
         if task.run and (lab := lab_of(task.run)).drill:
             DrillSession(task.run, lab).withdraw_verdict()
     transaction.on_commit(ending.wake)
     return bool(changed)
+
+
+def outdated_tasks(assignment: Assignment, edition: str) -> dict[ExamTask, str]:
+    """Return the tasks that other files have judged, each with the digest of its exercise in the edition."""
+    ended = list(ExamTask.objects.filter(exam__student__classroom=assignment).exclude(exam__ended=None).defer("state"))
+    digests = {name: _digest_of(name, edition) for name in {task.drill for task in ended}}
+    return {task: digests[task.drill] for task in ended if _is_outdated(task, digests[task.drill])}
 
 
 def _digest_of(name: str, edition: str) -> str:

@@ -42,8 +42,10 @@ class Attempt:
 
 def attempts_of(visitor: Visitor) -> Iterator[Attempt]:
     """Yield the archived attempts and then those that have a cluster, each oldest first."""
-    for archived in ArchivedRun.objects.filter(_owned_by(visitor)).order_by("pk"):
-        yield Attempt(archived.as_run(), "", _last_step_time(archived), archived.experiment_runs())
+    for archived in ArchivedRun.objects.filter(_owned_by(visitor)).select_related("student__classroom").order_by("pk"):
+        run = archived.as_run()
+        run.edition = archived.student.classroom.edition if archived.student else ""
+        yield Attempt(run, "", _last_step_time(archived), archived.experiment_runs())
     clusters = _in_own_cluster(visitor)
     for run in LabRun.objects.filter(clusters, exam_task=None).select_related("cluster").order_by("pk"):
         yield Attempt(run, run.cluster.name, run.moved or run.cluster.started)
