@@ -13,6 +13,7 @@ import pytest
 import yaml
 from django.apps import apps
 from django.db import connection
+from django.urls import reverse
 
 from core.journal.actors import author
 from core.models import AssignmentWork, Cluster, Course, Edition, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun
@@ -397,3 +398,12 @@ def test_a_double_click_collects_with_one_entry(wall_clock):
         wall_clock.advance(seconds)
         work.configure("collect")
         assert entries.count() == expected
+
+
+def test_a_submission_names_the_labs_that_its_lesson_refers_to():
+    work = Assigned("lab/basics-pods")
+    work.open()
+    work.configure("collect")
+    submission = FrozenSubmission.objects.get()
+    page = work.teacher.get(reverse("submission", args=[submission.student.classroom.code, submission.pk]))
+    assert "In lab <em>Deployments" in page.text

@@ -8,6 +8,7 @@ from django.utils import translation
 
 from core.teaching.labs.loading.curriculum import INTERNALS, ORDER, PARTS, lab_parts
 from core.teaching.labs.loading.registry import lab_catalog, lab_named
+from core.teaching.labs.loading.translatable import texts_of
 from core.teaching.labs.pages.lab_references import lesson_text
 from core.teaching.labs.parsing.text import html
 from tests.support.teaching.labs.catalog import REFERENCE
@@ -41,6 +42,12 @@ def test_no_built_in_lesson_shows_a_catalog_number(language):
     with translation.override(language):
         texts = [lesson_text(lab, step.text) for lab in lab_catalog().labs.values() for step in lab.steps]
     assert re.findall(r"\b[Ll]abs?\s(?:\*[^*]+\*(?:,|\s\w+)\s)*\d+", "\n".join(texts)) == []
+
+
+def test_only_the_text_of_a_step_refers_to_a_lab_by_number():
+    for lab in lab_catalog().labs.values():
+        others = {each.words for each in texts_of(lab)} - {step.text for step in lab.steps}
+        assert re.findall(r"\b[Ll]abs?\s\d+", "\n".join(others)) == [], lab.name
 
 
 def test_an_added_lab_keeps_its_own_numbers():

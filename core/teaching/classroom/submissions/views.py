@@ -21,6 +21,7 @@ from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import Reason
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.timeline import Entry
+from core.teaching.labs.pages.lab_references import with_lab_titles
 from core.teaching.labs.parsing.text import html_without_dashboard, inline_html
 from core.teaching.labs.runs.start_lock import start_lock
 from core.terminal.kubectl.printers.formats import print_yaml
@@ -88,15 +89,15 @@ def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
         "late_copy": dates.as_text(submission.copied, zone) if submission.is_late_copy else "",
         "has_earlier_check": is_checked and submission.task_id is None and submission.reason != Reason.CHECK,
         "text": html_without_dashboard(submission.report.get("text", "")),
-        "verdicts": [_rendered(verdict) for verdict in redacted(submission.verdicts)],
+        "verdicts": [_rendered(verdict, submission.exercise) for verdict in redacted(submission.verdicts)],
         "timeline": [Entry(**entry) for entry in redacted(submission.timeline)],
         "files": contents.displayed(files),
     }
 
 
-def _rendered(verdict: dict[str, Any]) -> dict[str, Any]:
+def _rendered(verdict: dict[str, Any], exercise: str) -> dict[str, Any]:
     return verdict | {
-        "text": html_without_dashboard(verdict.get("text", "")),
+        "text": html_without_dashboard(with_lab_titles(exercise, verdict.get("text", ""))),
         "problems": [inline_html(problem) for problem in verdict.get("problems", ())],
         "goals": [
             goal | {"name": inline_html(goal["name"]), "feedback": inline_html(goal.get("feedback", ""))}

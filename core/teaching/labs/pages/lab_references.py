@@ -12,11 +12,15 @@ NUMBER = re.compile(r"\d+")
 
 
 def lesson_text(lab: Lab, text: str) -> str:
-    """Translate the Markdown of a step. In a built-in lab, "lab 1" becomes "lab *Pods*"."""
-    translated = lab.translations.say(text)
-    if lab.name not in ORDER:
-        return translated
-    return REFERENCE.sub(lambda reference: NUMBER.sub(_title, reference[0]), translated)
+    """Translate the Markdown of a step, and name the labs that it refers to."""
+    return with_lab_titles(lab.name, lab.translations.say(text))
+
+
+def with_lab_titles(name: str, text: str) -> str:
+    """Replace "lab 1" with "lab *Pods*" in a text of the lab `name`, if that lab is built in."""
+    if name not in ORDER:
+        return text
+    return REFERENCE.sub(lambda reference: NUMBER.sub(_title, reference[0]), text)
 
 
 def _title(number: re.Match[str]) -> str:
