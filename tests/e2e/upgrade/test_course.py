@@ -52,6 +52,10 @@ def test_the_gradebook_is_unchanged():
     assert "Student 1" in Client().get(f"{page}/gradebook/").text
 
 
+def test_a_restore_holds_the_scores_and_an_upgrade_does_not(release):
+    assert Course.objects.get().holds_scores == release.endswith(".zip")
+
+
 def test_a_student_signs_in_and_has_the_home_directory():
     student = Enrollment.objects.get(name="Student 1")
     form = {"code": student.course.code, "name": student.name, "word": student.word}

@@ -12,8 +12,9 @@ from core.teaching.classroom import assignments, personal_data, scores, week_gra
 from tests.support.teaching.campus.launches import LAUNCH, begin, grade, launch, run_round, trial
 from tests.support.teaching.campus.modes import Canvas
 from tests.support.teaching.classroom.assignments import Assigned, folder, in_hours
+from tests.support.teaching.labs.custom_lab import home
 
-__all__ = ["folder"]  # a fixture
+__all__ = ["folder", "home"]  # fixtures
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 

@@ -4,10 +4,13 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from tests.support.teaching.campus.fixtures import manage
+from core.teaching.classroom import assignments, courses
+from tests.support.teaching.campus.fixtures import manage, mode, platform
 from tests.support.teaching.campus.launches import grade, launch, run_round, trial
 
-pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
+__all__ = ["mode", "platform"]  # fixtures
+
+pytestmark = [pytest.mark.system, pytest.mark.django_db]
 
 WARNING = "may hold newer grades"
 
@@ -15,6 +18,11 @@ WARNING = "may hold newer grades"
 @pytest.fixture(autouse=True)
 def data(own_database, settings):
     settings.DATA_DIR = own_database.parent
+
+
+@pytest.fixture
+def exam():
+    return assignments.add(courses.create("Cloud"), "exam", "cka-short", assignments.Schedule())
 
 
 def select(exam, button):
