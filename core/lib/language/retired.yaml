@@ -9,6 +9,7 @@
 - One etcd member after another stops for 20 seconds. A majority is always there, so writes go on but for elections.
 - One part of the cluster stops, and the page does not say which. Find it by what the cluster itself tells.
 - 'Something fills the disk of a node: its kubelet deletes images, then evicts pods, until there is room again.'
+- The check cannot find {name}.
 - The controller manager 2 {did}
 - The scheduler 2 {did}
 - a request that needs a conversion webhook is refused

@@ -23,6 +23,7 @@ The kinds of exercise register themselves in `kinds.py`, which also lists the pa
     course/                 the topics of the learning path, and their search terms
     cel_context             the variables of `expressions`, without the instructor's actions
     expression_mismatch     what an unmet goal found and expected: a `mismatch`, written by `expression_text`
+    observations            the sentence about the cluster that a learner gets for an unmet goal
 
 Start with: `kinds.py`.
 """

@@ -81,6 +81,11 @@ class CelContext:
         values = {name: VARIABLES[name].read(self, expression) for name in expression.names}
         return explain(expression.program.tree, values, lambda *ends: self.sent.get(" ".join(ends), []))
 
+    def list_objects(self, resource: str) -> list[dict[str, Any]]:
+        """Return the objects of a resource, which becomes an input of the step."""
+        self.inputs.resources.add(resource)
+        return self.teacher.objects(self.view, resource)
+
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""
         self.inputs.is_volatile = True

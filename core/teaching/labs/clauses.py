@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.model.step import Finding, StepStatus
+from core.teaching.labs.observations import observation
 from core.teaching.labs.parsing.fields import Fields
 
 
@@ -22,8 +23,8 @@ class Must:
             return Finding(self.say, StepStatus.PASSED)
         is_lost = self.unreachable is not None and _holds(context, self.unreachable)
         found = None if "traffic" in self.that.names else context.explain(self.that)  # it would change every second
-        mismatch = found.mismatch if found and not found.is_absent else None  # the student may not have started yet
-        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN, mismatch=mismatch)
+        reason = observation(found, context.list_objects) if found and not found.is_absent else ""
+        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN, reason=reason)
 
 
 def _holds(context: CelContext, expression: Expression) -> bool:

@@ -4,7 +4,7 @@ It follows the first false operand of `&&`, the first item that fails an `all`, 
 `exists`.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from difflib import SequenceMatcher
 from typing import Any, NamedTuple
@@ -14,6 +14,7 @@ from core.lib.apimachinery.cel.standard import DuplicateKeyError, PartEvaluator
 from core.lib.apimachinery.cel.tree import Kind, Node
 from core.lib.apimachinery.cel.values import Opaque, Optional
 from core.lib.apimachinery.steps import StepCounter, StepLimitExceeded, counting
+from core.lib.kube.objects import Obj
 from core.teaching.labs.expression_text import name_of, source_text, value_text
 from core.teaching.labs.mismatch import Mismatch, excerpt
 
@@ -38,11 +39,18 @@ MIRRORED["@in"] = "[…, {}, …]"
 
 
 class Explanation(NamedTuple):
-    """`is_absent` means that the object does not exist. `progress` counts the operands of each `&&` that were true."""
+    """`is_absent` means that the object does not exist. `progress` counts the operands of each `&&` that were true.
+
+    `obj` is the object whose field at `path` was compared. `missing` is the resource, the namespace and the name of an
+    object that the expression asks for in vain.
+    """
 
     mismatch: Mismatch
     is_absent: bool = False
     progress: tuple[int, ...] = ()
+    obj: Obj | None = None
+    path: str = ""
+    missing: tuple[str, str, str] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,16 +126,44 @@ def _items(macro: Node, scope: Scope) -> Iterator[Scope]:
 
 def _quantifier(node: Node, scope: Scope) -> Explanation:
     items, condition = node.children
-    failing = (_explain(condition, each) for each in _items(node, scope) if each.value(condition) is not True)
+    failing = (_explain_item(node, each) for each in _items(node, scope) if each.value(condition) is not True)
     best = next(failing, None) if node.value == "all" else max(failing, key=_rank, default=None)
-    if best is not None and (node.value == "all" or not best.is_absent):
-        return best
-    empty = scope.bind(node.names[0], None, "")
     operands = condition.children if (condition.kind, condition.value) == (Kind.LOGICAL, "&&") else (condition,)
+    missing = _missing(node, operands, scope)
+    if best is not None and (node.value == "all" or not best.is_absent):
+        return best._replace(obj=None, missing=missing) if missing else best
+    empty = scope.bind(node.names[0], None, "")
     wanted = [_explain(each, empty).mismatch for each in operands]
     named = [each for each in wanted if each.subject in IDENTITY] or wanted[:1]
     expected = ", ".join(f"{each.subject} {each.expected}".strip() for each in named)
-    return Explanation(Mismatch(scope.text(items), "", excerpt(expected)), is_absent=not scope.labels)
+    return Explanation(Mismatch(scope.text(items), "", excerpt(expected)), is_absent=not scope.labels, missing=missing)
+
+
+def _explain_item(macro: Node, scope: Scope) -> Explanation:
+    """An item that fails the first test of an `exists` need not be the object that the goal is about."""
+    found = _explain(macro.children[1], scope)
+    item, label = scope.variables[macro.names[0]], scope.labels[macro.names[0]]
+    is_meant = macro.value == "all" or any(found.progress[:1])
+    if is_meant and name_of(item) and "kind" in item and found.mismatch.subject.startswith(label):
+        return found._replace(obj=item, path=found.mismatch.subject.removeprefix(label))
+    return found
+
+
+def _missing(macro: Node, operands: Sequence[Node], scope: Scope) -> tuple[str, str, str] | None:
+    """Return the object that an `exists` over a whole resource names, unless it exists."""
+    items, unnamed = macro.children[0], scope.bind(macro.names[0], None, "")
+    if (
+        macro.value != "exists"
+        or items.kind is Kind.MACRO
+        or [each.value for each in items.children[:1]] != ["objects"]
+    ):
+        return None
+    comparisons = (each for each in operands if (each.kind, each.value) == (Kind.CALL, "_==_"))
+    tests = {path: each for each in comparisons if (path := unnamed.text(each.children[0])) in IDENTITY}
+    name, namespace = (unnamed.value(tests[path].children[1]) if path in tests else "" for path in IDENTITY)
+    if not name or namespace is None or any(all(map(each.value, tests.values())) for each in _items(macro, scope)):
+        return None
+    return scope.text(items), namespace, name
 
 
 def _comparison(node: Node, scope: Scope) -> Explanation:

@@ -1,4 +1,4 @@
-"""Writes a part of a CEL expression, or its value, for a learner to read. Pure."""
+"""Writes a part of a CEL expression, or its value, for an author to read. Pure."""
 
 import json
 from collections.abc import Mapping

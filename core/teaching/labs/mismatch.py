@@ -1,4 +1,4 @@
-"""What an unmet goal found, and what it expected."""
+"""What an unmet goal found, and what it expected. Only the check commands show it, to authors."""
 
 import re
 from typing import NamedTuple

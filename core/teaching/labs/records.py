@@ -27,7 +27,7 @@ class Record:
     is_abandoned    of a drill's repair: the learner has given it up to see those choices
     verdict  of a drill's repair: the stage of the last check, followed by its problems
     met      of a drill's repair: whether each goal earned its points in the last check
-    failures of a drill's repair: the index of each failed goal → the stage, followed by its `Mismatch` if it has one
+    failures of a drill's repair: the index of each failed goal → a list that starts with the stage
     reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence
     baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
     earned   of a task's goals: the points of the best check, of `maximum`

@@ -193,13 +193,16 @@ def test_only_the_students_own_visit_stores_a_pass():
 
 def test_assigned_lab_does_not_show_the_expected_answer(home):
     write_lab(
-        home, GOAL.replace("parts.scheduler == 'stopped'", "objects.namespaces.all(n, n.status.phase == 'walrus')")
+        home,
+        GOAL.replace(
+            "parts.scheduler == 'stopped'", "objects.namespaces.exists(n, n.metadata.name == 'default-walrus')"
+        ),
     )
     work = Assigned()
     practice = work.teacher.post(reverse("begin-lab", args=["mine"]), follow=True).request["PATH_INFO"]
     assigned = work.open()
     work.browser.get(assigned)
-    for cluster in Cluster.objects.all():  # a mismatch appears only after an action
+    for cluster in Cluster.objects.all():  # a reason appears only after an action
         act(cluster, "kill", "scheduler", by=STUDENT, now=WallClock().now)
     assert "walrus" in work.teacher.get(practice).text
     page = work.browser.get(assigned).text

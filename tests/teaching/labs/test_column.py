@@ -53,9 +53,9 @@ def test_first_lab_says_each_thing_once_and_when_it_matters():
         page = column(player, "open predict-delete", "answer back", "next", "kubectl delete pod web")
         assert page.count("It does not bring back a deleted Pod") == 1
         page = column(player, "kubectl run db --image=postgres:17", "run 10s", "open manifest")
-        assert page.count('class="mismatch"') == 0
+        assert page.count('class="goal-reason"') == 0
         page = column(player, "kubectl delete pod db", "kubectl run db --image=postgres:17")
-        assert page.count('class="mismatch"') == 1
+        assert page.count('class="goal-reason"') == 1
         assert " download>" in column(player, "open summary")
         player.session.go_to(0)
         assert 'data-hidden-controls="clock find levels timeline"' in column(player)

@@ -1,4 +1,4 @@
-"""An unmet goal says what it found and what it expected."""
+"""An unmet goal gives its author the compared values, and the learner a sentence."""
 
 import pytest
 
@@ -59,12 +59,20 @@ def test_long_output_keeps_its_error_and_loses_control_characters():
 def test_goal_of_a_lab_explains_a_wrong_object_but_no_missing_one_and_no_component():
     world = World()
 
-    def mismatch(text):
+    def reason(text):
         world.cluster.reread()
         view = ClusterView.bare(world.cluster)
-        return Must("", Expression(text)).check(CelContext(view, mark(view))).mismatch
+        return Must("", Expression(text)).check(CelContext(view, mark(view))).reason
 
-    assert mismatch(IMAGE) is None
+    assert reason(IMAGE) == ""
     world.create("pods", PODS[1])
-    assert mismatch(IMAGE).found == '"ngnix"'
-    assert mismatch("parts.scheduler == 'stopped'") is None
+    sentences = {
+        IMAGE: "The Pod web has image set to ngnix.",
+        WEB.format("p.status.containerStatuses[0].ready"): "The Pod web has the status Pending (READY 0/1).",
+        WEB.format("p.spec.?hostname.orValue('a') == 'b'"): "",
+        "objects.pods.exists(p, p.metadata.name == 'webs')": "The Pod webs does not exist.",
+        "objects.pods.filter(p, false).exists(p, p.metadata.name == 'web')": "",
+        "objects.pods.exists(p, p.spec.restartPolicy == 'Never')": "",
+        "parts.scheduler == 'stopped'": "",
+    }
+    assert {text: reason(text) for text in sentences} == sentences

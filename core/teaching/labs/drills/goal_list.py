@@ -9,8 +9,8 @@ from core.teaching.labs.drills.goals import Goal
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.verdict import RAILS
-from core.teaching.labs.mismatch import Mismatch
 from core.teaching.labs.model.step import StepStatus
+from core.teaching.labs.observations import is_about_status
 
 EXTRA_CHANGE = marked("It does not count, because of a change that the ticket does not need.")
 NOT_LASTING = {
@@ -29,7 +29,6 @@ class GoalState(NamedTuple):
     points: int
     status: StepStatus
     text: str = ""
-    mismatch: Mismatch | None = None
     name: str = ""
     reason: str = ""
     say: str = ""
@@ -62,11 +61,10 @@ def is_diagnosis_open(session: DrillSession) -> bool:
 
 
 def without_faulty_objects(state: GoalState, drill: DrillLab) -> GoalState:
-    """Drop the details of an unmet goal if they name an object that the diagnosis asks for."""
-    details = " ".join([state.reason, *(state.mismatch or ())])
+    """Drop the reason of an unmet goal if it names an object that the diagnosis asks for."""
     names = (each.partition(" -n ")[0].rpartition("/")[2] for each in drill.faulty_objects)
-    if any(re.search(rf"\b{re.escape(name)}\b", details) for name in names):
-        return state._replace(mismatch=None, reason="")
+    if any(re.search(rf"\b{re.escape(name)}\b", state.reason) for name in names):
+        return state._replace(reason="")
     return state
 
 
@@ -78,15 +76,15 @@ def _default_name(goal: Goal, number: int) -> str:
 
 def _failed(session: DrillSession, goal: Goal, state: GoalState) -> GoalState:
     record, key = session.record(Repair.kind), str(state.number - 1)
-    stage, *details = record.failures[key]
+    stage = record.failures[key][0]
     position, reason = record.reasons.get(key, (0, ""))
     if stage == RAILS:
         return state._replace(status=StepStatus.WRONG, text=tr(EXTRA_CHANGE), reason=retold(reason))
     condition = goal.conditions[position] if position < len(goal.conditions) else goal  # its author can remove one
     state = state._replace(status=StepStatus.WRONG, text=_problem(session, condition, stage), say=condition.say)
-    if not _may_explain(session, condition):
+    if not _may_explain(session, condition, reason):
         return state
-    return state._replace(mismatch=Mismatch(*details) if details else None, reason=retold(reason))
+    return state._replace(reason=retold(reason))
 
 
 def _problem(session: DrillSession, goal: Goal, stage: str) -> str:
@@ -94,8 +92,8 @@ def _problem(session: DrillSession, goal: Goal, stage: str) -> str:
     return f"{text} {tr(NOT_LASTING[stage])}" if stage in NOT_LASTING and session.drill.card.is_task else text
 
 
-def _may_explain(session: DrillSession, goal: Goal) -> bool:
-    """In a class, an expected value could be the graded answer. A request shows only what the student could see."""
+def _may_explain(session: DrillSession, goal: Goal, reason: str) -> bool:
+    """In a class, a reason could name the graded answer. A response or a status is only what the student can see."""
     if session.result.has_debrief:
         return True
-    return session.exam_task is None and (bool(goal.request) or not session.is_assigned)
+    return session.exam_task is None and (bool(goal.request) or is_about_status(reason) or not session.is_assigned)

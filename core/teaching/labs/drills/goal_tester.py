@@ -3,6 +3,7 @@
 import shlex
 from contextlib import suppress
 from functools import partial
+from typing import NamedTuple
 
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.requests import Request
@@ -13,10 +14,11 @@ from core.teaching.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.teaching.labs.drills.home_files import checked_files
 from core.teaching.labs.drills.mount_paths import NormalizedMountsContext
 from core.teaching.labs.drills.random_values import RandomValues
-from core.teaching.labs.drills.reasons import error_in, readable, why_no_pod
+from core.teaching.labs.drills.reasons import error_in, why_no_pod, why_not_rolled_out, wrong_response
 from core.teaching.labs.drills.script import Script
 from core.teaching.labs.expressions import Expression, NotYet
-from core.teaching.labs.mismatch import Mismatch, output_mismatch
+from core.teaching.labs.mismatch import Mismatch, excerpt, output_mismatch
+from core.teaching.labs.observations import missing_object, observation
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 
 CLIENT, CLIENT_NAMESPACE = "drill-client", "kube-system"
@@ -26,8 +28,12 @@ GET = (
     "for i in {times}; do get {url} || exit; echo {separator}; done"
 )
 
-Finding = Mismatch | str | None
-"""What an unmet condition found. A string is a `noted` sentence that says what is missing or extra."""
+
+class Finding(NamedTuple):
+    """What an unmet condition found: a `noted` sentence for the learner, and the compared values for the author."""
+
+    reason: str = ""
+    mismatch: Mismatch | None = None
 
 
 class GoalTester:
@@ -63,7 +69,7 @@ class GoalTester:
         if goal.access:
             assert self.access is not None, "a check always provides it"
             difference = access_difference(goal.access, self.access)
-            return not difference, difference or None
+            return not difference, Finding(difference)
         self._isolate_goal()
         goal = self.values.fill_goal(goal)
         return self._play(goal, goal.script) if goal.script else self._run(goal)
@@ -88,7 +94,7 @@ class GoalTester:
             self.cluster.play(script)
         except ScriptFailed as error:
             return False, self._reason(goal, error.output)
-        return True, None
+        return True, Finding()
 
     def _ask(self, expression: Expression) -> tuple[bool, Finding]:
         assert self.since is not None, "it is set if a goal has an expression"
@@ -96,27 +102,32 @@ class GoalTester:
         context = context_type(self.cluster.look(), self.since)
         with suppress(NotYet):
             if context.ask(expression) is True:
-                return True, None
-        explanation = context.explain(expression)
-        return False, explanation and readable(explanation.mismatch)
+                return True, Finding()
+        if (found := context.explain(expression)) is None:
+            return False, Finding()
+        is_task = self.criteria.has_partial_credit  # in a drill, the state of an object would give away the diagnosis
+        return False, Finding(
+            observation(found, self.cluster.all) if is_task else missing_object(found), found.mismatch
+        )
 
     def _run(self, goal: Goal) -> tuple[bool, Finding]:
         output, status = self.cluster.shell(goal.run or self._request(goal))
         *responses, rest = output.split(SEPARATOR) if goal.request else (output, output)
         wrong = rest if status else next((each for each in responses if goal.shows not in each), None)
         if wrong is None:
-            return True, None
+            return True, Finding()
         if goal.request and not status:
-            return False, output_mismatch(*map(self.values.hide, (wrong, goal.shows, goal.request)))
+            response, shows, url = map(self.values.hide, (wrong, goal.shows, goal.request))
+            return False, Finding(wrong_response(url, excerpt(response)), output_mismatch(response, shows, url))
         return False, self._reason(goal, wrong)
 
-    def _reason(self, goal: Goal, output: str) -> str | None:
+    def _reason(self, goal: Goal, output: str) -> Finding:
         """In a drill, the state of a workload would give away the diagnosis."""
         objects = partial(self.cluster.all, namespace=self.namespace)
-        is_task = self.criteria.has_partial_credit
-        reason = why_no_pod(output, f"{goal.sender} {goal.commands}", objects) if is_task else None
-        reason = reason or error_in(output)
-        return reason and self.values.hide(reason)
+        commands, reason = f"{goal.sender} {goal.commands}", error_in(output)
+        if self.criteria.has_partial_credit:
+            reason = why_no_pod(output, commands, objects) or reason or why_not_rolled_out(commands, objects)
+        return Finding(self.values.hide(reason or ""))
 
     def _request(self, goal: Goal) -> str:
         """Return the command that sends the requests of a goal."""

@@ -73,7 +73,7 @@ def goal_fields(record: dict[str, Any], verdict: Verdict, *, counts: bool) -> di
     earned = maximum * verdict.earned // verdict.maximum if verdict.stage else maximum
     return {
         "met": list(verdict.met),
-        "failures": {str(each.goal): [each.stage, *(each.mismatch or ())] for each in verdict.failures},
+        "failures": {str(each.goal): [each.stage] for each in verdict.failures},
         "reasons": {str(each.goal): [each.condition, each.reason] for each in verdict.failures},
         "earned": max(record.get("earned", 0), earned if counts else 0),
     }

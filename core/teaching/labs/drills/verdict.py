@@ -186,9 +186,8 @@ class Check:
         return Verdict(stage, tuple(sentences), met, earned, maximum, failures)
 
     def _failure(self, index: int) -> Failure:
-        failure = Failure(index, self.failures[index], condition=self.unmet_conditions.get(index, 0))
-        found = self.mismatches.get(index)
-        return failure._replace(reason=found) if isinstance(found, str) else failure._replace(mismatch=found)
+        reason, mismatch = self.mismatches.get(index, Finding())
+        return Failure(index, self.failures[index], mismatch, self.unmet_conditions.get(index, 0), reason)
 
     def _report_workloads(self, problems: list[str]) -> list[str]:
         """Return the problems that end the check. In a task, a broken workload only rules out full points."""
@@ -242,7 +241,7 @@ class Check:
         for change in changes:
             goals = self.goals.items()
             affected = [index for index, goal in goals if any(each.selects(change.reference) for each in goal.changes)]
-            self.mismatches |= dict.fromkeys(affected, change.sentence)
+            self.mismatches |= dict.fromkeys(affected, Finding(change.sentence))
             self._fail(affected)
         return self._report_workloads([each.sentence for each in changes[:CHANGES_MAX]])
 

@@ -12,7 +12,6 @@ from core.teaching.labs.drills.goal_list import goal_states
 from core.teaching.labs.drills.session import NOT_EVALUATED
 from core.teaching.labs.drills.steps import Cause, Repair
 from core.teaching.labs.frozen.session import FrozenSession
-from core.teaching.labs.mismatch import Mismatch
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, Step, StepStatus
 from core.teaching.labs.records import has_passed
@@ -55,7 +54,7 @@ def _lab_report(submission: FrozenSubmission, lab: Lab, findings: Findings) -> J
             continue
         verdict = _step_verdict(submission, lab, step)
         goals = findings.get(step.id) or _stored_findings(step, is_met=verdict["met"])
-        verdict["goals"] = [_goal(say(each.say), each.standing, each.mismatch) for each in goals]
+        verdict["goals"] = [_goal(say(each.say), each.standing, retold(each.reason)) for each in goals]
         verdicts.append(verdict | {"text": say(step.text)})
     return {"title": say(lab.title), "verdicts": verdicts}
 
@@ -68,8 +67,8 @@ def _stored_findings(step: Step, *, is_met: bool) -> list[Finding]:
 def _drill_report(submission: FrozenSubmission, lab: Lab, session: FrozenSession) -> Json:
     drill, say = session.drill, lab.translations.say
     goals = [
-        _goal(goal.name, goal.status, goal.mismatch)
-        | {"feedback": goal.text, "reason": goal.reason, "points": goal.points if drill.card.is_task else 0}
+        _goal(goal.name, goal.status, goal.reason)
+        | {"feedback": goal.text, "points": goal.points if drill.card.is_task else 0}
         for goal in goal_states(session)
     ]
     verdicts = [_step_verdict(submission, lab, drill.repair) | {"goals": goals, "problems": _problems(session)}]
@@ -116,5 +115,5 @@ def _answer(lab: Lab, step: Step, given: Any) -> str:
         return str(given)
 
 
-def _goal(name: str, status: StepStatus, mismatch: Mismatch | None) -> Json:
-    return {"name": name, "status": status.value, "mismatch": mismatch._asdict() if mismatch else None}
+def _goal(name: str, status: StepStatus, reason: str) -> Json:
+    return {"name": name, "status": status.value, "reason": reason}

@@ -9,7 +9,6 @@ from typing import Any, ClassVar, NamedTuple, Self
 from core.lib.language import Quote, phrase
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.mismatch import Mismatch
 from core.teaching.labs.model.setups import Setup, read_setup
 from core.teaching.labs.parsing.controls import read_controls
 from core.teaching.labs.parsing.fields import Fields
@@ -45,14 +44,14 @@ class Finding:
     """One goal or message of a step, with its status.
 
     `at` is the cluster time at which the status was decided, and `told` is the trace of a test scenario. `say` is a text of
-    the lab or a phrase, so a result does not depend on the reader's language.
+    the lab or a phrase, so a result does not depend on the reader's language. `reason` is a `noted` sentence.
     """
 
     say: str
     standing: StepStatus
     at: float | None = None
     told: tuple[TraceLine, ...] = ()
-    mismatch: Mismatch | None = field(default=None, compare=False)
+    reason: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)

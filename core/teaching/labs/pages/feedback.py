@@ -7,6 +7,7 @@ from typing import NamedTuple
 from core.teaching.labs.attribution import has_acted
 from core.teaching.labs.clauses import Must
 from core.teaching.labs.model.step import StepResult, StepStatus
+from core.teaching.labs.observations import is_about_status
 from core.teaching.labs.recent_traffic import WINDOW, recent_traffic
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
@@ -37,15 +38,21 @@ def measurements(session: LabSession, verdict: StepResult) -> tuple[Measurement,
     )
 
 
-def with_useful_mismatches(session: LabSession, verdict: StepResult) -> StepResult:
-    """Keep each mismatch once. Keep none before the student has acted, because nothing can be a mistake yet."""
-    mismatches, record = [each.mismatch for each in verdict.findings], session.record(session.step)
-    if record is None or not any(mismatches):
+def without_answers(verdict: StepResult) -> StepResult:
+    """Keep only the reasons that cannot give away a graded answer."""
+    findings = (each if is_about_status(each.reason) else replace(each, reason="") for each in verdict.findings)
+    return replace(verdict, findings=tuple(findings))
+
+
+def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
+    """Keep each reason once. Keep none before the student has acted, because nothing can be a mistake yet."""
+    reasons, record = [each.reason for each in verdict.findings], session.record(session.step)
+    if record is None or not any(reasons):
         return verdict
     has_begun = has_acted(session.run.cluster, record.began.revision, record.began.seq)
     session.inputs.has_actions |= not has_begun
     findings = (
-        each if has_begun and each.mismatch not in mismatches[:index] else replace(each, mismatch=None)
+        each if has_begun and each.reason not in reasons[:index] else replace(each, reason="")
         for index, each in enumerate(verdict.findings)
     )
     return replace(verdict, findings=tuple(findings))

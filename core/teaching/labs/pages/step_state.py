@@ -16,7 +16,7 @@ from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.loading.registry import is_current
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import StepResult
-from core.teaching.labs.pages.feedback import Measurement, measurements, with_useful_mismatches
+from core.teaching.labs.pages.feedback import Measurement, measurements, with_useful_reasons
 from core.teaching.labs.pages.page import page_of
 from core.teaching.labs.records import Fact
 from core.teaching.labs.runs.lab_run import LabSession, is_revealed
@@ -44,7 +44,7 @@ def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
     panel = page_of(session.lab).panel(session)
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
-    verdict = with_useful_mismatches(session, verdict)
+    verdict = with_useful_reasons(session, verdict)
     return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict))
 
 

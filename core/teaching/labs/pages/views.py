@@ -33,6 +33,7 @@ from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
 from core.teaching.labs.model.step import Step, StepResult, StepStatus
 from core.teaching.labs.pages import step_state
+from core.teaching.labs.pages.feedback import without_answers
 from core.teaching.labs.pages.forms import DraftForm, StepActionForm, parse_index
 from core.teaching.labs.pages.lab_list import lab_list
 from core.teaching.labs.pages.lab_references import lesson_text
@@ -262,6 +263,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     assert record is not None, "a step where somebody is has begun"
     question = getattr(session.step, "question", None)
     say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
+    hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup for step in session.lab.steps):
         jobs.prepare()
     return {
@@ -271,8 +273,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "step": session.step,
         "text": html(lesson_text(session.lab, session.step.text), pictures),
         "hidden_controls": _hidden_controls(session),
-        "verdict": state.verdict,
-        "hides_mismatches": session.policy.is_graded or _is_assigned_upload(session.run),
+        "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
         "measurements": state.measurements,
         "record": record,
         "game_day": state.panel,

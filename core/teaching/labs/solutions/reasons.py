@@ -28,3 +28,5 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
             yield f"{subject} gives the answer {value!r}"
         elif value is not True:
             yield f"{subject} is {'false' if value is False else repr(value)}"
+            if found := context.explain(expression):
+                yield "{}: found {!r}, expected {!r}".format(*found.mismatch)

@@ -35,7 +35,7 @@ class ActStep(Step):
         """Clause by clause. An unbroken `never` stays open until the goals are reached, because it can still break."""
         checked = [(isinstance(clause, Must), clause.check(context)) for clause in self.wants]
         if self.setup and self.setup.is_hidden:  # the student has to find out what it has changed
-            checked = [(is_goal, replace(finding, mismatch=None)) for is_goal, finding in checked]
+            checked = [(is_goal, replace(finding, reason="")) for is_goal, finding in checked]
         is_reached = all(finding.standing == StepStatus.PASSED for is_goal, finding in checked if is_goal)
         return StepResult.over(
             tuple(

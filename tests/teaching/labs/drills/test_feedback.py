@@ -1,14 +1,54 @@
 """Goals have names, and an unmet one is explained in a sentence."""
 
+import re
+
 import pytest
 
+from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.goal_list import goal_names
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import CATALOGUE, DRILLS
+from core.teaching.labs.observations import is_about_status
 from core.teaching.labs.parsing.fields import BadLab
 from tests.support.teaching.labs.drills.tampering import shipped, task, verdict_after
+from tests.support.teaching.labs.drills.verdicts import drill_in
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 NO_CONFIGMAP = "objects.configmaps.exists(c, c.metadata.namespace == 'default' && c.metadata.name == 'xyz')"
+
+
+def test_a_stuck_rollout_names_the_new_pod_and_keeps_the_operands_for_the_author():
+    context = "{readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]} }"
+    patch = f"[{{op: add, path: /spec/template/spec/containers/0/securityContext, value: {context} }}]"
+    verdict = verdict_after(shipped(164), "kubectl patch deploy {{app}} -n {{namespace}} --type=json -p " + repr(patch))
+    (reason,) = {each.reason for each in verdict.failures}
+    assert re.fullmatch(r"The new Pod \S+ does not start. Its status is (CrashLoopBackOff|Error).", reason)
+    assert is_about_status(reason)
+    assert verdict.failures[1].mismatch.subject.endswith(".status.updatedReplicas")
+
+
+@pytest.mark.parametrize(
+    ("kind", "reason"), [("task", "The Deployment web has revisionHistoryLimit set to 10."), ("drill", "")]
+)
+def test_only_a_task_names_the_wrong_setting(tmp_path, kind, reason):
+    goal = "objects.deployments.exists(d, d.metadata.name == 'web' && d.spec.revisionHistoryLimit == 3)"
+    drill = drill_in(
+        tmp_path, kind, f'wants: [{{say: Unmet., that: "{goal}"}}]', "== setup\n> true\n== repair: r\n> true\n"
+    )
+    assert [each.reason for each in verdict_after(drill).failures] == [reason]
+    assert not is_about_status(reason)
+
+
+def test_every_built_in_goal_has_a_sentence_without_an_expression():
+    drills = [DrillLab(read_lab(path.parent)) for path in DRILLS.glob("*/lab.yaml")]
+    steps = [step for path in CATALOGUE.glob("*/lab.yaml") for step in read_lab(path.parent).steps]
+    goals = [goal for drill in drills for goal in drill.repair.criteria.conditions]
+    goals += [goal for step in steps for goal in getattr(step, "wants", ())]
+    operand = re.compile(r"\b(spec|status|metadata|objects)\.\w|==|&&|\[\d")
+    assert len(goals) > 500
+    assert [goal.say for goal in goals if operand.search(goal.say) or not re.fullmatch(r"\S+ .+\.", goal.say)] == []
+    assert all(goal.name for drill in drills if drill.card.is_task for goal in drill.repair.criteria.wants)
 
 
 def test_rejected_pods_are_explained_by_the_admission_error():
@@ -24,7 +64,7 @@ def test_rejected_pods_are_explained_by_the_admission_error():
     [
         ({"run": "echo yes yes configmaps [] []", "shows": "no"}, ""),
         ({"that": "objects.pods.filter(p, true).size() == 9"}, ""),
-        ({"that": NO_CONFIGMAP}, "The check cannot find configmaps/xyz -n default."),
+        ({"that": NO_CONFIGMAP}, "The ConfigMap xyz does not exist in the namespace default."),
         ({"script": "> echo a; kubectl get secret <random>"}, 'The API server answered: secrets "<random>" not found'),
         ({"run": "! ls /tmp/key && false"}, ""),
         ({"run": "cat /tmp/answer"}, "The check cannot find the file /tmp/answer."),
@@ -38,7 +78,7 @@ def test_rejected_pods_are_explained_by_the_admission_error():
 )
 def test_feedback_has_a_sentence_in_place_of_the_output(tmp_path, goal, reason):
     (failure,) = verdict_after(task(tmp_path, goal)).failures
-    assert (failure.mismatch, failure.reason) == (None, reason)
+    assert failure.reason == reason
 
 
 def test_first_unmet_condition_gives_the_sentence(tmp_path):

@@ -14,7 +14,6 @@ from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.results import DrillResult, result_of
 from core.teaching.labs.drills.verdict import Failure, Verdict
 from core.teaching.labs.loading.registry import DRILLS
-from core.teaching.labs.mismatch import Mismatch
 from core.teaching.labs.runner import checks
 from core.terminal.workstation.task_files import learner_files
 from tests.support.teaching.labs.drills.runs import NAME, SEED, Learner, broken_cluster, learner, set_up
@@ -116,13 +115,11 @@ def test_learner_gets_only_the_set_up_files_that_the_ticket_names(client, monkey
     assert set(learner_files(Learner(client, "with-files").run)) == {"/", "/notes.txt"}
 
 
-@pytest.mark.parametrize("is_reason", [False, True])
-def test_a_check_names_the_faulty_object_only_after_the_diagnosis(learner, monkeypatch, is_reason):
+def test_a_check_names_the_faulty_object_only_after_the_diagnosis(learner, monkeypatch):
     app, goal = learner.values["app"], learner.drill.repair.criteria.wants[0]
-    details = {"reason": f"No {app}."} if is_reason else {"mismatch": Mismatch(goal.request, "", "up")}
-    verdict = Verdict("now", (goal.say,), (False, False), failures=(Failure(0, "now", **details),))
+    verdict = Verdict("now", (goal.say,), (False, False), failures=(Failure(0, "now", reason=f"No {app}."),))
     monkeypatch.setattr(jobs, "judge", lambda *_: verdict)
-    revealing = [f"<code>{app}</code> answers", f"No {app}." if is_reason else goal.request]
+    revealing = [f"<code>{app}</code> answers", f"No {app}."]
     before, after = learner.check(), learner.diagnose()
     assert goal.say in before
     assert [(text in before, text in after) for text in revealing] == [(False, True)] * 2

@@ -67,6 +67,7 @@ def test_partial_credit_reaches_the_submission_and_ends_with_the_debrief(learner
     monkeypatch.setattr(jobs, "judge", lambda *_: PARTIAL)
     column = learner.check()
     assert "&lt;b&gt;mine" in column
+    assert ".operand" not in column + str(learner.run.steps)
     assert "uses the same number" not in column
     assert "uses the same number" in learner.do("debrief")
     document = learner.client.get(f"{learner.url}post-mortem.md").text

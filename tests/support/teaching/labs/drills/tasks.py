@@ -11,7 +11,8 @@ from core.terminal.workstation.home import HomeDirectory, home_of_user
 from tests.support.teaching.labs.drills.runs import SEED, set_up
 
 NAME, ANSWER = "publish-a-web-server", "/publish/address.txt"
-PARTIAL = Verdict("now", (), (True, True, False), 3, 4, (Failure(2, "now", Mismatch("", "<b>mine", "the-answer")),))
+FAILURE = Failure(2, "now", Mismatch(".operand", "1", "2"), reason="<b>mine is not the-answer.")
+PARTIAL = Verdict("now", (), (True, True, False), 3, 4, (FAILURE,))
 
 
 @cache
