@@ -123,3 +123,15 @@ class ExamTask(models.Model):
 
     def __str__(self) -> str:
         return f"task {self.number} of exam {self.exam_id}"
+
+    @property
+    def checked_points(self) -> float:
+        """The points of the check. In private practice, what could not be set up or checked earns its points."""
+        if self.outcome == self.Outcome.BROKEN:
+            return self.maximum
+        has_passed = self.outcome in (self.Outcome.PASSED, self.Outcome.UNKNOWN)
+        if self.exam.has_diagnosis:
+            return self.is_diagnosed + has_passed
+        if self.outcome == self.Outcome.PARTIAL:
+            return round(self.maximum * self.credit, 2)
+        return self.maximum if has_passed else 0

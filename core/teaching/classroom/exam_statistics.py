@@ -14,7 +14,7 @@ from core.teaching.labs.drills.drill import DOMAINS
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.goal_list import goal_names
 from core.teaching.labs.exams.ending import UNDECIDED
-from core.teaching.labs.exams.results import Points, checked_points, points_of_task
+from core.teaching.labs.exams.results import Points, points_of_task
 from core.teaching.labs.loading.registry import drill_catalog
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.text import inline_html
@@ -132,7 +132,7 @@ def _percent(tasks: list[ExamTask]) -> int:
 
 def _earned(task: ExamTask) -> float:
     """A dropped task gives everyone its points, which says nothing about the class."""
-    return checked_points(task) if task.is_dropped else points_of_task(task)
+    return task.checked_points if task.is_dropped else points_of_task(task)
 
 
 def _awaits_review(task: ExamTask) -> bool:

@@ -21,7 +21,6 @@ from core.teaching.classroom.grade_labels import work_of
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.labs.exams.ending import UNDECIDED
 from core.teaching.labs.exams.results import (
-    checked_points,
     points_of_task,
     review_choices,
     tasks_to_review,
@@ -62,7 +61,7 @@ def page(request: HttpRequest, code: str, number: int, assignment_id: int) -> Ht
 
 
 def _task_row(task: ExamTask) -> tuple[ExamTask, str, float, float]:
-    return task, title_of_task(task), points_of_task(task), checked_points(task)
+    return task, title_of_task(task), points_of_task(task), task.checked_points
 
 
 def change(request: HttpRequest, target: AssignmentWork | Assignment) -> HttpResponse:

@@ -17,7 +17,7 @@ from core.teaching.classroom.submissions.views import work_context
 from core.teaching.labs.drills.page import review_context
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.exams.grading import UNDECIDED
-from core.teaching.labs.exams.results import checked_points, points_of_task, result_of_exam, title_of_task
+from core.teaching.labs.exams.results import points_of_task, result_of_exam, title_of_task
 from core.teaching.labs.frozen.capture import capture
 from core.teaching.labs.frozen.session import exercise_of
 from core.web.common.access.visitor import EDITING
@@ -93,7 +93,7 @@ def _task_card(work: AssignmentWork, task: ExamTask) -> Card:
         "task": task,
         "title": title_of_task(task),
         "points": points_of_task(task),
-        "checked_points": checked_points(task),
+        "checked_points": task.checked_points,
         "is_decided": task.outcome not in UNDECIDED,
     }
 

@@ -140,7 +140,7 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     assert list(history.values_list("note", "detail")) == [("Weight 3", "1.5/4 → 2/4"), ("Weight 1", "2/4 → 1.5/4")]
     debrief = text_of(work.browser, work.browser.post(f"{work.open()}tasks/1").url)
     assert "Goals: 0.5 of 2 points" in debrief
-    assert "weight 1" in debrief
+    assert "Points: 0.5 of 0.5" in debrief
     work.configure("regrade")
     assert list(AssignmentWork.objects.get().frozen_submissions.values_list("reason", flat=True)) == [
         "exam",

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from core.lib.language import retold
 from core.linux.kernel.inodes import Tree
-from core.models import Cluster, FrozenSubmission
+from core.models import Cluster, FrozenSubmission, latest_submission
 from core.simulator.engine.history import forks
 from core.simulator.engine.history.clusterfile import SUFFIX, BadFile
 from core.simulator.engine.history.credentials import redacted
@@ -19,8 +19,11 @@ from core.teaching.classroom import dates
 from core.teaching.classroom.lookup import course_with
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import Reason
+from core.teaching.labs.drills.goal_points import CheckedGoals
+from core.teaching.labs.drills.session import PASSED
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.timeline import Entry
+from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.pages.lab_references import with_lab_titles
 from core.teaching.labs.parsing.text import html_without_dashboard, inline_html
 from core.teaching.labs.runs.start_lock import start_lock
@@ -89,10 +92,31 @@ def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
         "late_copy": dates.as_text(submission.copied, zone) if submission.is_late_copy else "",
         "has_earlier_check": is_checked and submission.task_id is None and submission.reason != Reason.CHECK,
         "text": html_without_dashboard(submission.report.get("text", "")),
-        "verdicts": [_rendered(verdict, submission.exercise) for verdict in redacted(submission.verdicts)],
+        "verdicts": [
+            _rendered(_with_score(verdict, submission), submission.exercise)
+            for verdict in redacted(submission.verdicts)
+        ],
         "timeline": [Entry(**entry) for entry in redacted(submission.timeline)],
         "files": contents.displayed(files),
     }
+
+
+def _with_score(verdict: dict[str, Any], submission: FrozenSubmission) -> dict[str, Any]:
+    """Add the points of a task's goals. A submission that a later one has replaced has only those of its own check."""
+    goals, task = verdict.get("goals", ()), submission.task
+    weights = [goal.get("points", 0) for goal in goals]
+    if not any(weights):
+        return verdict
+    has_passed = submission.steps[Repair.kind].get("verdict", [])[:1] == [PASSED]
+    checked = CheckedGoals(weights, [goal["status"] == StepStatus.PASSED for goal in goals], has_passed)
+    if task is None:
+        score = checked.score(verdict["maximum"], verdict["points"])
+    elif submission.pk and submission != latest_submission(submission.student, task):
+        score = checked.score(task.maximum)
+    else:
+        score = checked.exam_score(task)
+    scored = [goal | {"points": points} for goal, points in zip(goals, score.goals, strict=True)]
+    return verdict | {"score": score, "goals": scored}
 
 
 def _rendered(verdict: dict[str, Any], exercise: str) -> dict[str, Any]:

@@ -24,11 +24,9 @@ def exam_context(session: DrillSession) -> dict[str, Any] | None:
     if (task := session.exam_task) is None:
         return None
     tasks = task.exam.tasks.defer("state").select_related("run")
-    result = session.result
     return {
         "id": task.exam_id,
         "number": task.number,
-        "earned": round(task.maximum * (result.earned / (result.maximum or 1)), 2),
         "maximum": task.maximum,
         "is_dropped": task.is_dropped,
         "awarded": task.awarded,

@@ -5,8 +5,9 @@ from typing import NamedTuple
 
 from core.lib.language import marked, retold, tr
 from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.goal_points import CHANGED_GOALS, CheckedGoals, Score
 from core.teaching.labs.drills.goals import Goal
-from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.session import PASSED, DrillSession
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.verdict import RAILS
 from core.teaching.labs.model.step import StepStatus
@@ -53,6 +54,15 @@ def goal_states(session: DrillSession) -> list[GoalState]:
             state = _failed(session, goal, state)
         states.append(state)
     return states
+
+
+def task_score(session: DrillSession, states: list[GoalState]) -> Score:
+    """Return how the points of a task follow from the states of its goals."""
+    record, weights = session.record(Repair.kind), [each.points for each in states]
+    goals = CheckedGoals(weights, [each.status == StepStatus.PASSED for each in states], record.verdict[:1] == [PASSED])
+    if session.exam_task:
+        return goals.exam_score(session.exam_task)
+    return goals.score(record.maximum, record.earned, "" if record.maximum == sum(weights) else CHANGED_GOALS)
 
 
 def is_diagnosis_open(session: DrillSession) -> bool:

@@ -8,7 +8,7 @@ from core.models import LabRun
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.exam_column import exam_context
-from core.teaching.labs.drills.goal_list import goal_states, is_diagnosis_open, without_faulty_objects
+from core.teaching.labs.drills.goal_list import goal_states, is_diagnosis_open, task_score, without_faulty_objects
 from core.teaching.labs.drills.history import debrief_history
 from core.teaching.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
 from core.teaching.labs.drills.post_mortem import fenced
@@ -111,7 +111,9 @@ def _repair(session: DrillSession) -> dict[str, Any]:
     unmet = {goal.say: goal for goal in reversed(goals)}
     if session.drill.card.is_task:  # its goals have their own list
         problems = [each for each in problems if each not in own]
+    score = task_score(session, goals) if session.drill.card.is_task else None
     return {
+        "score": score,
         "text": html(say(session.drill.repair.text), _pictures(session)),
         "has_passed": stage == PASSED,
         "has_met_goals": any(session.record(Repair.kind).met),
@@ -119,7 +121,7 @@ def _repair(session: DrillSession) -> dict[str, Any]:
         "stage": retold(STAGES.get(stage, "")),
         "problems": [(html(say(each) if each in own else retold(each)), unmet.get(each)) for each in problems],
         "has_names": not hides_cause and any(goal.name for goal in session.drill.repair.criteria.wants),
-        "goals": [(goal, html(goal.text)) for goal in goals],
+        "goals": [(goal, html(goal.text), score and score.goals[goal.number - 1]) for goal in goals],
     }
 
 

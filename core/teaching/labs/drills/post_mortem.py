@@ -3,8 +3,9 @@
 import re
 from collections.abc import Callable, Iterator
 
-from core.lib.language import tr
-from core.teaching.labs.drills.goal_list import goal_states
+from core.lib.language import decimal, tr
+from core.teaching.labs.drills.goal_list import goal_states, task_score
+from core.teaching.labs.drills.goal_points import GoalPoints, Score
 from core.teaching.labs.drills.path_output import path_outputs
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.steps import Cause
@@ -40,15 +41,22 @@ def _incident(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]
         yield from (fenced(choice), say(cause))
 
 
+def _points(points: Score | GoalPoints) -> str:
+    earned, maximum = decimal(f"{points.earned:g}"), decimal(f"{points.maximum:g}")
+    return tr("Points: {earned} of {maximum}", earned=earned, maximum=maximum)
+
+
 def _task(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]:
-    drill, result = session.drill, session.result
+    drill, goals = session.drill, goal_states(session)
+    score = task_score(session, goals)
     yield tr("The task `{name}`, seed {seed}.", name=drill.lab.name, seed=drill.card.seed)
     yield from (f"## {tr('Ticket')}", say(drill.ticket.text), f"## {tr('Goals')}")
-    yield tr("Your best check earned {earned} of {maximum} points.", earned=result.earned, maximum=result.maximum)
-    for goal in goal_states(session):
+    yield _points(score)
+    for goal, points in zip(goals, score.goals, strict=True):
         box = "[x]" if goal.status == StepStatus.PASSED else "[ ]"
-        yield f"- {box} **{say(goal.name)}** {say(goal.text)}".rstrip()
+        yield f"- {box} **{say(goal.name)}** ({_points(points)}) {say(goal.text)}".rstrip()
         yield fenced(goal.reason, "  ") if goal.reason else ""
+    yield from (f"{tr(label)}: {decimal(f'{change:+g}')}" for label, change in score.adjustments)
     yield from (f"## {tr('Debrief')}", say(drill.debrief.text))
 
 

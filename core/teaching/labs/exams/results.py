@@ -54,19 +54,7 @@ def points_of_task(task: ExamTask) -> float:
         return 0
     if task.is_dropped:
         return task.maximum
-    return checked_points(task) if task.awarded is None else task.awarded
-
-
-def checked_points(task: ExamTask) -> float:
-    """Return the points of the check. In private practice, what could not be set up or checked earns its points."""
-    if task.outcome == Outcome.BROKEN:
-        return task.maximum
-    has_passed = task.outcome in (Outcome.PASSED, Outcome.UNKNOWN)
-    if task.exam.has_diagnosis:
-        return task.is_diagnosed + has_passed
-    if task.outcome == Outcome.PARTIAL:
-        return round(task.maximum * task.credit, 2)
-    return task.maximum if has_passed else 0
+    return task.checked_points if task.awarded is None else task.awarded
 
 
 def title_of_task(task: ExamTask) -> str:

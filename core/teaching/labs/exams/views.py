@@ -21,6 +21,7 @@ from core.teaching.labs.drills.curricula import PASS_PERCENT, VERSION, WEIGHTS
 from core.teaching.labs.drills.drill import DOMAINS
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.goal_list import goal_names
+from core.teaching.labs.drills.goal_points import CheckedGoals
 from core.teaching.labs.drills.starting import SEED_MAX, parse_seed
 from core.teaching.labs.exams import ending, plans
 from core.teaching.labs.exams.formats import FORMATS
@@ -114,17 +115,27 @@ def _row(task: ExamTask) -> dict[str, Any]:
     try:
         lab = lab_named(task.drill, task.seed if is_partial else 0, task.exam.edition)
         title = lab.translations.say(lab.title)
-        names = goal_names(DrillLab(lab)) if is_partial and lab.drill else []
+        goals = _goals(task, DrillLab(lab)) if is_partial and lab.drill else {}
     except UnknownLab:
-        title, names = task.drill, []
+        title, goals = task.drill, {}
     return {
         "task": task,
         "title": title,
         "domain": tr(DOMAINS[task.domain]),
         "points": points_of_task(task),
         "goals_met": sum(task.met),
-        "goals": list(zip(map(inline_html, names), task.met, strict=True)) if len(names) == len(task.met) else [],
+        **goals,
     }
+
+
+def _goals(task: ExamTask, drill: DrillLab) -> dict[str, Any]:
+    """Return the goals of a partial result with their points, unless the exercise has other goals by now."""
+    weights = [goal.points for goal in drill.repair.criteria.wants]
+    if len(weights) != len(task.met):
+        return {}
+    score = CheckedGoals(weights, task.met, has_passed=False).exam_score(task)
+    names = map(inline_html, goal_names(drill))
+    return {"score": score, "goals": list(zip(names, task.met, score.goals, strict=True))}
 
 
 @never_cache

@@ -71,7 +71,7 @@ def test_partial_credit_reaches_the_submission_and_ends_with_the_debrief(learner
     assert "uses the same number" not in column
     assert "uses the same number" in learner.do("debrief")
     document = learner.client.get(f"{learner.url}post-mortem.md").text
-    assert "3 of 4 points" in document
+    assert "Points: 3 of 4" in document
     assert "[x] **The Service serves the Pods on port" in document
     assert "injected" not in document
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
