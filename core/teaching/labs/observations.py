@@ -38,7 +38,7 @@ def observation(explanation: Explanation, objects: ListObjects) -> str:
     if obj is None:
         return missing_object(explanation)
     if not path.startswith(".status"):
-        return _setting(obj, path)
+        return _setting(obj, path) or (pod_status(obj) if obj["kind"] == "Pod" and is_unready(obj) else "")
     if obj["kind"] == "Pod":
         return pod_status(obj)
     if obj["kind"] in WORKLOADS:

@@ -69,7 +69,7 @@ def test_goal_of_a_lab_explains_a_wrong_object_but_no_missing_one_and_no_compone
     sentences = {
         IMAGE: "The Pod web has image set to ngnix.",
         WEB.format("p.status.containerStatuses[0].ready"): "The Pod web has the status Pending (READY 0/1).",
-        WEB.format("p.spec.?hostname.orValue('a') == 'b'"): "",
+        WEB.format("p.spec.?hostname.orValue('a') == 'b'"): "The Pod web has the status Pending (READY 0/1).",
         "objects.pods.exists(p, p.metadata.name == 'webs')": "The Pod webs does not exist.",
         "objects.pods.filter(p, false).exists(p, p.metadata.name == 'web')": "",
         "objects.pods.exists(p, p.spec.restartPolicy == 'Never')": "",
