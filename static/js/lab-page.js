@@ -8,6 +8,7 @@ import { showStep } from './panes/page.js';
 import { listenForOrders } from './sorting.js';
 
 const FOLDED_HEIGHT = { part: 338, internals: 378 }; // of the diagram's pane, with the cluster folded around open parts
+const HEADING_HEIGHT = 40; // above a verdict
 
 const column = document.getElementById('lab');
 const heading = () => column.querySelector('article h3');
@@ -42,25 +43,32 @@ function showChart() {
   document.getElementById('chart')?.replaceChildren(...(content?.children ?? []));
 }
 
-const NEWS = [
-  '#step-results .predictions > div',
-  'article:has(#step-footer) .hints > li',
-  '.drill:has(> .course-next) #diagnose',
-  '#verdict:has(#goals) .wrong',
-];
+const NEWS = ['#step-results .predictions > div', 'article:has(#step-footer) .hints > li'];
 const counts = NEWS.map((selector) => column.querySelectorAll(selector).length);
+const isChecking = () => Boolean(column.querySelector('#checking'));
+let awaitsVerdict = isChecking();
 
-/** Scroll to a result, a hint, a diagnosis or a failed goal that has just appeared. */
+/** Scroll to a result or a hint that has just appeared. */
 function showNews(isNewStep) {
-  const [results, hints, diagnoses, failures] = NEWS.map((selector) => column.querySelectorAll(selector));
+  const [results, hints] = NEWS.map((selector) => column.querySelectorAll(selector));
   if (!isNewStep && results.length > counts[0]) column.querySelector('#step-results').scrollTop = results[0].offsetTop - 10;
   if (!isNewStep && hints.length > counts[1]) hints[hints.length - 1].scrollIntoView({ block: 'nearest' });
-  if (diagnoses.length > counts[2] || failures.length > counts[3]) column.querySelector('#verdict').scrollIntoView();
-  counts.splice(0, NEWS.length, results.length, hints.length, diagnoses.length, failures.length);
+  counts.splice(0, NEWS.length, results.length, hints.length);
+}
+
+/** Scroll to a check when it starts and when it ends, or to why it was refused. A drill's ticket covers the top. */
+function showVerdict(isRequested) {
+  const hasEnded = awaitsVerdict && !isChecking();
+  awaitsVerdict = isChecking();
+  const verdict = column.querySelector('.drill > .problem, #verdict');
+  if (!verdict || !(isRequested || hasEnded)) return;
+  const ticket = column.querySelector('#ticket');
+  const covered = getComputedStyle(ticket).position === 'sticky' ? ticket.offsetHeight : 0;
+  column.scrollTop += verdict.getBoundingClientRect().top - column.getBoundingClientRect().top - covered - HEADING_HEIGHT;
 }
 
 /** Another step starts at its top, in its own layout. */
-document.addEventListener('htmx:after:swap', () => {
+document.addEventListener('htmx:after:swap', ({ detail }) => {
   const isNew = article().dataset.place !== place;
   const hasNewLayout = article().dataset.layout !== layout;
   const before = triggers;
@@ -69,6 +77,7 @@ document.addEventListener('htmx:after:swap', () => {
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);
   showNews(isNew);
+  showVerdict(detail?.ctx?.request.submitter?.id === 'drill-check');
   showControls();
   showChart();
   if (isNew || hasNewLayout) arrangePanes();

@@ -20,7 +20,7 @@ def test_axe_finds_nothing_in_a_drill(empty_machine: Machine, browser: Browser) 
     page.get_by_text("I cannot repair it").click()
     page.get_by_role("button", name="Continue to the diagnosis").click()
     page.get_by_role("button", name="Check my repair").click()
-    expect(page.locator("#verdict .wrong")).to_be_visible()
+    expect(page.locator("#verdict .wrong")).to_be_in_viewport()
     expect(page.get_by_role("button", name="Submit diagnosis")).to_be_visible()  # the form stays open through updates
     assert not Axe().run(page, "#lab").response["violations"]
     page.get_by_text("Give up").click()
@@ -34,6 +34,7 @@ def test_a_failed_task_shows_its_feedback_and_what_to_review(empty_machine: Mach
     empty_machine.manage("drill", "start", "save-container-logs", "--seed", "1")
     with browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce") as page:
         page.goto(f"http://127.0.0.1:{empty_machine.port}/clusters/save-container-logs/lab/")
+        expect(page.get_by_role("button", name="Check my work")).to_be_in_viewport(ratio=1)
         page.get_by_role("button", name="Check my work").dispatch_event("click")  # `click` could scroll
         expect(page.locator("#goals > .wrong")).to_have_count(3, timeout=60_000)
         expect(page.get_by_text("What to review")).to_be_in_viewport()

@@ -48,7 +48,6 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "presentation": drill.ticket.presentation,
         "result": result,
         "ticket": html(say(drill.ticket.text), _pictures(session)),
-        "limits_changes": drill.repair.criteria.changes is not None,
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),
         "diagnosis": _diagnosis(session) if session.has_diagnosis else None,
