@@ -1,5 +1,6 @@
 """The lesson shows the controls and the feedback that a step needs, and nothing else."""
 
+import re
 from contextlib import closing
 
 import pytest
@@ -59,6 +60,21 @@ def test_first_lab_says_each_thing_once_and_when_it_matters():
         assert " download>" in column(player, "open summary")
         player.session.go_to(0)
         assert 'data-hidden-controls="clock find levels timeline"' in column(player)
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+def test_explanation_follows_the_wrong_prediction_and_no_other_question(is_late):
+    with playing("basics-pods") as player:
+        column(player, "kubectl run web --image=nginx:1.27", "run 10s", "open predict-exit", "answer stopped", "next")
+        if is_late:
+            column(player, "open predict-delete")
+        page = column(player, "kubectl exec web -- nginx -s stop", "run 15s")
+        assert (
+            page.index("stays stopped</span>") < page.index("That is Docker") < page.index("starts again in the same")
+        )
+        article, _, rest = column(player, "open predict-delete").partition("</article>")
+        assert "That is Docker" not in article.partition('id="asked"')[2]
+        assert is_late or re.search(r'"facts-of"\s+hidden', rest)
 
 
 def test_timeout_that_is_too_short_is_measured_named_and_reset():

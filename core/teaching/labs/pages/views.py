@@ -290,12 +290,26 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
-        "facts": [(fact, *_compared(fact, say)) for fact in state.facts if fact.seq < record.began.seq],
-        "new_facts": [(fact, *_compared(fact, say)) for fact in state.facts[::-1] if fact.seq >= record.began.seq],
+        **_predictions(session, state.facts, record.began.seq),
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,
     }
+
+
+def _predictions(session: LabSession, facts: list[Fact], began: int) -> dict[str, list[tuple[Fact, str, str]]]:
+    """Sort the results by their place on the page. Below another question, a result would read as its answer."""
+    question = getattr(session.step, "question", None)
+    places: dict[str, list[tuple[Fact, str, str]]] = {"facts": [], "new_facts": [], "facts_before_question": []}
+    for fact in facts:
+        row = (fact, *_compared(fact, session.lab.translations.say))
+        if fact.question is question or (question is None and fact.seq >= began):
+            places["new_facts"].insert(0, row)
+        elif fact.seq > began:
+            places["facts_before_question"].insert(0, row)
+        else:
+            places["facts"].append(row)
+    return places
 
 
 def _has_missed_objective(session: LabSession, state: StepState) -> bool:

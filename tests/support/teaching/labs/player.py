@@ -221,7 +221,7 @@ class Player:
         """What was guessed, beside what was."""
         expect(self.column.locator(".predictions > div")).to_have_count(len(expected))
         earlier = self.column.locator(".facts-of dl > div").all()
-        new = self.column.locator("#step-results .predictions > div").all()
+        new = self.column.locator("article .predictions > div").all()
         for row, line in zip(earlier + new[::-1], expected, strict=True):
             expect(row).to_have_class("passed" if line.split(": ")[1] == "right" else "wrong")
 
