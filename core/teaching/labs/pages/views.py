@@ -384,5 +384,5 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
 
 
 def _is_assigned_upload(run: LabRun) -> bool:
-    """Its mismatches could show an answer that the teacher grades."""
+    """Its feedback could show an answer that the teacher grades."""
     return bool(run.edition) and topic_of(run.lab) is None
