@@ -1,11 +1,12 @@
 """Adds, changes and deletes the assignments of a class, and grants extensions."""
 
 from dataclasses import asdict, dataclass, fields
+from typing import Any
 
 from django.db.models import F, QuerySet
 
 from core.lib.language import tr
-from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam
+from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, Week
 from core.simulator.engine.loop.control import pause, resume
 from core.teaching.classroom import courses, pinning, runs
 from core.teaching.labs.exams import timing
@@ -77,6 +78,11 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
 def schedule_of(assignment: Assignment) -> Schedule:
     """Return the stored title, dates and attempts."""
     return Schedule(**{each.name: getattr(assignment, each.name) for each in fields(Schedule)})
+
+
+def dates_of(source: Week | Assignment | Schedule) -> dict[str, Any]:
+    """Return the dates that a week shares with its assignments, by field name."""
+    return {"opens": source.opens, "due": source.due, "closes": source.closes}
 
 
 def reschedule(assignment: Assignment, schedule: Schedule) -> None:

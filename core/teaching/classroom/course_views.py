@@ -10,6 +10,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods, require_POST
 
 from core.lib.language import marked, tr
+from core.lib.language.speech import decimal
 from core.models import Assignment, Course
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import (
@@ -25,13 +26,15 @@ from core.teaching.classroom import (
     pinning,
     roster,
     topic_assignments,
+    week_grades,
+    weeks,
 )
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.retention import forget_the_old, kept_until
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.loading.private_uploads import check_visible, hidden_from, visible
 from core.teaching.labs.loading.registry import lab_catalog, lab_named
-from core.teaching.labs.runs.activities import activities
+from core.teaching.labs.runs.activities import Activity, Choice, activities
 from core.teaching.labs.runs.policy import holds_debriefs
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
@@ -109,14 +112,43 @@ def assignment_list(request: HtmxHttpRequest, code: str) -> HttpResponse:
     course, problem = course_to_edit(request, code), ""
     if request.method == "POST":
         try:
-            kind, name = forms.NewAssignmentForm.read(request.POST)["activity"]
-            check_visible(request, name)
-            assignments.add(course, kind, name, _schedule(request, course))
+            _add_assignment(request, course)
         except BadRequest as error:
             problem = str(error)
         else:
             return redirect("assignments", course.code)
     return _assignments_page(request, course, problem=problem)
+
+
+def _add_assignment(request: HtmxHttpRequest, course: Course) -> None:
+    fields, schedule = forms.NewAssignmentForm.read(request.POST), posted_schedule(request, course)
+    kind, name = fields["activity"]
+    check_visible(request, name)
+    if fields["in_week"]:
+        weeks.check_kind(kind)
+    assignment = assignments.add(course, kind, name, schedule)
+    if fields["in_week"]:
+        with courses.locked(course) as row:
+            week = weeks.week_for(row, assignments.dates_of(schedule))
+            weeks.include(week, assignment, grade_views.reason_of(request))
+
+
+@require_POST
+def weights(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Save the weights, or with `grading` switch between `weeks` and `points`."""
+    course = course_to_edit(request, code)
+    try:
+        if "grading" not in request.POST:
+            typed = {name: request.POST.get(name, "") for name in request.POST}
+            weeks.set_weights(course, typed, grade_views.reason_of(request))
+        elif request.POST["grading"] in ("weeks", "points"):
+            weeks.set_weighted(course, is_weighted=request.POST["grading"] == "weeks")
+        else:
+            raise BadRequest(tr("choose one of the actions on this page"))
+    except BadRequest as error:
+        return _assignments_page(request, course, weights_problem=str(error))
+    messages.info(request, tr("Your changes are saved."))
+    return redirect("assignments", course.code)
 
 
 @require_POST
@@ -125,8 +157,8 @@ def assign_topics(request: HtmxHttpRequest, code: str) -> HttpResponse:
     course = course_to_edit(request, code)
     try:
         fields = forms.AssignTopicsForm.read(request.POST)
-        reason = grade_views.reason_of(request) if fields["move"] else None
-        result = topic_assignments.assign_topics(course, fields["topic"], fields["start"], reason)
+        reason = grade_views.reason_of(request)
+        result = topic_assignments.assign_topics(course, fields["topic"], fields["start"], reason, moves=fields["move"])
     except BadRequest as error:
         return _assignments_page(request, course, topics_problem=str(error))
     summary = tr("Assignments added: {added}. Already in the class: {kept}.", added=result.added, kept=result.existing)
@@ -137,15 +169,16 @@ def assign_topics(request: HtmxHttpRequest, code: str) -> HttpResponse:
 
 
 def _assignments_page(request: HtmxHttpRequest, course: Course, **problems: str) -> HttpResponse:
-    hidden = hidden_from(request)
+    book = gradebook.read(course, WallClock().wall())
+    units = week_grades.units_of(book)
+    rows = rows_of(book, units)
+    for row, unit, share in zip(rows, units, week_grades.shares_of(units), strict=True):
+        row.update(share=share, weight=request.POST.get(unit.weight_field, decimal(f"{unit.weight:g}")))
     context = {
         "course": course,
-        "rows": _rows(course),
-        "people": course.enrollments.count(),
-        "kinds": [
-            (activity, [each for each in activity.choices() if each.name not in hidden])
-            for activity in activities().values()
-        ],
+        "rows": rows,
+        "people": len(book.rows),
+        "kinds": choices_for(request),
         "values": request.POST,
         "topics": topics(),
         "today": dates.local(WallClock().wall(), course.time_zone).date().isoformat(),
@@ -154,20 +187,32 @@ def _assignments_page(request: HtmxHttpRequest, course: Course, **problems: str)
     return render(request, "classroom/assignments.html", context, status=400 if any(problems.values()) else 200)
 
 
-def _rows(course: Course) -> list[dict[str, Any]]:
-    now = WallClock().wall()
-    book = gradebook.read(course, now)
-    return [
-        {
-            "column": column,
-            "opens": dates.as_text(column.assignment.opens, course.time_zone),
-            "due": dates.as_text(column.assignment.due, course.time_zone),
-            "is_near": column.assignment.due is None or abs(column.assignment.due - now) < WEEK,
-            "started": sum(row.grades[index].work.joined is not None for row in book.rows),
-            "handed_in": sum(row.grades[index].is_handed_in for row in book.rows),
+def choices_for(request: HtmxHttpRequest) -> list[tuple[Activity, list[Choice]]]:
+    """Return what this instructor can assign, by kind."""
+    hidden = hidden_from(request)
+    return [(kind, [each for each in kind.choices() if each.name not in hidden]) for kind in activities().values()]
+
+
+def rows_of(book: gradebook.Gradebook, units: list[week_grades.Unit]) -> list[dict[str, Any]]:
+    """Return the rows of `classroom/assignment-table.html`."""
+    now, zone = WallClock().wall(), book.course.time_zone
+    rows = []
+    for unit in units:
+        students = [[row.grades[index] for index in unit.columns] for row in book.rows if unit.columns]
+        members = [column.assignment for column in unit.columns.values()]
+        row = {
+            "unit": unit,
+            "column": None if unit.week else unit.column,
+            "opens": dates.as_text(unit.source.opens, zone),
+            "due": dates.as_text(unit.source.due, zone),
+            "is_near": unit.source.due is None or abs(unit.source.due - now) < WEEK,
+            "is_current": any(each.pk == book.course.current_id for each in members),
+            "is_paused": any(each.frozen for each in members),
+            "started": sum(any(each.work.joined is not None for each in grades) for grades in students),
+            "handed_in": sum(all(each.is_handed_in for each in grades) for grades in students),
         }
-        for index, column in enumerate(book.columns)
-    ]
+        rows.append(row)
+    return rows
 
 
 @require_http_methods(["GET", "POST"])
@@ -189,7 +234,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
         return redirect("gradebook", course.code)
     if action == "save":
         try:
-            grade_changes.reschedule(assignment, _schedule(request, course), grade_views.reason_of(request))
+            grade_changes.reschedule(assignment, posted_schedule(request, course), grade_views.reason_of(request))
         except BadRequest as error:
             problem = str(error)
         else:
@@ -234,8 +279,8 @@ def _values(assignment: Assignment) -> dict[str, str]:
     }
 
 
-def _schedule(request: HtmxHttpRequest, course: Course) -> assignments.Schedule:
-    """Raises BadRequest."""
+def posted_schedule(request: HtmxHttpRequest, course: Course) -> assignments.Schedule:
+    """Return the title, dates and attempts of a form. Raises BadRequest."""
     fields = forms.ScheduleForm.read(request.POST)
     for name, is_deadline in IS_DEADLINE.items():
         fields[name] = dates.parse(fields[name], course.time_zone, is_deadline=is_deadline)

@@ -1,6 +1,6 @@
 """Converts between the local dates that an instructor types and wall-clock seconds. Pure, apart from the language."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from functools import cache
 from zoneinfo import ZoneInfo, available_timezones
 
@@ -42,6 +42,11 @@ def parse(text: str, zone: str, *, is_deadline: bool) -> float | None:
 def local(seconds: float, zone: str) -> datetime:
     """Return a wall-clock time in a time zone."""
     return datetime.fromtimestamp(seconds, UTC).astimezone(ZoneInfo(zone))
+
+
+def day(seconds: float | None, zone: str) -> date | None:
+    """Return the local day of a wall-clock time, or None without a time."""
+    return None if seconds is None else local(seconds, zone).date()
 
 
 def as_field(seconds: float | None, zone: str) -> str:

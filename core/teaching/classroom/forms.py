@@ -147,6 +147,14 @@ class NewAssignmentForm(CommandForm):
     """What a new assignment is. `ScheduleForm` has its other fields."""
 
     activity = ActivityName()
+    in_week = forms.BooleanField(required=False)
+
+
+class WeekForm(CommandForm):
+    """What an instructor does with a week. `remove` is the ID of one of its assignments."""
+
+    action = Button("save", "add")
+    remove = Count()
 
 
 class AssignTopicsForm(CommandForm):
@@ -213,7 +221,7 @@ class GradeChangeForm(CommandForm):
 class RosterColumnsForm(CommandForm):
     """The columns of a roster file, by index. They apply only with an `action`; an upload has none."""
 
-    action = Button("preview", "import")
+    action = Button("preview", "import", "print")
     student_id = Count()
     name = Count()
     last_name = Count()

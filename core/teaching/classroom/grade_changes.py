@@ -87,20 +87,29 @@ def extend(work: AssignmentWork, due: float | None, reason: Reason) -> None:
         if work.extension != due:
             assignments.extend(work.classroom, work.enrollment, due)
             zone = work.classroom.course.time_zone
-            log_change(work, Action.EXTEND, reason, _date_change(work.extension, due, zone))
+            log_change(work, Action.EXTEND, reason, date_change(work.extension, due, zone))
 
 
 def reschedule(assignment: Assignment, schedule: assignments.Schedule, reason: Reason) -> None:
-    """Change the policy, with an entry for each field that differs."""
+    """Change the policy, with an entry for each field that differs. An assignment with dates of its own leaves its week."""
     zone = assignment.course.time_zone
     with locked(assignment):
         for name, action in (DATES | COUNTS).items():
             before, after = getattr(assignment, name), getattr(schedule, name)
             if before != after:
-                detail = _date_change(before, after, zone) if name in DATES else format_change(before, after)
+                detail = date_change(before, after, zone) if name in DATES else format_change(before, after)
                 log_change(assignment, action, reason, detail)
         assignments.reschedule(assignment, schedule)
+        if assignment.week and assignments.dates_of(assignment.week) != assignments.dates_of(schedule):
+            leave_week(assignment, reason)
     closing.wake()
+
+
+def leave_week(assignment: Assignment, reason: Reason) -> None:
+    """Grade an assignment separately from the week that it belongs to, if any."""
+    if week := assignment.week:
+        week.assignments.remove(assignment)
+        log_change(week, Action.REMOVE, reason, assignments.choice_of(assignment).title[:TITLE_MAX])
 
 
 def collect(assignment: Assignment, reason: Reason) -> None:
@@ -213,5 +222,6 @@ def check_range(value: float, most: float) -> None:
         raise BadRequest(tr("enter a number from 0 to {most}", most=f"{most:g}"))
 
 
-def _date_change(before: float | None, after: float | None, zone: str) -> str:
+def date_change(before: float | None, after: float | None, zone: str) -> str:
+    """Return the detail of a history entry about a date."""
     return " → ".join(dates.as_field(each, zone).replace("T", " ") or "–" for each in (before, after))

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from django.db import transaction
 
-from core.models import Assignment, AssignmentWork, GradeChange
+from core.models import Assignment, AssignmentWork, GradeChange, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 
@@ -35,10 +35,12 @@ def assignment_of(target: AssignmentWork | Assignment) -> Assignment:
     return target.classroom if isinstance(target, AssignmentWork) else target
 
 
-def log_change(target: AssignmentWork | Assignment, action: str, reason: Reason, detail: str = "") -> GradeChange:
-    """Add an entry for one student, or for the whole assignment."""
+def log_change(
+    target: AssignmentWork | Assignment | Week, action: str, reason: Reason, detail: str = ""
+) -> GradeChange:
+    """Add an entry for one student, or for a whole assignment or week."""
     work = target if isinstance(target, AssignmentWork) else None
-    changes = assignment_of(target).changes
+    changes = target.changes if isinstance(target, Week) else assignment_of(target).changes
     return changes.create(student=work, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
 
 

@@ -1,7 +1,6 @@
 """Formats grades for pages, in the reader's language and the class's time zone."""
 
 from dataclasses import dataclass, field
-from functools import partial
 
 from django.urls import reverse
 from django.utils.html import escape
@@ -14,6 +13,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import dates, gradebook, runs
 from core.teaching.classroom.gradebook import Column, Gradebook, Row
 from core.teaching.classroom.grades import Grade, Status
+from core.teaching.classroom.week_grades import Unit, UnitGrade
 from core.teaching.labs.runs.policy import Policy, policy_in
 
 TONES = {Status.ON_TIME: "tone-ok", Status.LATE: "tone-wait", Status.OVERDUE: "tone-bad"}
@@ -114,6 +114,8 @@ class Cells:
     def __init__(self, book: Gradebook) -> None:
         self._book = book
         self._run_url = reverse("student-run", args=[book.course.code, 0]).removesuffix("0/")
+        self._students_url = reverse("students", args=[book.course.code])
+        self._week_late = escape(tr("late"))
         self._decimal_mark = decimal(".")
         self._statuses = {status: escape(tr(status.value)) for status in Status}
         self._late = escape(tr("{span} late", span="{}"))
@@ -121,9 +123,29 @@ class Cells:
         self._review = escape(tr("needs review"))
         self._extended = escape(tr("extended"))
 
-    def of_row(self, row: Row) -> SafeString:
-        """Return the cells of a student's assignments. They contain only numbers and the escaped texts above."""
-        return mark_safe("".join(map(partial(self._cell, row), self._book.columns, row.grades)))
+    def of_row(self, row: Row, units: list[Unit], grades: list[UnitGrade]) -> SafeString:
+        """Return a student's cell for each unit. The cells contain only numbers and the escaped texts above."""
+        cells = [
+            self._week_cell(row, unit, grade)
+            if unit.week
+            else self._cell(row, unit.column, row.grades[min(unit.columns)])
+            for unit, grade in zip(units, grades, strict=True)
+        ]
+        return mark_safe("".join(cells))
+
+    def _week_cell(self, row: Row, unit: Unit, grade: UnitGrade) -> str:
+        note = ""
+        if any(each.needs_review for each in grade.grades):
+            note = f'<small class="tone-bad">{self._review}</small>'
+        elif grade.is_excused or grade.is_manual:
+            note = f"<small>{self._statuses[Status.EXCUSED if grade.is_excused else Status.GRADED]}</small>"
+        elif grade.points_on_time < (grade.points or 0):
+            note = f'<small class="tone-wait">{self._week_late}</small>'
+        elif grade.extension:
+            note = f"<small>{self._extended}</small>"
+        points = "–" if grade.percent is None else f"{grade.percent:.0f}%"
+        url = f"{self._students_url}{row.enrollment.pk}/weeks/{unit.source.pk}/"
+        return f'<td class="week"><a href="{url}">{points}</a>{note}</td>'
 
     def _cell(self, row: Row, column: Column, grade: Grade) -> str:
         notes = []

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from itertools import compress
 from statistics import fmean
 
+from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.teaching.classroom import assignments, names
 from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of
@@ -24,6 +26,9 @@ class Column:
     @property
     def kind(self) -> str:
         """The marked label of the kind of activity."""
+        lab = assignments.lab_of(self.assignment) if self.assignment.kind == "drill" else None
+        if lab and lab.drill and lab.drill.is_task:
+            return marked("Hands-on task")
         return activities()[self.assignment.kind].label
 
     def maximum_of(self, grade: Grade) -> float:
@@ -57,16 +62,9 @@ class Gradebook:
     columns: Sequence[Column]
     rows: Sequence[Row]
 
-    def average_of(self, column: int) -> Average:
-        """Return the average of the grades that count, in the column with this index."""
-        return _average(row.grades[column].points for row in self.rows)
 
-    def average_total(self) -> Average:
-        """Return the average total of the students who have a grade."""
-        return _average(row.points for row in self.rows if any(grade.points is not None for grade in row.grades))
-
-
-def _average(points: Iterable[float | None]) -> Average:
+def average(points: Iterable[float | None]) -> Average:
+    """Return the average of the values that are not None."""
     given = [each for each in points if each is not None]
     return Average(round(fmean(given), 2) if given else None, len(given))
 
@@ -87,16 +85,16 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     columns = columns_of(course)
     stored = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
     works = {(row[0], row[1]): Work(*row[2:]) for row in stored.values_list("enrollment", "classroom", *Work._fields)}
+    is_counted = [not course.is_weighted or (column.assignment.opens or 0) <= now for column in columns]
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
         grades = [
             grade_in(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment, now)
             for column in columns
         ]
-        maximum = sum(
-            column.maximum_of(grade) for column, grade in zip(columns, grades, strict=True) if not grade.work.is_excused
-        )
-        rows.append(Row(enrollment, grades, sum(grade.points or 0 for grade in grades), maximum))
+        pairs = list(compress(zip(columns, grades, strict=True), is_counted))
+        maximum = sum(column.maximum_of(grade) for column, grade in pairs if not grade.work.is_excused)
+        rows.append(Row(enrollment, grades, sum(grade.points or 0 for _, grade in pairs), maximum))
     return Gradebook(course, columns, rows)
 
 

@@ -4,11 +4,11 @@ import csv
 import io
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from core.lib.language import marked, tr
-from core.teaching.classroom import dates
+from core.teaching.classroom import dates, week_grades
 from core.teaching.classroom.gradebook import Column, Gradebook, Row
 from core.teaching.classroom.grades import Grade
 from core.teaching.labs.runs.report import BOM, harmless
@@ -57,21 +57,47 @@ DIALECTS = {"comma": Dialect(",", "."), "semicolon": Dialect(";", ","), "plain":
 
 
 def write(gradebook: Gradebook, dialect: Dialect) -> str:
-    """Return the file in the reader's language. Excel reads it as UTF-8 only because it starts with a byte order mark."""
+    """Return the detailed file, in the reader's language."""
+    return _file(_headings(gradebook), (_cells(gradebook, row, dialect) for row in gradebook.rows), dialect)
+
+
+def write_by_week(gradebook: Gradebook, dialect: Dialect, now: float) -> str:
+    """Return the short file: the total and each graded unit, in percent."""
+    units = week_grades.units_of(gradebook)
+    titles = _distinct([tr("Total"), *(unit.title for unit in units)])
+    rows = []
+    for row in gradebook.rows:
+        grades = [week_grades.grade_in(unit, row) for unit in units]
+        if gradebook.course.is_weighted:
+            total = week_grades.total_of(units, grades, now)
+        else:
+            total = 100 * row.points / row.maximum if row.maximum else None
+        cells = [tr("excused") if grade.is_excused else dialect.number(grade.percent) for grade in grades]
+        person = dialect.student_id(row.enrollment.student_id), harmless(row.enrollment.name)
+        rows.append([*person, dialect.number(total), *cells])
+    return _file([tr("Student ID"), tr("Name"), *(f"{title} (%)" for title in titles)], rows, dialect)
+
+
+def _file(headings: Iterable[str], rows: Iterable[Iterable[str]], dialect: Dialect) -> str:
+    """Excel reads the file as UTF-8 only because it starts with a byte order mark."""
     text = io.StringIO()
     text.write(BOM if dialect.is_for_excel else "")
     writer = csv.writer(text, delimiter=dialect.separator)
-    writer.writerow(map(harmless, _headings(gradebook)))
-    writer.writerows(_cells(gradebook, row, dialect) for row in gradebook.rows)
+    writer.writerow(map(harmless, headings))
+    writer.writerows(rows)
     return text.getvalue()
+
+
+def _distinct(titles: Iterable[str]) -> Iterator[str]:
+    seen: Counter[str] = Counter()
+    for title in titles:
+        seen[title] += 1
+        yield title if seen[title] == 1 else f"{title} ({seen[title]})"
 
 
 def _headings(gradebook: Gradebook) -> Iterator[str]:
     yield from (tr("Student ID"), tr("Name"), tr("Total points"), tr("Total maximum"))
-    seen: Counter[str] = Counter()
-    for column in gradebook.columns:
-        seen[column.title] += 1
-        title = column.title if seen[column.title] == 1 else f"{column.title} ({seen[column.title]})"
+    for title in _distinct(column.title for column in gradebook.columns):
         yield from (tr(heading, title=title) for heading in HEADINGS)
     yield tr("Time zone")
 

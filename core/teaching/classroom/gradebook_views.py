@@ -10,7 +10,7 @@ from core.lib.language import ENGLISH, language, speaking, tr
 from core.lib.language.speech import decimal
 from core.models import AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores
+from core.teaching.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores, week_grades
 from core.teaching.classroom.grade_labels import Cells
 from core.teaching.classroom.gradebook import Gradebook
 from core.teaching.classroom.lookup import course_with
@@ -23,18 +23,35 @@ from core.web.dashboard.templatetags.navigation import configures
 @never_cache
 @require_GET
 def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Show the gradebook."""
-    book = _read(course_with(code))
-    cells, zone = Cells(book), book.course.time_zone
+    """Show the gradebook, or with `?week=ID` the exercises of one week."""
+    book, now = _read(course_with(code)), WallClock().wall()
+    units = week_grades.units_of(book)
+    week = next((each for each in units if each.week and str(each.week.pk) == request.GET.get("week")), None)
+    if week:
+        units = week.parts
+    is_weighted = book.course.is_weighted and not week
+    cells = Cells(book)
+    rows, totals, table = [], [], []
+    for row in book.rows:
+        grades = [week_grades.grade_in(unit, row) for unit in units]
+        sums = week_grades.grade_in(week, row) if week else row
+        total = week_grades.total_of(units, grades, now) if is_weighted else sums.points
+        rows.append((row.enrollment, sums, total, cells.of_row(row, units, grades)))
+        table.append([each.percent if unit.week else each.points for unit, each in zip(units, grades, strict=True)])
+        if any(grade.points is not None for grade in grades):
+            totals.append(total)
     context = {
         "course": book.course,
+        "week": week,
+        "is_weighted": is_weighted,
+        "has_weeks": any(unit.week for unit in units),
         "columns": [
-            (column, column.assignment.due and dates.local(column.assignment.due, zone).date())
-            for column in book.columns
+            (unit, dates.day(unit.source.due, book.course.time_zone), share)
+            for unit, share in zip(units, week_grades.shares_of(units), strict=True)
         ],
-        "rows": [(row, cells.of_row(row)) for row in book.rows],
-        "average": book.average_total(),
-        "averages": [(column.assignment, book.average_of(index)) for index, column in enumerate(book.columns)],
+        "rows": rows,
+        "average": gradebook.average(totals),
+        "averages": [(unit, gradebook.average(values[index] for values in table)) for index, unit in enumerate(units)],
         "can_act": configures(visitor_of(request), book.course),
         "grading": list(exam_results.grading(book.course)),
         "usual_format": _usual_format(),
@@ -45,7 +62,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
 @never_cache
 @require_GET
 def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Download the gradebook. `?format=` names a dialect; the one for other programs is always in English."""
+    """Download the gradebook, or with `?by=week` its short form. `?format=` names a dialect; `plain` is in English."""
     course, name = course_with(code), request.GET.get("format") or _usual_format()
     if name not in gradebook_csv.DIALECTS:
         message = tr(
@@ -53,9 +70,16 @@ def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
         )
         return HttpResponse(message, "text/plain; charset=utf-8", 400)
     dialect = gradebook_csv.DIALECTS[name]
+    is_short = request.GET.get("by") == "week"
     with speaking(language() if dialect.is_for_excel else ENGLISH):
-        text = gradebook_csv.write(_read(course), dialect)
-    headers = {"Content-Disposition": f'attachment; filename="{course.code}-gradebook.csv"'}
+        book = _read(course)
+        text = (
+            gradebook_csv.write_by_week(book, dialect, WallClock().wall())
+            if is_short
+            else gradebook_csv.write(book, dialect)
+        )
+    filename = f"{course.code}-{'weeks' if is_short else 'gradebook'}.csv"
+    headers = {"Content-Disposition": f'attachment; filename="{filename}"'}
     return HttpResponse(text, "text/csv; charset=utf-8", headers=headers)
 
 

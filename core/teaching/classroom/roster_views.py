@@ -18,6 +18,7 @@ from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.teaching.classroom.room.views import local_host
 from core.teaching.classroom.roster_file import FILE_MAX, Columns, parse_roster
 from core.teaching.classroom.roster_file.table import ENCODING_CHOICES
+from core.teaching.classroom.week_labels import overview_of
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url
 from core.web.common.security import HtmxHttpRequest
@@ -43,13 +44,13 @@ def import_roster(request: HtmxHttpRequest, code: str) -> HttpResponse:
         data, fields = _file_of(request), forms.RosterColumnsForm.read(request.POST)
         action, encoding = fields.pop("action"), fields.pop("encoding")
         file = parse_roster(data, Columns(**fields) if action else None, encoding)
-        if action == "import" and not file.problems:
+        if action in ("import", "print") and not file.problems:
             changes = roster_import.apply(course, file.entries)
             counts = {"new": len(changes.new), "changed": len(changes.changed), "unchanged": len(changes.unchanged)}
             messages.info(
                 request, tr("Roster imported: {new} new, {changed} changed, {unchanged} unchanged.", **counts)
             )
-            return redirect("students", course.code)
+            return redirect("access-words" if action == "print" else "students", course.code)
     except BadRequest as error:
         messages.error(request, str(error))
         return redirect("students", course.code)
@@ -119,7 +120,8 @@ def student(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
         except BadRequest as error:
             messages.error(request, str(error))
         return redirect("student", course.code, enrollment.pk)
-    context = {"course": course, "student": enrollment, "is_shown": action == "show", "works": work_of(enrollment)}
+    overview = overview_of(enrollment, work_of(enrollment))
+    context = {"course": course, "student": enrollment, "is_shown": action == "show", "overview": overview}
     return render(request, "classroom/student.html", context)
 
 

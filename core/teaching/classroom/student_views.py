@@ -22,6 +22,7 @@ from core.teaching.classroom.lookup import enrollment_in, find_work
 from core.teaching.classroom.next_assignment import next_assignment
 from core.teaching.classroom.retention import kept_until
 from core.teaching.classroom.roster import NotJoined
+from core.teaching.classroom.week_labels import overview_of
 from core.teaching.labs.pages.forms import parse_index
 from core.teaching.labs.runs.policy import policy_of
 from core.web.common.access import student_sessions
@@ -96,11 +97,13 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
     for enrollment in student_sessions.enrollments_of(request.session):
         for started in enrollment.students.filter(submissions=[]).exclude(joined=None).select_related("classroom"):
             scores.record(started)  # an exam ends without a request
-        works = sorted(work_of(enrollment), key=lambda work: (work.grade.due is None, work.grade.due or 0))
+        overview = overview_of(enrollment, work_of(enrollment))
+        week = overview.week_with(parse_index(request.GET.get("week", ""))) or overview.current
+        works = sorted(overview.others, key=lambda work: (work.grade.due is None, work.grade.due or 0))
         pending = [work for work in works if work.is_pending]
         to_do = [work for work in pending if work.is_open]
         later = [work for work in pending if not work.is_open]
-        classes.append((enrollment, to_do, later, [work for work in works if not work.is_pending]))
+        classes.append((enrollment, overview, week, to_do, later, [work for work in works if not work.is_pending]))
     return render(request, "classroom/my-labs.html", {"classes": classes}) if classes else redirect("join")
 
 

@@ -1,13 +1,15 @@
 """Assigns the core exercises of one topic, or of the whole course, with a week for each topic."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from core.models import Assignment, Course
-from core.teaching.classroom import assignments, courses, grade_changes
+from core.teaching.classroom import assignments, courses, grade_changes, weeks
 from core.teaching.classroom.assignments import Schedule
+from core.teaching.classroom.grade_history import Reason
 from core.teaching.labs.course.topics import DEMO, Topic
 from core.teaching.labs.runs.progress import Item, Progress
 
@@ -31,26 +33,47 @@ def week_schedule(first_day: date, zone: str) -> Schedule:
 
 
 def assign_topics(
-    course: Course, topics: Sequence[Topic], start: date, reason_to_move: grade_changes.Reason | None = None
+    course: Course, topics: Sequence[Topic], start: date, reason: Reason, *, moves: bool = False
 ) -> Assigned:
     """Add the exercises that the class lacks, in one transaction. Raises BadRequest.
 
-    The first topic's week begins on `start`. Existing assignments get the new dates only with a `reason_to_move`.
+    The first topic's week begins on `start`. Existing weeks and assignments get the new dates only if `moves` is set.
     """
     plan = _plan(topics, start, course.time_zone)
     # This reads the files of every exercise, which must not happen while the database is locked.
     result = Assigned(unavailable=[item.title for item in plan if not item.is_available])
     with courses.locked(course) as row:
+        if moves and row.is_weighted:
+            _move_weeks(row, plan, reason)
+        earlier_weeks = set(row.weeks.all())
         existing = {(each.kind, each.lab): each for each in row.assignments.order_by("-pk")}
         for item, schedule in plan.items():
             if assignment := existing.get((item.registered_kind, item.name)):
                 result.existing += 1
-                if reason_to_move is not None:
-                    grade_changes.reschedule(assignment, _moved(assignment, schedule), reason_to_move)
+                if not moves or (row.is_weighted and assignment.week_id):
+                    continue
+                grade_changes.reschedule(assignment, _moved(assignment, schedule), reason)
+                if assignment.closes or assignment.weight is not None:  # a week would replace them
+                    continue
             elif item.is_available:
                 result.added += 1
-                assignments.add(row, item.registered_kind, item.name, schedule)
+                assignment = assignments.add(row, item.registered_kind, item.name, schedule)
+            if assignment and row.is_weighted:
+                week = weeks.week_for(row, {"opens": schedule.opens, "due": schedule.due})
+                if week in earlier_weeks:
+                    weeks.include(week, assignment, reason)
+                else:
+                    week.assignments.add(assignment)
     return result
+
+
+def _move_weeks(course: Course, plan: dict[Item, Schedule], reason: Reason) -> None:
+    """Give each week the dates that the plan has for most of its exercises."""
+    planned = {item.name: schedule for item, schedule in plan.items()}
+    for week in course.weeks.all():
+        schedules = Counter(planned[each.lab] for each in week.assignments.filter(lab__in=planned).order_by("pk"))
+        for schedule, _ in schedules.most_common(1):
+            weeks.reschedule(week, replace(schedule, title=week.title, closes=week.closes), reason)
 
 
 def _plan(topics: Sequence[Topic], start: date, zone: str) -> dict[Item, Schedule]:

@@ -17,6 +17,7 @@ from core.teaching.classroom import (
     staff_views,
     student_views,
     views,
+    week_views,
     written_views,
 )
 from core.teaching.classroom.access_views import Login, embedded, shared
@@ -32,6 +33,7 @@ CLASS = "class/<slug:code>"
 ASSIGNMENT, STUDENT = f"{CLASS}/assignments/<int:number>", f"{CLASS}/students/<int:number>"
 RUN, SUBMISSION = f"{CLASS}/runs/<int:number>", f"{CLASS}/submissions/<int:number>"
 SUBMISSIONS_HELP = "reference/classes/#frozen-submissions"
+WEEKS_HELP = "reference/classes/#weeks-and-weights"
 KIT_ZIP = BodyLimit(ZIP_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
 ROSTER = BodyLimit(2 * MIB, DEFAULT.message)  # the preview sends the largest roster file back in Base64
 SEND_ROSTER = replace(TEACH, body_limit=ROSTER)
@@ -70,6 +72,9 @@ urlpatterns = [
         f"{CLASS}/assignments/", course_views.assignment_list, "assignments", ASSISTANTS_READ, "classroom/#run-a-course"
     ),
     route(f"{CLASS}/assignments/topics", course_views.assign_topics, "assign-topics", TEACH),
+    route(f"{CLASS}/assignments/weights", course_views.weights, "weights", TEACH),
+    route(f"{CLASS}/weeks/<int:number>/", week_views.page, "week", TEACH, WEEKS_HELP),
+    route(f"{STUDENT}/weeks/<int:week_id>/", week_views.grade, "week-grade", ASSISTANTS_WRITE, WEEKS_HELP),
     route(f"{ASSIGNMENT}/", course_views.assignment_page, "assignment", TEACH, "grades/#the-policy"),
     route(f"{ASSIGNMENT}/tasks/", exam_views.tasks, "exam-tasks", TEACH, "grades/#assign-an-exam"),
     route(f"{CLASS}/grading", exam_views.grading, "exam-grading", ASSISTANTS_READ),

@@ -34,6 +34,16 @@ class Unit:
         return next(iter(self.columns.values()))
 
     @property
+    def parts(self) -> list["Unit"]:
+        """A unit for each of its assignments."""
+        return [Unit(column.assignment, {index: column}) for index, column in self.columns.items()]
+
+    @property
+    def weight_field(self) -> str:
+        """The name of the form field for its weight."""
+        return f"weight-{'week' if self.week else 'assignment'}-{self.source.pk}"
+
+    @property
     def title(self) -> str:
         """`Week 3`, or the title of the assignment."""
         return tr("Week {number}", number=self.week.number) if self.week else self.column.title
@@ -70,11 +80,17 @@ class UnitGrade(NamedTuple):
     maximum: float
     points_on_time: float
     is_excused: bool
+    is_manual: bool
 
     @property
     def percent(self) -> float | None:
         """The points as a percentage of the maximum, or None without points."""
         return 100 * self.points / self.maximum if self.points is not None and self.maximum else None
+
+    @property
+    def extension(self) -> float | None:
+        """The date until which all of its assignments are extended, or None."""
+        return min((grade.work.extension or 0 for grade in self.grades), default=0) or None
 
 
 def unit_of(book: Gradebook, week: Week) -> Unit:
@@ -93,17 +109,44 @@ def units_of(book: Gradebook) -> list[Unit]:
 
 def grade_in(unit: Unit, row: Row) -> UnitGrade:
     """Return a student's grade in a unit. Every page, export and platform link reads it here."""
-    grades, points, maximum, on_time = [], [], 0.0, 0.0
+    grades, points = [], []
+    maximum = manual_maximum = on_time = 0.0
     for index, column in unit.columns.items():
         grade = row.grades[index]
-        if not grade.work.is_excused:
-            grades.append(grade)
-            maximum += column.maximum_of(grade)
-            on_time += grade.points_on_time or 0
+        if grade.work.is_excused:
+            continue
+        grades.append(grade)
+        maximum += column.maximum_of(grade)
+        if grade.work.override is not None:
+            manual_maximum += column.maximum_of(grade)
         if grade.points is not None:
             points.append(grade.points)
-    total = round(sum(points), 2) if points else None
-    return UnitGrade(grades, total, round(maximum, 2), round(on_time, 2), bool(unit.columns) and not grades)
+            on_time += grade.points_on_time or 0
+    return UnitGrade(
+        grades,
+        round(sum(points), 2) if points else None,
+        round(maximum, 2),
+        round(on_time, 2),
+        is_excused=bool(unit.columns) and not grades,
+        is_manual=0 < manual_maximum == maximum,
+    )
+
+
+def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade], now: float) -> float | None:
+    """Return the weighted mean percentage of the units that have opened, or None if none of them counts."""
+    earned = weights = 0.0
+    for unit, grade in zip(units, grades, strict=True):
+        if grade.maximum and unit.is_open(now):
+            earned += unit.weight * (grade.percent or 0)
+            weights += unit.weight
+    return earned / weights if weights else None
+
+
+def shares_of(units: Sequence[Unit]) -> list[float]:
+    """Return each unit's percentage of the final total. A unit without points has no share."""
+    weights = [unit.weight if unit.maximum else 0 for unit in units]
+    total = sum(weights) or 1
+    return [100 * weight / total for weight in weights]
 
 
 def student_url(week: Week) -> str:

@@ -1,24 +1,15 @@
 """The console of an exam fits a laptop."""
 
 import pytest
-from django.contrib.staticfiles import finders
 
 from core.models import Exam
 from tests.support.chromium import chromium
 from tests.support.teaching.classroom.exam_attempts import PASSED, SKIPPED, attempt, enroll, exam, graded
+from tests.support.teaching.classroom.static_pages import show
 
 __all__ = ["exam"]
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db]
-
-
-def show(browser, html):
-    """Return a page with its style sheets, without a server."""
-    page = browser.new_page(viewport={"width": 1366, "height": 650}, java_script_enabled=False)
-    page.route("**/*", lambda route: route.fulfill(body=html, content_type="text/html"))
-    page.route("**/static/**", lambda route: route.fulfill(path=finders.find(route.request.url.split("/static/")[1])))
-    page.goto("http://127.0.0.1/")
-    return page
 
 
 def test_22_students_are_visible_without_scrolling(exam, client):

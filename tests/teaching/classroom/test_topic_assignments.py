@@ -28,10 +28,10 @@ def test_the_course_has_weekly_local_dates_and_a_repeat_adds_only_what_is_missin
     assert dates_of("basics-pods") == ["", ""]
     assert dates_of("basics-deployments") == ["2130-03-06T00:00", "2130-03-12T23:59"]
     assert dates_of(topics()[-1].core[0]) == ["2130-05-22T00:00", "2130-05-28T23:59"]  # the clocks have gone forward
-    assert page.count('class="due-group"') == 13
+    assert page.count('name="weight-') == 13
 
-    to_do, _, later = work.browser.get("/me/labs/").text.partition("Opens later")
-    assert (to_do.count("<h4>"), later.count('class="due-group"')) == (1, 12)
+    to_do, _, later = work.browser.get("/me/labs/").text.partition("topic-tiles")
+    assert (to_do.count("<h4>"), later.count('class="later"')) == (1, 12)
 
     settings.HELM = "/nonexistent/helm"
     assign(work, "all", "2130-03-06")

@@ -70,6 +70,7 @@ from core.models import (
     Vote,
     WaitingStudent,
     WebhookCall,
+    Week,
 )
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
@@ -190,7 +191,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
         - {OtherCluster}  # a join table
-        - {ArchivedRun, FrozenSubmission, GradeChange}  # the pages of a class show them, and nobody may edit them
+        - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
         - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
     )
 
