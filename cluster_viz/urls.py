@@ -4,10 +4,10 @@ from django.urls import include, path
 
 from core import admin
 from core.teaching.classroom.access_views import Login
-from core.web.common.policies import ENTER, TEACH, include_app, route
+from core.web.common.policies import ALWAYS_OPEN, TEACH, include_app, route
 
 urlpatterns = [
-    route("admin/login/", Login.as_view(), "admin-login", ENTER),
+    route("admin/login/", Login.as_view(), "admin-login", ALWAYS_OPEN),
     include_app("admin/", admin.urls(), TEACH),
     path("", include("core.web.dashboard.urls")),
     path("", include("core.web.reports.urls")),

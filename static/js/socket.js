@@ -2,9 +2,10 @@
 import { HANG_UP_AFTER, Pulse } from './pulse.js';
 
 const RETRY = [400, 800, 1600, 3000, 5000];
+const RETRY_IN_EXAM = 10_000; // a whole class may have a tab of its homework open
 
 export class Feed {
-  /** `on`: {snapshot(json), batch(json), link(state)} with state 'live', 'silent', 'lost', 'gone', 'shut'. */
+  /** `on`: {snapshot(json), batch(json), link(state, examUrl)} with state 'live', 'silent', 'lost', 'gone', 'shut', 'exam'. */
   constructor(snapshotUrl, socketPath, on) {
     this.snapshotUrl = snapshotUrl;
     this.socketPath = socketPath;
@@ -12,6 +13,7 @@ export class Feed {
     this.failures = 0;
     this.at = null;
     this.closed = false;
+    this.examUrl = null; // of the student's exam, while it closes this cluster
     this.socket = null;
     this.pulse = new Pulse(performance.now());
   }
@@ -53,6 +55,8 @@ export class Feed {
   }
 
   receive(message) {
+    this.examUrl = message.exam ?? null;
+    if (this.examUrl) return this.on.link('exam', this.examUrl); // the server closes the socket next
     if (message.t === 'gone') return this.end();
     if (message.t === 'shut') return this.end('shut'); // whoever looks on may not any more
     if (message.t === 'reset') return this.restart();
@@ -68,7 +72,7 @@ export class Feed {
 
   /** Look whether anything was heard lately; called often. A line that has been silent for long is given up. */
   check(now) {
-    if (this.closed || !this.socket) return;
+    if (this.closed || this.examUrl || !this.socket) return;
     const state = this.pulse.state(now);
     if (state === 'silent') this.on.link('silent');
     if (state === 'dead' && now - this.dialled > HANG_UP_AFTER) {
@@ -101,8 +105,8 @@ export class Feed {
 
   again(what) {
     if (this.closed) return;
-    this.on.link('lost');
-    const wait = RETRY[Math.min(this.failures, RETRY.length - 1)];
+    if (!this.examUrl) this.on.link('lost');
+    const wait = this.examUrl ? RETRY_IN_EXAM : RETRY[Math.min(this.failures, RETRY.length - 1)];
     this.failures += 1;
     setTimeout(what, wait);
   }

@@ -80,7 +80,8 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     else if (!past.isOn) play.hear(batch);
     if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
   },
-  link(link) {
+  link(link, examUrl) {
+    if (examUrl) document.querySelector('#closed-book a').href = examUrl;
     if (page.dataset.link === link) return;
     page.dataset.link = link;
     room.draw();

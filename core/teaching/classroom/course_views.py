@@ -19,6 +19,7 @@ from core.teaching.classroom import (
     dates,
     edition_preview,
     exam_rules,
+    exam_settings,
     forms,
     grade_changes,
     grade_views,
@@ -227,7 +228,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
     assignment = get_object_or_404(course.assignments, pk=number)
     if action in ("regrade", "time", "maximum", "drop", "restore"):
         return grade_views.change(request, assignment)
-    if action in ("debriefs", "login"):
+    if action in ("debriefs", "login", "open-book"):
         return _change_rule(request, assignment, action)
     if action == "collect":
         grade_changes.collect(assignment, grade_changes.Reason(request.user.get_username()))
@@ -260,6 +261,8 @@ def _change_rule(request: HtmxHttpRequest, assignment: Assignment, action: str) 
         reason = grade_views.reason_of(request)
         if action == "debriefs":
             exam_rules.open_debriefs(assignment, reason)
+        elif action == "open-book":
+            exam_settings.set_open_book(assignment, is_open_book=forms.OpenBookForm.read(request.POST)["is_open_book"])
         else:
             is_required = forms.ExamLoginForm.read(request.POST)["requires_campus_login"]
             exam_rules.require_campus_login(assignment, reason, is_required=is_required)

@@ -1,4 +1,4 @@
-"""An instructor's choice of the tasks and the minutes of an exam."""
+"""An instructor's choice of the tasks and the minutes of an exam, and of whether it is open-book."""
 
 from collections.abc import Collection, Mapping
 
@@ -50,6 +50,14 @@ def configure(assignment: Assignment, names: list[str], minutes: int | None, lab
         if not plans.size_of(FORMATS[row.lab], row):
             raise BadRequest(tr("no task fits this time limit"))
         row.save(update_fields=["exam_tasks", "exam_minutes"])
+
+
+def set_open_book(assignment: Assignment, *, is_open_book: bool) -> None:
+    """Store the choice, which also applies to exams that are running. Raises BadRequest."""
+    if assignment.kind != "exam":
+        raise BadRequest(tr("only an exam can be open-book"))
+    with turn():
+        Assignment.objects.filter(pk=assignment.pk).update(is_open_book=is_open_book)
 
 
 def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:

@@ -180,7 +180,9 @@ class ScheduleForm(CommandForm):
 class AssignmentActionForm(CommandForm):
     """What an instructor does with an assignment."""
 
-    action = Button("save", "collect", "debriefs", "login", "delete", "drop", "restore", "regrade", "time", "maximum")
+    action = Button(
+        "save", "collect", "debriefs", "login", "open-book", "delete", "drop", "restore", "regrade", "time", "maximum"
+    )
 
 
 class ExamForm(CommandForm):
@@ -193,6 +195,12 @@ class ExamLoginForm(CommandForm):
     """How students have to log in to an exam."""
 
     requires_campus_login = forms.BooleanField(required=False)
+
+
+class OpenBookForm(CommandForm):
+    """Whether students can open their other work during an exam."""
+
+    is_open_book = forms.BooleanField(required=False)
 
 
 class ResultsForm(CommandForm):

@@ -15,6 +15,7 @@ from django_htmx.http import HttpResponseClientRedirect
 
 from core.lib.language import ENGLISH, marked, speaking, tr
 from core.models import Assignment, AssignmentWork, Cluster, Enrollment
+from core.models.running_exams import closing_exam
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.teaching.classroom.grade_labels import work_of
@@ -27,7 +28,7 @@ from core.teaching.labs.pages.forms import parse_index
 from core.teaching.labs.runs.policy import policy_of
 from core.web.common.access import student_sessions
 from core.web.common.errors import BadRequest
-from core.web.common.guards import exam_access
+from core.web.common.guards import closed_book, exam_access
 from core.web.common.guards.attempts import Tries
 from core.web.common.security import HtmxHttpRequest
 
@@ -135,6 +136,9 @@ def open_next_assignment(request: HtmxHttpRequest) -> HttpResponse:
 
 def open_or_wait(request: HtmxHttpRequest, assignment: Assignment, enrollment: Enrollment) -> HttpResponse:
     """Redirect to the student's run, or to the line for a cluster."""
+    exams = student_sessions.exams_of(request.session)  # the guards ran before a join or a campus login
+    if (exam := closing_exam(exams)) and all(each.assignment_id != assignment.pk for each in exams):
+        return closed_book.refusal(request, exam)
     try:
         return redirect(runs.url_of(runs.open_run(assignment, enrollment)) or "my-labs")
     except runs.MustWait as error:
@@ -214,6 +218,8 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
     if enrollment is None:
         return redirect("join")
     action = forms.MyDataForm.read(request.POST)["deed"]
+    if action != "leave" and (exam := closing_exam(request.visitor.exams)):
+        return closed_book.refusal(request, exam)
     if action in ("forget", "withdraw") and enrollment.is_on_roster:
         roster.request_deletion(enrollment, is_wanted=action == "forget")
         return redirect(request.get_full_path())

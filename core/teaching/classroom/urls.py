@@ -27,7 +27,7 @@ from core.teaching.classroom.submissions import views as submission_views
 from core.terminal.kits.folders import ZIP_MAX
 from core.web.common.access.staff import StaffRole
 from core.web.common.body_limits import DEFAULT, FORM_OVERHEAD, MIB, ZIP_TOO_LARGE, BodyLimit
-from core.web.common.policies import ASSISTANTS_READ, ENTER, POLLED, TEACH, route
+from core.web.common.policies import ALWAYS_OPEN, ASSISTANTS_READ, ENTER, POLLED, TEACH, route
 
 CLASS = "class/<slug:code>"
 ASSIGNMENT, STUDENT = f"{CLASS}/assignments/<int:number>", f"{CLASS}/students/<int:number>"
@@ -42,8 +42,8 @@ OWNER_WRITES = replace(ASSISTANTS_READ, write_role=StaffRole.OWNER)
 OWN_ASSIGNMENT = replace(ENTER, opens_assignment=True)
 
 urlpatterns = [
-    route("login/", Login.as_view(), "login", ENTER, "security/#logins-and-permissions"),
-    route("logout/", LogoutView.as_view(next_page="home"), "logout", ENTER),
+    route("login/", Login.as_view(), "login", ALWAYS_OPEN, "security/#logins-and-permissions"),
+    route("logout/", LogoutView.as_view(next_page="home"), "logout", ALWAYS_OPEN),
     route("shared/<slug:door>/", shared, "shared", ENTER),
     route("shared/<slug:door>/<path:rest>", shared, "shared-page", ENTER),
     route("embed/<slug:door>/<slug:key>/<slug:lang>/", embedded, "embed", ENTER),
@@ -105,10 +105,10 @@ urlpatterns = [
     route(f"{SUBMISSION}/copy", submission_views.open_copy, "submission-copy", TEACH),
     route(f"{CLASS}/staff/", staff_views.class_staff, "class-staff", OWNER_WRITES),
     route("own-labs/<slug:pack>/staff/", staff_views.upload_staff, "upload-staff", OWNER_WRITES),
-    route("join/", student_views.join, "join", ENTER, "classroom/#recovery-words"),
-    route("join/<slug:code>", student_views.join, "join-class", ENTER, "classroom/#recovery-words"),
-    route("me/", student_views.me, "me", ENTER, "security/#student-data"),
-    route("me/labs/", student_views.my_assignments, "my-labs", ENTER, "grades/#when-points-count"),
+    route("join/", student_views.join, "join", ALWAYS_OPEN, "classroom/#recovery-words"),
+    route("join/<slug:code>", student_views.join, "join-class", ALWAYS_OPEN, "classroom/#recovery-words"),
+    route("me/", student_views.me, "me", ALWAYS_OPEN, "security/#student-data"),
+    route("me/labs/", student_views.my_assignments, "my-labs", ALWAYS_OPEN, "grades/#when-points-count"),
     route("me/assignments/next", student_views.open_next_assignment, "next-assignment", ENTER),
     route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
     route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", OWN_ASSIGNMENT),

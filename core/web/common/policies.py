@@ -28,6 +28,7 @@ class RoutePolicy:
     read_role, write_role  the role that an instructor needs in the path's class or upload; GET and HEAD read
     student_only           an instructor may not do this in a student's place
     opens_assignment       the parameter `number` is an assignment, which may require a campus login
+    open_during_exam       it shows no other work, so a student can use it during a closed-book exam
     closed_in_drill        it would reveal the cause of a drill or an exam task
     closed_in_exam         it is a button for work that an exam requires in the terminal
     closed_in_pause        a paused exam also refuses reads; it always refuses writes
@@ -48,6 +49,7 @@ class RoutePolicy:
     write_role: StaffRole = StaffRole.CO_TEACHER
     student_only: bool = False
     opens_assignment: bool = False
+    open_during_exam: bool = False
     closed_in_drill: bool = False
     closed_in_exam: bool = False
     closed_in_pause: bool = False
@@ -71,8 +73,9 @@ KEEP_UNLESS_DRILL = replace(KEEP, closed_in_drill=True)
 ASSISTANTS_READ = replace(TEACH, read_role=StaffRole.ASSISTANT)
 EXPORT = replace(WORK_UNLESS_DRILL, reveals_seed=True)
 MOVE_CLOCK = replace(WORK, moves_clock=True)
-COSTLY = replace(ENTER, is_costly=True)
-POLLED = replace(ENTER, is_polled=True)
+ALWAYS_OPEN = replace(ENTER, open_during_exam=True)
+COSTLY = replace(ALWAYS_OPEN, is_costly=True)
+POLLED = replace(ALWAYS_OPEN, is_polled=True)
 
 declared: dict[tuple[str | None, object], RoutePolicy] = {}
 """The policies of the routes that are loaded, by name and view. An application has its namespace and no view."""

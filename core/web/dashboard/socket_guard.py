@@ -1,8 +1,11 @@
 """The permission check for WebSockets: at the handshake, and again while the socket is open.
 
 After a share link is revoked, a user logs out or a student leaves, messages pass for at most `RECHECK_SECONDS`.
+During a student's exam, the feeds of other work close. Its terminals only wait, so that they keep unsaved files.
 """
 
+import asyncio
+import json
 import time
 from collections.abc import Awaitable, Callable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
@@ -18,10 +21,12 @@ from django.conf import settings
 from django.contrib.auth import get_user
 from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest
-from django.urls import ResolverMatch
+from django.urls import ResolverMatch, reverse
 
 from core.models.exam_pause import is_in_locked_exam
+from core.models.running_exams import RunningExam
 from core.web.common.access.links import COOKIE, embedded_link_at, link_at
+from core.web.common.access.student_sessions import exams_of
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards import exam_access
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
@@ -32,6 +37,7 @@ from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.routing import SOCKETS
 
 RECHECK_SECONDS = 5.0  # the next message after this time triggers a new permission check
+WAIT_SECONDS = 1.0  # for which a message sleeps at a time during an exam
 FORBIDDEN = 4403  # close code
 CLOSE = {"type": "websocket.close", "code": FORBIDDEN}
 SHUT = {"type": "websocket.send", "text": '{"t": "shut"}'}  # so the page does not try again
@@ -82,20 +88,21 @@ class GuardedSocket:
 
     def __init__(self, scope: Scope, receive: Receive, send: Send) -> None:
         self.scope = scope
-        self.ends = receive, send
+        self.ends = PausedInput(receive, self._must_wait).receive, send
         self.checked_at = time.monotonic()
         self.is_shut = False
+        self.is_waiting = False
 
     async def receive(self) -> Message:
         """Return the browser's next message, or a disconnect if the visitor has lost the permission."""
         message = await self.ends[0]()
-        if message["type"] == "websocket.receive" and not await self.is_still_allowed():
+        if message["type"] == "websocket.receive" and not await self._may_pass():
             return {"type": "websocket.disconnect", "code": FORBIDDEN}
         return message
 
     async def send(self, message: Message) -> None:
         """Send the message, unless the visitor has lost the permission."""
-        if await self.is_still_allowed():
+        if await self._may_pass():
             with suppress(Disconnected):  # daphne raises it while a socket closes, and reports the disconnect afterward
                 await self.ends[1](message)
 
@@ -104,31 +111,51 @@ class GuardedSocket:
         now = time.monotonic()
         if not self.is_shut and now - self.checked_at > RECHECK_SECONDS:
             self.checked_at = now
-            if await in_thread(lambda: admitted(self.scope), _threads) is None:
+            visitor, exam = await in_thread(lambda: _access(self.scope), _threads)
+            self.is_waiting = exam is not None and route_policy(_route_of(self.scope)).is_terminal
+            if visitor is None and not self.is_waiting:
                 self.is_shut = True
-                await self.ends[1](SHUT)
+                await self.ends[1](_shut_during(exam) if exam else SHUT)
                 await self.ends[1](CLOSE)
         return not self.is_shut
+
+    async def _must_wait(self) -> bool:
+        return await self.is_still_allowed() and self.is_waiting
+
+    async def _may_pass(self) -> bool:
+        while await self._must_wait():
+            await asyncio.sleep(WAIT_SECONDS)
+        return not self.is_shut
+
+
+def _shut_during(exam: RunningExam) -> Message:
+    return {"type": "websocket.send", "text": json.dumps({"t": "shut", "exam": reverse("exam", args=[exam.pk])})}
 
 
 def admitted(scope: Scope) -> Visitor | None:
     """Return the socket's visitor as of now, or None if that visitor may not use the socket."""
+    return _access(scope)[0]
+
+
+def _access(scope: Scope) -> tuple[Visitor | None, RunningExam | None]:
+    """Return the visitor if the socket is allowed, and the exam if that is why it is not."""
     found = _route_of(scope)
     visitor = visitor_at(found, scope["cookies"]) if found is not None else None
     if found is None or visitor is None or needs_changes_allowed(visitor, found, "GET"):
-        return None
+        return None, None
     if not is_allowed(visitor, found):
-        return None
-    return visitor if exam_access.admit(_session_of(scope["cookies"]), visitor, found) else None
+        return None, visitor.exam_closing_work
+    is_admitted = exam_access.admit(_session_of(scope["cookies"]), visitor, found)
+    return (visitor if is_admitted else None), None
 
 
 def visitor_at(found: ResolverMatch, cookies: MutableMapping[str, str]) -> Visitor | None:
     """Return the visitor that the cookies identify, or None if the route's share link is invalid."""
+    session = _session_of(cookies)
     if door := found.kwargs.get("door"):
         key = found.kwargs.get("key")
         link = embedded_link_at(door, key) if key else link_at(door, cookies.get(COOKIE, ""))
-        return Visitor(link=link) if link else None
-    session = _session_of(cookies)
+        return Visitor(link=link, exams=exams_of(session)) if link else None
     return visitor_with(session, get_user(cast("HttpRequest", SimpleNamespace(session=session))), cluster_in(found))
 
 

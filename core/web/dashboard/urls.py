@@ -8,6 +8,7 @@ from core.web.common import trouble
 from core.web.common.body_limits import CLUSTER_FILE, MANIFEST
 from core.web.common.job_position import job_position
 from core.web.common.policies import (
+    ALWAYS_OPEN,
     CLUSTER,
     COSTLY,
     ENTER,
@@ -45,11 +46,11 @@ BUTTON = replace(WORK, closed_in_exam=True)
 SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
 
 urlpatterns = [
-    route("", home, "home", MAKE, "first-failure/"),
+    route("", home, "home", replace(MAKE, open_during_exam=True), "first-failure/"),
     route("open", open_file, "open-file", replace(MAKE, body_limit=CLUSTER_FILE)),
-    route("glossary/", glossary, "glossary", ENTER),
-    route("manual/", manual.index, "manual", ENTER),
-    route("manual/<path:address>", manual.page, "manual-page", ENTER),
+    route("glossary/", glossary, "glossary", ALWAYS_OPEN),
+    route("manual/", manual.index, "manual", ALWAYS_OPEN),
+    route("manual/<path:address>", manual.page, "manual-page", ALWAYS_OPEN),
     route("job-position", job_position, "job-position", POLLED),
     route("trouble", trouble.banner, "trouble", POLLED),
     route(f"{CLUSTER}/", dashboard, "stage", LOOK, "dashboard/"),

@@ -55,6 +55,6 @@
  * @property {Position} [status_at]
  */
 
-/** @typedef {Batch | { t: 'tick' | 'reset' | 'gone' | 'shut' }} FeedMessage Anything that the WebSocket delivers. */
+/** @typedef {Batch | { t: 'tick' | 'reset' | 'gone' | 'shut', exam?: string }} FeedMessage Anything that the WebSocket delivers. */
 
 export {};

@@ -8,7 +8,7 @@ leader never block reads.
 import asyncio
 import logging
 from collections import Counter
-from collections.abc import Callable, Iterator, MutableMapping
+from collections.abc import Awaitable, Callable, Iterator, MutableMapping
 from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from functools import partial
@@ -34,6 +34,7 @@ BODIES_MAX = 64 * 1024 * 1024  # bytes of bodies that arrive or wait at once, tw
 INFLIGHT_MAX = 400  # requests at once, as --max-requests-inflight of the real server
 TOO_MANY = "too many requests, please try again later"
 NO_WEBSOCKETS = "the server does not support watches over WebSocket"
+EXAM_CHECK_SECONDS = 5.0  # between two checks of whether an exam closes the cluster of an open stream
 READING = ("GET", "HEAD")
 
 log = logging.getLogger(__name__)
@@ -118,6 +119,7 @@ class KubernetesApplication:
         except ApiError as error:
             await self.reply(scope, of_error(error), "", receive, send)  # what is left of the body, the server discards
             return
+        receive = partial(self.disconnect, incoming, receive)
         if incoming.delay:  # here, the request holds no thread and does not count as in flight
             try:
                 await race(asyncio.sleep(incoming.delay), self.left(receive))
@@ -150,7 +152,7 @@ class KubernetesApplication:
             socket = Socket(scope.get("subprotocols") or (), receive, send)
             try:
                 with suppress(OSError):  # the client has left
-                    await answer.serve(partial(self.streams, answer.cluster_id), socket)
+                    await self.until_exam(incoming, answer.serve(partial(self.streams, answer.cluster_id), socket))
                 return
             except ApiError as error:
                 answer = of_error(error)
@@ -162,6 +164,7 @@ class KubernetesApplication:
             except ApiError as error:
                 answer = of_error(error)
             else:
+                receive = partial(self.disconnect, incoming, receive)
                 await self.reply({"method": "GET"}, answer, incoming.audit_id, receive, messages)
                 return
         if isinstance(answer, Stream):
@@ -255,6 +258,22 @@ class KubernetesApplication:
 
         await race(sending(), self.left(receive))
         await send({"type": "http.response.body", "body": b"", "more_body": False})
+
+    async def disconnect(self, incoming: Incoming, receive: Receive) -> MutableMapping[str, Any]:
+        """Return a disconnect message when the client has gone, or when an exam closes the request's cluster."""
+        await self.until_exam(incoming, self.left(receive))
+        return {"type": "http.disconnect"}
+
+    async def until_exam(self, incoming: Incoming, work: Awaitable[None]) -> None:
+        """Await `work`, and cancel it if an exam closes the request's cluster."""
+
+        async def wait_for_exam() -> None:
+            while True:
+                await asyncio.sleep(EXAM_CHECK_SECONDS)
+                if await asyncio.get_running_loop().run_in_executor(self.readers, self.router.must_end, incoming):
+                    return
+
+        await (work if incoming.student_cluster is None else race(work, wait_for_exam()))
 
     async def left(self, receive: Receive) -> None:
         """Return when the client has gone."""

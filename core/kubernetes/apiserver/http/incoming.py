@@ -31,6 +31,7 @@ class Incoming:
     audit_id: str = field(default_factory=lambda: str(uuid.UUID(bytes=os.urandom(16), version=4)))
     accepts_chunks: bool = False  # whether a long list can be a stream
     delay: float = 0.0  # wall seconds that its response waits for an overloaded API server; set after authentication
+    student_cluster: int | None = None  # the ID of the cluster, if its student's exam can refuse or end this request
 
     def header(self, name: bytes) -> str:
         """The first header of that name, or an empty string."""

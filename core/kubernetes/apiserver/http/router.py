@@ -28,16 +28,18 @@ from core.kubernetes.apiserver.overload import wall_seconds
 from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
-from core.lib.kube.requests import Request
+from core.lib.kube.requests import Request, User
 from core.models import Cluster
 from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
 from core.models.refusals import NotWritable
+from core.models.running_exams import is_closed_by_exam
 
 __all__ = ["Lookup", "Router"]
 
 NO_DATABASE = "the cluster database is not responding; try again"
 EXAM_ENDING = "cluster-viz: the exam has ended; wait until your work is saved"
 EXAM_PAUSED = "cluster-viz: your instructor has paused the exam; wait until it resumes"
+EXAM_RUNNING = "cluster-viz: your other work is closed until your exam ends; return to the exam in your browser"
 HEALTH_CHECKS = (("healthz",), ("livez",), ("readyz",))
 WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
 
@@ -123,7 +125,29 @@ class Router:
             raise NotFound(WHERE + names)
         if not name:
             name, parts = split_cluster(parts)
-        return self.ask_cluster(self.directory.find(name), parts, incoming, pretty)
+        entry = self.directory.find(name)
+        if entry.cluster.guest:  # Pods call `ask_cluster` directly, so they keep working during an exam
+            incoming.student_cluster = entry.cluster.pk
+        return self.ask_cluster(entry, parts, incoming, pretty)
+
+    def must_end(self, incoming: Incoming) -> bool:
+        """Return whether an exam now closes the cluster of an open stream. A database error ends no stream."""
+        return self._guarded(incoming, partial(self._is_closed, incoming)) is True
+
+    def _is_closed(self, incoming: Incoming) -> bool:
+        cluster_id = incoming.student_cluster
+        return cluster_id is not None and is_closed_by_exam(cluster_id, self.identities.wall())
+
+    def _check_exams(self, cluster: Cluster, user: User, incoming: Incoming) -> None:
+        """Raise Forbidden if an exam closes this cluster of a student."""
+        if user.is_instructor:
+            incoming.student_cluster = None
+        elif cluster.paused and is_in_paused_exam(cluster.name):
+            raise Forbidden(EXAM_PAUSED)
+        if is_in_ending_exam(cluster.name):
+            raise Forbidden(EXAM_ENDING)
+        if self._is_closed(incoming):
+            raise Forbidden(EXAM_RUNNING)
 
     def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer | Write:
         """Authenticate, rate-limit and route a request to one cluster. `parts` is the path below `/clusters/NAME`."""
@@ -137,11 +161,8 @@ class Router:
             raise
         if not self.rates.allow(entry.cluster):  # after authentication, so rejected clients use no tokens
             return too_many_requests()
-        is_paused_guest = entry.cluster.guest and entry.cluster.paused
-        if is_paused_guest and not user.is_instructor and is_in_paused_exam(entry.cluster.name):
-            raise Forbidden(EXAM_PAUSED)
-        if entry.cluster.guest and is_in_ending_exam(entry.cluster.name):
-            raise Forbidden(EXAM_ENDING)
+        if entry.cluster.guest:
+            self._check_exams(entry.cluster, user, incoming)
         if entry.queue_wait and parts[:1] not in HEALTH_CHECKS:
             incoming.delay = wall_seconds(entry.cluster, entry.queue_wait)
         if path is None:

@@ -7,7 +7,6 @@ from django.shortcuts import render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
-from core.models import Exam
 from core.teaching.labs.course.topics import LAB, subjects_of, topic_of
 from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.step import Step
@@ -29,7 +28,7 @@ def lab_step(request: HtmxHttpRequest, lab: str, step: str) -> HttpResponse:
     visitor = visitor_of(request)
     if visitor.enrollment is None and Permission.MAKE not in visitor.rights():
         return refusal(request, visitor)
-    if visitor.enrollment and Exam.objects.filter(student__enrollment=visitor.enrollment, ended=None).exists():
+    if any(exam.is_open_book is None for exam in visitor.exams):  # an earlier exam closes only these steps
         return render(request, "learn/step.html", {"is_in_exam": True}, status=403)
     if not any((each.lab, each.step) == (lab, step) for each in subjects_of(lab)):
         raise Http404

@@ -14,6 +14,7 @@ from django.utils.crypto import salted_hmac
 from core.models import AssignmentWork, Cluster, Enrollment, Identity
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable
+from core.models.running_exams import RunningExam, running_exams
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 
@@ -55,6 +56,11 @@ def is_unproven(session: SessionBase, enrollment: Enrollment) -> bool:
 def works_of(session: SessionBase) -> list[AssignmentWork]:
     """Return the session's rows in all assignments: by class, newest first, and then the one used last first."""
     return [work for enrollment in enrollments_of(session) for work in enrollment.students.order_by("-seen")]
+
+
+def exams_of(session: SessionBase) -> tuple[RunningExam, ...]:
+    """Return the running exams of the session's people."""
+    return running_exams((each.pk for each in enrollments_of(session)), WallClock().wall())
 
 
 def identify(session: SessionBase, cluster: str = "") -> tuple[Enrollment | None, AssignmentWork | None]:

@@ -14,6 +14,7 @@ from django.http import HttpRequest
 from core.journal.actors import STUDENT, TEACHER
 from core.lib.language import trc
 from core.models import AssignmentWork, Cluster, Enrollment, ViewLink
+from core.models.running_exams import RunningExam, closing_exam
 from core.web.common.access import staff
 from core.web.common.access.rights import MAY, Permission, Role
 
@@ -29,6 +30,7 @@ class Visitor:
 
     `work` is the enrolled student's work on the assignment that the request is about, or else on the one used last.
     `editing` is the ID of the work in whose clusters an instructor has selected *Allow changes*.
+    `exams` are the class exams that the browser's student is taking.
     """
 
     user: User | None = None
@@ -36,6 +38,12 @@ class Visitor:
     link: ViewLink | None = None
     enrollment: Enrollment | None = None
     editing: int | None = field(default=None, compare=False)
+    exams: tuple[RunningExam, ...] = ()
+
+    @property
+    def exam_closing_work(self) -> RunningExam | None:
+        """The exam during which the visitor has no rights in the clusters of `work` or `link`."""
+        return closing_exam(self.exams, self.work.pk if self.work else None) if self.exams else None
 
     @property
     def name(self) -> str:
@@ -64,6 +72,8 @@ class Visitor:
     def _role_outside_classes(self, name: str) -> Role:
         if self.is_host:
             return Role.HOST
+        if self.exam_closing_work:
+            return Role.STRANGER
         if self.link is not None:
             return Role.VIEWER if self.link.cluster.name == name else Role.STRANGER
         if self.work is not None and name:

@@ -19,9 +19,17 @@ from core.lib.language import marked, tr
 from core.models import maker
 from core.web.common import hooks
 from core.web.common.access.rights import LOOKS_ON, Permission
-from core.web.common.access.student_sessions import identify, record_seen
+from core.web.common.access.student_sessions import exams_of, identify, record_seen
 from core.web.common.access.visitor import EDITING, Visitor
-from core.web.common.guards import class_pause, downloads, drill_routes, exam_access, rate_limits, staff_routes
+from core.web.common.guards import (
+    class_pause,
+    closed_book,
+    downloads,
+    drill_routes,
+    exam_access,
+    rate_limits,
+    staff_routes,
+)
 from core.web.common.guards.permissions import CLUSTERS, required
 from core.web.common.guards.responses import conflict
 from core.web.common.notifications import said
@@ -50,7 +58,7 @@ def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, c
     """Return the session's visitor. A browser that is in several classes acts as the student who owns `cluster`."""
     enrollment, work = identify(session, cluster)
     if enrollment is not None:
-        return Visitor(work=work, enrollment=enrollment)
+        return Visitor(work=work, enrollment=enrollment, exams=exams_of(session))
     return Visitor(user if isinstance(user, User) else None, editing=session.get(EDITING))
 
 
@@ -110,6 +118,8 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
     """Return the response that stops the request, if any. Only visitors who may look around get a 404."""
     if found is None:
         return None if Permission.MAKE in visitor.rights() else refusal(request, visitor)
+    if exam := closed_book.exam_closing(visitor, found):
+        return closed_book.refusal(request, exam)
     if not is_allowed(visitor, found, request.method or ""):
         return refusal(request, visitor)
     if not exam_access.admit(request.session, visitor, found):

@@ -1,4 +1,4 @@
-"""Delays the input of a terminal while its exam is paused. Closing the socket would lose the shell and unsaved files."""
+"""Delays a terminal's input during a pause or another exam. Closing the socket would lose the shell and unsaved files."""
 
 import asyncio
 from collections import deque
@@ -25,7 +25,7 @@ class PausedInput:
         self._next_check = 0.0
 
     async def receive(self) -> Message:
-        """Return the next message when the exam is running, and a disconnect at once."""
+        """Return the next message when the terminal is not paused, and a disconnect at once."""
         if not self._waiting:
             self._waiting.append(await self._receive())
         while self._waiting[-1]["type"] == "websocket.receive":

@@ -27,6 +27,7 @@ from core.web.common.access import links, staff, student_sessions
 from core.web.common.access.visitor import EDITING, Visitor
 from core.web.common.guards import (
     class_pause,
+    closed_book,
     downloads,
     drill_routes,
     exam_access,
@@ -50,6 +51,7 @@ REASONS = {
     CLOSED: "hidden",
     TERMINAL_ONLY: "terminal only",
     class_pause.FROZEN: "paused",
+    closed_book.CLOSED: "in an exam",
     downloads.HELD: "held",
     staff_routes.READ_ONLY: "read-only",
     exam_access.LOGIN_REQUIRED: "campus login",
@@ -159,10 +161,16 @@ class Site:
             "exam": lambda: LabRun.objects.update(fog=[EXPLANATIONS, BUTTONS]),
             "class paused": lambda: assignments.update(frozen=True),
             "exam paused": lambda: Exam.objects.update(is_paused=True),
+            "own exam runs": lambda: Exam.objects.update(deadline=2**40),
+            "other exam runs": self.start_other_exam,
             "campus login": lambda: assignments.update(requires_campus_login=True),
             "graded lab": lambda: setattr(self, "is_held", True),
             "allowance spent": lambda: setattr(self, "is_limited", True),
         }
+
+    def start_other_exam(self):
+        work = self.course.assignments.create(kind="exam", lab="cka").students.create(enrollment=self.student.enrollment)
+        Exam.objects.create(name="cka", seed=1, student=work, started=0, deadline=2**40)
 
     def give_to_owner(self):
         self.student.classroom.students.update(cluster=None)
@@ -174,6 +182,7 @@ class Site:
         """Roll back afterward. For speed, skip the templates, and cache the lookups."""
         lookups = [
             (middleware, "identify"),
+            (middleware, "exams_of"),
             (Visitor, "role"),
             (staff, "work_with"),
             (staff_routes, "role_in"),
@@ -185,7 +194,7 @@ class Site:
         ]
         replacements = [
             *((owner, name, cache(getattr(owner, name))) for owner, name in lookups),
-            *((module, "render", render) for module in (middleware, drill_routes, exam_access)),
+            *((module, "render", render) for module in (middleware, closed_book, drill_routes, exam_access)),
             (access_views, "resolve", cache(resolve)),
             (drill_routes, "refusal", once_per_route(drill_routes.refusal)),
             (class_pause, "messages", Mock()),
