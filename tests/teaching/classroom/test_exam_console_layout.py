@@ -1,11 +1,14 @@
-"""The console of an exam fits a laptop."""
+"""The console of a class fits a laptop."""
 
 import pytest
 
-from core.models import Exam
+from core.models import Exam, LabRun
+from core.teaching.classroom import assignments
 from tests.support.chromium import chromium
 from tests.support.teaching.classroom.exam_attempts import PASSED, SKIPPED, attempt, enroll, exam, graded
+from tests.support.teaching.classroom.people import student_in
 from tests.support.teaching.classroom.static_pages import show
+from tests.support.world import World
 
 __all__ = ["exam"]
 
@@ -25,3 +28,18 @@ def test_22_students_are_visible_without_scrolling(exam, client):
             boxes = [row.bounding_box() for row in show(browser, html).locator(".exam-students tbody tr").all()]
             assert len(boxes) == 22
             assert max(box["y"] + box["height"] for box in boxes) <= 650
+
+
+def test_the_console_of_a_lab_has_room_for_three_students(client):
+    work = student_in(World(workers=0).cluster, "Ada")
+    LabRun.objects.create(cluster=work.cluster, lab="why-three")
+    course = work.classroom.course
+    assignments.add(course, "exam", "cka", assignments.Schedule())
+    course.current = work.classroom
+    course.save()
+    headers = [{"Accept-Language": code, "Host": "localhost"} for code in ("en", "de")]
+    pages = [client.get(f"/class/{course.code}/", headers=each).text for each in headers]
+    with chromium() as browser:
+        for html in pages:
+            box = show(browser, html).locator(".students tbody tr").bounding_box()
+            assert box["y"] + 3 * box["height"] <= 650
