@@ -78,3 +78,17 @@ test('a line that stays silent is given up, and the next one is given its time',
   say({ t: 'batch', n: 1, at: [10, 6] });
   assert.equal(feed.pulse.state(now), 'live');
 });
+
+test('a feed that an exam closes keeps that state until it can resume', (t) => {
+  const timers = t.mock.method(globalThis, 'setTimeout', () => {});
+  const { feed, links } = openFeed();
+  delete feed.again;
+  say({ t: 'shut', exam: '/exams/1/' });
+  for (const attempt of [0, 1]) {
+    sockets.at(-1).onclose();
+    feed.check(60_000);
+    timers.mock.calls[attempt].arguments[0]();
+  }
+  say({ t: 'tick' });
+  assert.deepEqual([links, sockets.length], [['exam', 'live'], 3]);
+});
