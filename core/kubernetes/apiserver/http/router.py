@@ -15,6 +15,7 @@ from django.db import InterfaceError, OperationalError, connection
 
 from core.kubernetes.apiserver.access.authentication import home_of
 from core.kubernetes.apiserver.access.authorization import Attributes, authorize
+from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.kubernetes.apiserver.http import endpoints, query, resources
 from core.kubernetes.apiserver.http.directory import Directory, Entry, Lookup
 from core.kubernetes.apiserver.http.identity import Identities
@@ -140,9 +141,10 @@ class Router:
 
     def _check_exams(self, cluster: Cluster, user: User, incoming: Incoming) -> None:
         """Raise Forbidden if an exam closes this cluster of a student."""
-        if user.is_instructor:
+        has_staff_token = incoming.header(b"authorization").startswith(f"Bearer {INSTRUCTOR_PREFIX}")
+        if has_staff_token and not incoming.certificate:  # `user.is_instructor` needs a lab run
             incoming.student_cluster = None
-        elif cluster.paused and is_in_paused_exam(cluster.name):
+        if cluster.paused and not user.is_instructor and is_in_paused_exam(cluster.name):
             raise Forbidden(EXAM_PAUSED)
         if is_in_ending_exam(cluster.name):
             raise Forbidden(EXAM_ENDING)
