@@ -118,6 +118,7 @@ def test_the_exam_works_in_a_second_browser_and_staff_keep_their_access(running)
     assert not is_closed_by_exam(Cluster.objects.get(name__contains="task").pk, WallClock().wall())
     assert running.teacher.get("/clusters/test/").status_code == 200
     assert running.browser.get("/me/?as=json").status_code == 403
+    assert "cannot be saved" not in running.browser.get("/me/").text
     assert running.browser.post("/me/", {"deed": "leave"}).url == "/"
 
 
