@@ -29,6 +29,7 @@ class Record:
     met      of a drill's repair: whether each goal earned its points in the last check
     failures of a drill's repair: the index of each failed goal → a list that starts with the stage
     reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence
+    notes    of a drill's repair: the harmless leftovers that the last check has found
     baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
     earned   of a task's goals: the points of the best check, of `maximum`
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
@@ -71,6 +72,7 @@ class Record:
     home: int | None = None
     follows_repair: bool = False
     is_abandoned: bool = False
+    notes: list[str] = field(default_factory=list)
     reasons: dict[str, list[Any]] = field(default_factory=dict)
     answers: list[list[Any]] = field(default_factory=list)
     gains: list[list[float]] = field(default_factory=list)

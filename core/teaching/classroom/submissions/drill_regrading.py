@@ -30,7 +30,7 @@ Attempt = list[FrozenSubmission]  # those of one cluster, oldest first
 Json = dict[str, Any]
 Occasion = FrozenSubmission.Reason
 POINT_FIELDS = ("passed", "earned", "maximum", "gains")
-RESULT_FIELDS = (*POINT_FIELDS, "verdict", "met", "failures", "reasons")
+RESULT_FIELDS = (*POINT_FIELDS, "verdict", "met", "failures", "reasons", "notes")
 LARGE_FIELDS = ("cluster", "packed_files", "timelines", "reports")
 
 

@@ -119,6 +119,7 @@ def _repair(session: DrillSession) -> dict[str, Any]:
         "is_unknown": stage == NOT_EVALUATED,
         "stage": retold(STAGES.get(stage, "")),
         "problems": [(html(say(each) if each in own else retold(each)), unmet.get(each)) for each in problems],
+        "notes": [retold(each) for each in session.record(Repair.kind).notes if stage],
         "has_names": not hides_cause and any(goal.name for goal in session.drill.repair.criteria.wants),
         "goals": [(goal, html(goal.text), score and score.goals[goal.number - 1]) for goal in goals],
     }

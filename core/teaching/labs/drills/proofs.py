@@ -175,6 +175,7 @@ def _attempt(
         check = Check(cluster, expectations)
         verdict = check.run()
     said = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
+    said = " ".join([said, *(each.detail for each in check.refused if each.detail), *verdict.notes])
     details = ["# {}: found {!r}, expected {!r}".format(*each.mismatch) for each in verdict.failures if each.mismatch]
     details += [f"# {each.reason}" for each in verdict.failures if each.reason]
     yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.", *details)

@@ -75,6 +75,7 @@ def goal_fields(record: dict[str, Any], verdict: Verdict, *, counts: bool) -> di
         "met": list(verdict.met),
         "failures": {str(each.goal): [each.stage] for each in verdict.failures},
         "reasons": {str(each.goal): [each.condition, each.reason] for each in verdict.failures},
+        "notes": list(verdict.notes),
         "earned": max(record.get("earned", 0), earned if counts else 0),
     }
 

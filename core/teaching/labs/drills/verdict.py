@@ -1,7 +1,7 @@
 """Judges a repair by what a copy of the cluster does: now, after its Pods are replaced, and some minutes later."""
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from core.kubernetes.runtime.node_files import NodeFiles
@@ -16,10 +16,9 @@ from core.linux.kernel.inodes import Tree
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.teaching.labs.drills.baseline import Setting, regressions, settings_of
-from core.teaching.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
-from core.teaching.labs.drills.changes.exposure import exposed_secrets
-from core.teaching.labs.drills.changes.ports import with_initial_port_forms
-from core.teaching.labs.drills.changes.snapshot import api_objects, decode_versions, format_of, snapshot_of
+from core.teaching.labs.drills.changes.comparison import Change
+from core.teaching.labs.drills.changes.leftovers import Leftover, remove_leftovers
+from core.teaching.labs.drills.changes.review import Review, review_changes
 from core.teaching.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.teaching.labs.drills.goal_tester import Finding, GoalTester
 from core.teaching.labs.drills.goals import Criteria, Goal
@@ -46,6 +45,7 @@ OVERLOAD = "overload"
 RAILS = "rails"
 ROLLOUT_WAIT = 60  # additional seconds for a workload that the learner has created
 CHANGES_MAX = 5  # that a verdict names
+SUSPECTS_MAX = 3  # leftovers that a check also tests one by one
 STAGES = {
     OVERLOAD: noted("This does not count as a repair:"),
     RAILS: noted("This does not count as a repair:"),
@@ -71,7 +71,7 @@ class Failure(NamedTuple):
 class Verdict(NamedTuple):
     """The sentences that say what is still wrong, and the key in STAGES of when that was seen. A pass has neither.
 
-    `met` has an entry for each goal. A drill earns all or nothing.
+    `met` has an entry for each goal. A drill earns all or nothing. `notes` name the leftovers, which cost nothing.
     """
 
     stage: str = ""
@@ -80,6 +80,7 @@ class Verdict(NamedTuple):
     earned: int = 0
     maximum: int = 1
     failures: tuple[Failure, ...] = ()
+    notes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,13 +137,15 @@ class Check:
         self.mismatches: dict[int, Finding] = {}
         self.unmet_conditions: dict[int, int] = {}
         self.stage = ""
+        self.refused: list[Change] = []
         self.regressions: list[Setting] = []
         self.workload_problems: dict[str, str] = {}  # of a task, with the stage at which each was first seen
 
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
         workarounds = self._find_workarounds()  # before the goals change the cluster
-        changes = self._find_changes()
+        review = self._review_changes()
+        untouched = (self.cluster.state(), self.cluster.home_files()) if review.leftovers else None
         if not self.expectations.uses_hosts_file:
             self.protection.ignore_added_hosts()
         stages: list[tuple[str, Callable[[], list[str]]]] = [
@@ -156,13 +159,17 @@ class Check:
             ("now", self._play_scripts),
             (RAILS, lambda: workarounds),
             (RAILS, self._baseline_violations),
-            (RAILS, lambda: self._report_changes(changes)),
+            (RAILS, lambda: self._report_changes(review, untouched)),
         ]
         for stage, find_problems in stages:
             self.stage = stage
             if (problems := find_problems()) or self._is_lost():
                 break
-        return self._verdict(problems)
+        verdict = self._verdict(problems)
+        if verdict.problems:  # a leftover could be the reason
+            return verdict
+        notes = [*(note for each in review.leftovers for note in each.notes), *review.notes]
+        return verdict._replace(notes=tuple(notes[:CHANGES_MAX]))
 
     def _is_lost(self) -> bool:
         if self.stops_early:
@@ -218,26 +225,37 @@ class Check:
             found += disabled_authorization(node, NodeFiles(self.cluster.host.tasks.volumes, node).read)
         return sentences + [each.sentence for each in found if not each.is_allowed(self.rails.allow)]
 
-    def _find_changes(self) -> list[Change]:
-        if self.criteria.changes is None or not self.expectations.initial_versions:
-            return []
-        initial = decode_versions(self.expectations.initial_versions)
-        autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
-        format_number, originals = format_of(self.expectations.initial_versions), self.expectations.originals
-        current = snapshot_of(self.cluster, self.expectations.opened, format_number)
-        objects = list(api_objects(self.cluster, format_number))
-        current = with_initial_port_forms(initial, current, objects, self.cluster.all("pods"))
-        changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
-        namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
-        if not changes and "default" not in namespaces:
-            definitions = self.cluster.all("customresourcedefinitions.apiextensions.k8s.io")
-            changes += misplaced_objects(initial, current, "default", definitions)
-        if "secrets" not in self.rails.allow:
-            changes += exposed_secrets(initial, objects, originals)
-        return changes
+    def _review_changes(self) -> Review:
+        criteria, given = replace(self.criteria, allow=tuple(self.rails.allow)), self.expectations
+        versions, originals = given.initial_versions, given.originals
+        return review_changes(
+            self.cluster, criteria, versions, originals, namespace=given.namespace, opened=given.opened
+        )
 
-    def _report_changes(self, changes: list[Change]) -> list[str]:
+    def _needed(self, leftovers: Sequence[Leftover], state: Checkpoint, files: Tree) -> Sequence[Leftover]:
+        """Return the leftovers that do the solution's work. Each test is a check of another copy."""
+
+        def holds_without(removed: Sequence[Leftover]) -> bool:
+            with VirtualCluster.restore(state) as cluster:
+                cluster.reset_workstation(files)
+                if not remove_leftovers(cluster, removed):
+                    return False
+                check = Check(cluster, replace(self.expectations, initial_versions=""))
+                verdict = check.run()
+            is_as_healthy = check.workload_problems.keys() <= self.workload_problems.keys()
+            return not verdict.problems or (
+                is_as_healthy and any(verdict.met) and self.goals.keys() <= check.goals.keys()
+            )
+
+        if holds_without(leftovers):
+            return []
+        suspects = leftovers if 1 < len(leftovers) <= SUSPECTS_MAX else ()
+        return [each for each in suspects if not holds_without([each])] or leftovers
+
+    def _report_changes(self, review: Review, untouched: tuple[Checkpoint, Tree] | None) -> list[str]:
         """In a task, a change fails the goals that name its object."""
+        needed = self._needed(review.leftovers, *untouched) if untouched else ()
+        self.refused = changes = [*review.refused, *(each.refusal for each in needed)]
         for change in changes:
             goals = self.goals.items()
             affected = [index for index, goal in goals if any(each.selects(change.reference) for each in goal.changes)]

@@ -47,7 +47,10 @@ def early_verdict(task: ExamTask, session: DrillSession, snapshot: bytes) -> Ver
         Failure(goal, stage, found and Mismatch(*found), *rest) for goal, stage, found, *rest in fields["failures"]
     )
     return Verdict(**fields)._replace(
-        problems=tuple(fields["problems"]), met=tuple(fields["met"]), failures=tuple(failures)
+        problems=tuple(fields["problems"]),
+        met=tuple(fields["met"]),
+        failures=tuple(failures),
+        notes=tuple(fields.get("notes", ())),
     )
 
 

@@ -40,7 +40,9 @@ POLICY = (
 def sentences(before, after, *entries, key=KEY):
     initial = {key: [field_values(before)]} if before else {}
     current = {key: field_values(after)} if after else {}
-    return [each.sentence for each in disallowed_changes(initial, current, list(map(parse_entry, entries)))]
+    return [
+        each.detail or each.sentence for each in disallowed_changes(initial, current, list(map(parse_entry, entries)))
+    ]
 
 
 @pytest.mark.parametrize(
@@ -105,7 +107,8 @@ def test_change_costs_the_goals_that_name_its_object_or_else_one_point(tmp_path)
     assert (untidy.earned, untidy.problems) == (5, ())
     assert (changed.earned, changed.met) == (2, (False, True))
     assert changed.problems == (changed.failures[0].reason,)
-    assert (terminating.earned, terminating.problems) == (4, ("The ticket does not need the new NetworkPolicy p.",))
+    assert terminating.earned == 4
+    assert "The new NetworkPolicy p affects" in terminating.problems[0]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -114,7 +117,7 @@ def test_run_without_a_stored_state_is_not_compared(tmp_path):
     broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
     for baseline, earned in ((broken.baseline, 0), (None, 1)):
         with broken.restore() as cluster:
-            cluster.shell("kubectl set env deployment/web A=2")
+            cluster.shell("kubectl set image deployment/web web=nginx:1.27")
             assert Check(cluster, drill.expectations(broken.state.time, baseline)).run().earned == earned
 
 
@@ -185,6 +188,6 @@ def test_custom_kinds_of_one_name_are_compared_separately(tmp_path):
     edits = "kubectl patch backups.a.example daily --type=merge -p 'size: 2'; kubectl delete backups.b.example daily"
     [verdict] = verdicts(drill_in(tmp_path, "drill", "changes: []", setup), edits)
     assert verdict.problems == (
-        "The ticket does not need your change to the field size of the Backup daily.",
+        "The Backup daily has a change that the ticket does not allow: the setting named size.",
         "The Backup daily no longer exists.",
     )

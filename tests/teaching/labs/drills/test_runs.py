@@ -11,6 +11,7 @@ from core.linux.kernel.inodes import FILE, Inode
 from core.models import ClusterObject, JournalEntry, LabRun, Revision
 from core.simulator.engine.history.past import earliest
 from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.changes.wording import SPARE_FIELD
 from core.teaching.labs.drills.results import DrillResult, result_of
 from core.teaching.labs.drills.verdict import Failure, Verdict
 from core.teaching.labs.loading.registry import DRILLS
@@ -123,3 +124,12 @@ def test_a_check_names_the_faulty_object_only_after_the_diagnosis(learner, monke
     before, after = learner.check(), learner.diagnose()
     assert goal.say in before
     assert [(text in before, text in after) for text in revealing] == [(False, True)] * 2
+
+
+def test_note_stays_with_its_verdict(learner, monkeypatch):
+    note = SPARE_FIELD.format(kind="Deployment", name="web", word="the environment variable DEBUG")
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict(notes=(note,)))
+    assert note in learner.check()
+    learner.client.defaults["HTTP_ACCEPT_LANGUAGE"] = "de"
+    assert "nicht braucht: die Umgebungsvariable DEBUG." in learner.check()
+    assert "DEBUG" not in learner.do("over")

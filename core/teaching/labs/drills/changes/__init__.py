@@ -9,7 +9,11 @@ entries     parses `changes`
 rules       the changes that need no entry, and the fields that an entry must name
 validation  finds misspelled entries
 comparison  finds the changes that no entry allows
+leftovers   finds the harmless additions among them, and removes those from a copy
+harm        recognizes the additions that are not harmless
+wording     what the learner reads about a change
+review      sorts all changes of a cluster
 exposure    finds values of Secrets in new ConfigMaps and in annotations
 
-Start with: `comparison.py`.
+Start with: `review.py`.
 """

@@ -6,22 +6,34 @@ from typing import NamedTuple
 
 from core.lib.kube.objects import Obj, key_of
 from core.lib.language import noted
-from core.teaching.labs.drills.changes import rules
+from core.teaching.labs.drills.changes import rules, wording
 from core.teaching.labs.drills.changes.entries import Entry
 from core.teaching.labs.drills.changes.fields import NAME, FieldValues, field_values, match_end, readable_path
 from core.teaching.labs.drills.changes.snapshot import BUILT_IN_KINDS, Snapshot, Versions
 from core.teaching.labs.drills.guard_rails import SENTENCES
 
+# Stored verdicts have these two sentences, and `fails` in an exercise's shortcuts can quote them.
 ADDED = noted("The ticket does not need the new {kind} {name}.")
 CHANGED = noted("The ticket does not need your change to the field {field} of the {kind} {name}.")
 CONTAINER = re.compile(rf"\.containers{NAME}[^.]+\.")
 
 
 class Change(NamedTuple):
-    """`reference` is like `deployment/web`, and `sentence` is a `noted` one."""
+    """`reference` is like `deployment/web`, `sentence` is a `noted` one, and `key` is that of a snapshot.
+
+    `detail` names the field for the exercise's author.
+    """
 
     reference: str
     sentence: str
+    key: str = ""
+    paths: tuple[str, ...] = ()
+    detail: str = ""
+
+    def about(self, path: str) -> "Change":
+        """Return the change with a sentence about one of its fields."""
+        kind, _, name = self.key.split("/", 2)
+        return self._replace(sentence=wording.UNNEEDED.format(kind=kind, name=name, word=wording.part_at(path)))
 
 
 def disallowed_changes(
@@ -37,18 +49,19 @@ def disallowed_changes(
         reference = f"{kind.lower()}/{name}"
         own = [each for each in entries if each.selects(reference)]
         earlier = [each for each in versions if each is not None]
+        paths: tuple[str, ...] = ()
         if fields is None:
-            sentence, path = ("" if _may_delete(earlier[0], own) else SENTENCES["exists"]), ""
+            if not _may_delete(earlier[0], own):
+                yield Change(reference, SENTENCES["exists"].format(kind=kind, name=name), key)
         elif earlier:
-            path = _disallowed_field(earlier, fields, own, is_autoscaled=key in autoscaled)
-            sentence = path and CHANGED
+            paths = tuple(disallowed_fields(earlier, fields, own, is_autoscaled=key in autoscaled))
         elif any(each.is_whole or each.target == reference for each in own):
-            path = _disallowed_field([{}], fields, [Entry(reference, (), is_whole=True), *own])
-            sentence = path and CHANGED
-        else:
-            sentence, path = ("" if _is_free(kind, fields) else ADDED), ""
-        if sentence:
-            yield Change(reference, sentence.format(kind=kind, name=name, field=path and readable_path(path)))
+            paths = tuple(disallowed_fields([{}], fields, [Entry(reference, (), is_whole=True), *own]))
+        elif not _is_free(kind, fields):
+            yield _new_object(reference, key, name)
+        if paths:
+            detail = CHANGED.format(kind=kind, name=name, field=readable_path(paths[0]))
+            yield Change(reference, "", key, paths, detail).about(paths[0])
 
 
 def misplaced_objects(
@@ -65,7 +78,12 @@ def misplaced_objects(
         kind, scope, name = key.split("/", 2)
         found_in, _, group = scope.partition(".")
         if found_in == namespace and (kind, group) not in own_kinds and not _is_free(kind, current[key]):
-            yield Change("", ADDED.format(kind=kind, name=f"{namespace}/{name}"))
+            yield _new_object("", key, f"{namespace}/{name}")
+
+
+def _new_object(reference: str, key: str, name: str) -> Change:
+    names = {"kind": key.partition("/")[0], "name": name}
+    return Change(reference, wording.INTERFERES.format_map(names), key, detail=ADDED.format_map(names))
 
 
 def _target_keys(autoscaler: Obj) -> list[str]:
@@ -93,10 +111,10 @@ def _deepest(patterns: Iterable[str], path: str) -> int:
     return max(match_end(pattern, path) for pattern in patterns)
 
 
-def _disallowed_field(
+def disallowed_fields(
     earlier: list[FieldValues], fields: FieldValues, entries: Sequence[Entry], *, is_autoscaled: bool = False
-) -> str:
-    """Return the path of the first such field, or an empty string."""
+) -> Iterator[str]:
+    """Yield the paths of the changed fields that the entries of one object do not allow."""
     fields = _with_container_name_of(earlier[0], fields)
     for path in sorted(set(fields).union(*earlier)):
         if any(each.get(path) == fields.get(path) for each in earlier):
@@ -109,8 +127,7 @@ def _disallowed_field(
                 path, earlier, fields, is_autoscaled=is_autoscaled
             )
         if not is_allowed:
-            return path
-    return ""
+            yield path
 
 
 def _is_default_annotation(path: str, earlier: list[FieldValues], fields: FieldValues) -> bool:

@@ -6,6 +6,7 @@ cannot take a container named `image` for the field `image`.
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable
 from functools import lru_cache
 from hashlib import blake2b
 from typing import Any
@@ -70,8 +71,13 @@ def match_end(pattern: str, path: str) -> int:
     return found.end() if found else 0
 
 
+def matches_any(patterns: Iterable[str], path: str) -> bool:
+    """Return whether one of the patterns matches a path."""
+    return any(match_end(pattern, path) for pattern in patterns)
+
+
 def readable_path(path: str) -> str:
-    """Return a path as the learner reads it, such as `spec.containers[web].image`."""
+    """Return a path as an author reads it, such as `spec.containers[web].image`."""
     text = re.sub(f"{NAME}([^.]*)", r"[\1]", path.split(".", 2)[2])
     return text.replace(DOT, ".")
 

@@ -63,6 +63,28 @@ NEVER_FREE = _words("""
 """)
 """With one of these fields, even an object of a free kind affects others."""
 
+POLICY_KINDS = _words("""
+    Role ClusterRole RoleBinding ClusterRoleBinding NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget
+    Ingress Gateway HTTPRoute GRPCRoute ReferenceGrant Endpoints EndpointSlice APIService FlowSchema Node
+    ValidatingWebhookConfiguration MutatingWebhookConfiguration
+    ValidatingAdmissionPolicyBinding MutatingAdmissionPolicyBinding
+""")
+"""These publish, authorize or restrict other objects, so an addition to one is not a leftover."""
+
+AFFECT_OTHERS = [*NEVER_FREE, "globalDefault", "annotations.*/is-default-class", "deletionTimestamp"]
+"""A new object with one of these fields is not a leftover."""
+
+HARMFUL = _words("""
+    seccompProfile appArmorProfile seLinuxOptions sysctls procMount runAsUser runAsGroup fsGroup supplementalGroups
+    serviceAccountName serviceAccountToken secretKeyRef secretRef secret persistentVolumeClaim priorityClassName
+    taints unschedulable required* whenUnsatisfiable selector readOnly limits immutable minReadySeconds
+    finalizers ownerReferences deletionTimestamp revisionHistoryLimit ValidatingAdmissionPolicy
+""")
+"""Adding one of these fields grants access or restricts an application, so it is not a leftover."""
+
+TIMINGS = {"*Probe.*Seconds": range(61), "*Probe.*Threshold": range(11), "terminationGracePeriodSeconds": range(1, 121)}
+"""These fields have defaults, so a learner cannot add them. A usual value counts as an addition."""
+
 PROVISIONED = "PersistentVolume.metadata.annotations.pv.kubernetes.io/provisioned-by"
 """A volume with this field comes and goes with its claim."""
 

@@ -70,7 +70,12 @@ def snapshot_of(cluster: VirtualCluster, opened: float | None = None, format_num
     """Return the fields that the cluster has now. Certificates are judged at `opened`, so their age is no change."""
     now = cluster.now() if opened is None else opened
     objects = [*api_objects(cluster, format_number), *machine_objects(cluster, now)]
-    return {"/".join((obj["kind"], *key_of(obj))): field_values(_content(obj)) for obj in objects}
+    return {"/".join((obj["kind"], *key_of(obj))): fields_of(obj) for obj in objects}
+
+
+def fields_of(obj: Obj) -> FieldValues:
+    """Return the fields that a snapshot has for an object."""
+    return field_values(_content(obj))
 
 
 def encode_versions(before_setup: Snapshot, opened: Snapshot) -> str:

@@ -1,0 +1,77 @@
+"""Recognizes harm that a check is too short to observe: an addition grants access, or restricts an application. Pure."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.selectors import matches
+from core.teaching.labs.drills.changes import rules
+from core.teaching.labs.drills.changes.fields import DOT, NAME, FieldValues, match_end, matches_any
+from core.teaching.labs.drills.changes.snapshot import Versions
+from core.teaching.labs.drills.guard_rails import pod_spec
+from core.teaching.labs.drills.kept_fields import values_of
+
+PLACEMENT = ("nodeSelector", "affinity", "topologySpreadConstraints")
+
+
+class Surroundings(NamedTuple):
+    """What an addition can affect. `pods` are those of applications, and `goals` is the text of the goals."""
+
+    initial: Versions
+    pods: Sequence[Obj]
+    nodes: Sequence[Obj]
+    goals: str
+
+    def reads_label(self, key: str) -> bool:
+        """Return whether a goal, or the placement of a Pod, depends on a label of nodes."""
+        placement = [pod["spec"].get(field) for pod in self.pods for field in PLACEMENT]
+        return repr(key) in repr(placement) or bool(re.search(rf"labels\W+{re.escape(key)}\b", self.goals))
+
+    def selects_pods(self, namespace: str, selector: Obj | None) -> bool:
+        """Return whether a label selector matches a Pod."""
+        return any(key_of(pod).namespace == namespace and matches(selector, labels_of(pod)) for pod in self.pods)
+
+
+def is_harmful_object(obj: Obj, fields: FieldValues, around: Surroundings) -> bool:
+    """Return whether a new object publishes, authorizes or restricts something that the exercise has."""
+    namespace, spec = key_of(obj).namespace, obj.get("spec") or {}
+    is_existing = f"Namespace//{namespace.partition('.')[0]}" in around.initial or not namespace
+    match obj["kind"] if "." not in namespace else "":  # see `api_objects`
+        case "Service":
+            is_harmful = around.selects_pods(namespace, {"matchLabels": spec.get("selector") or {}})
+        case "NetworkPolicy":
+            is_harmful = around.selects_pods(namespace, spec.get("podSelector") or {})
+        case "PodDisruptionBudget":
+            status = obj.get("status") or {}
+            is_harmful = 0 < status.get("expectedPods", 0) <= status.get("desiredHealthy", 0)
+        case "RoleBinding" | "ClusterRoleBinding":
+            is_harmful = not all(_is_spare_account(each, namespace, around) for each in obj.get("subjects") or ())
+        case _:
+            has_effect = any(matches_any(rules.AFFECT_OTHERS, path) for path in fields)
+            is_harmful = has_effect or (is_existing and obj["kind"] in rules.POLICY_KINDS)
+    return is_harmful
+
+
+def is_harmful_field(obj: Obj, path: str, earlier: Sequence[FieldValues], around: Surroundings) -> bool:
+    """Return whether an added field replaces a program, grants access or restricts an application."""
+    if end := match_end("Node.metadata.labels", path):
+        return around.reads_label(path[end:].removeprefix(NAME).replace(DOT, "."))
+    if obj["kind"] in rules.POLICY_KINDS or matches_any(rules.HARMFUL, path):
+        return True
+    if match_end("tolerations", path):
+        taints = {each["key"] for node in around.nodes for each in node["spec"].get("taints") or ()}
+        return any(each.get("key", "") in {"", *taints} for each in pod_spec(obj).get("tolerations") or ())
+    if match_end("nodeSelector", path):
+        selector = {"matchLabels": next(iter(values_of(obj.get("spec"), "nodeSelector")), {})}
+        return not all(matches(selector, labels_of(node)) for node in around.nodes)
+    end = match_end("*ontainers.*", path)
+    if end and not any(f"{path[:end]}.name" in each for each in earlier):  # it replaces no program
+        return matches_any(("volumeMounts", "privileged", "capabilities.add", "hostPort"), path)
+    return matches_any(rules.RESTRICTED, path) and not match_end("preStop.sleep", path)
+
+
+def _is_spare_account(subject: Obj, namespace: str, around: Surroundings) -> bool:
+    is_new = f"ServiceAccount/{subject.get('namespace', namespace)}/{subject['name']}" not in around.initial
+    is_used = any(pod["spec"].get("serviceAccountName") == subject["name"] for pod in around.pods)
+    return subject["kind"] == "ServiceAccount" and is_new and not (is_used or subject["name"] in around.goals)

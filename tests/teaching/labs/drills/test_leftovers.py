@@ -1,0 +1,83 @@
+"""A leftover gets a note and costs nothing, unless it does harm or does the solution's work."""
+
+import random
+import re
+
+import pytest
+
+from core.teaching.labs.drills import verdict
+from core.teaching.labs.loading.loader import lab_name, read_lab
+from tests.support.soak import cases
+from tests.support.teaching.labs.drills.leftovers import OF_CLUSTER, OF_WORKLOAD, untidy_solution
+from tests.support.teaching.labs.drills.proving import FOLDERS
+from tests.support.teaching.labs.drills.solutions.grading import grade
+from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
+
+PATCH = "kubectl patch deployment/web -p 'spec: {template: {spec: {%s}}}'"
+SETUP = """== setup
+> kubectl set env deployment/web A=1
+> kubectl create service clusterip web --tcp=80
+> kubectl create job once --image=busybox:1.36 -- date
+"""
+HARMLESS = [
+    *(each.replace("NAMESPACE", "default").replace("WORKLOAD", "deploy/web") for each in (*OF_CLUSTER, *OF_WORKLOAD)),
+    PATCH % "tolerations: [{key: a, operator: Exists}, {key: b, operator: Exists}]",
+    PATCH % "containers: [{name: debug, image: busybox, command: [sleep, infinity]}]",
+    PATCH % "terminationGracePeriodSeconds: 45",
+    "kubectl patch service web -p 'spec: {ports: [{name: other, port: 81}]}'",
+    "kubectl create job once --image=busybox:1.36 --dry-run=client -o json -- date"
+    """ | jq '.spec.template.spec.containers[0].env = [{name: "B", value: "1"}]' | kubectl replace --force -f -""",
+]
+HARMFUL = {
+    "kubectl set env deployment/web A=2 0DEBUG=1": "the environment variable A",
+    PATCH % "tolerations: [{operator: Exists}]": "the taints that it tolerates",
+    "kubectl expose deployment web --name=open --port=80 --type=NodePort": "Service open",
+    "kubectl create pdb strict --selector=app=web --min-available=1": "PodDisruptionBudget strict",
+    "kubectl create rolebinding reader --clusterrole=view --serviceaccount=default:default": "RoleBinding reader",
+    "kubectl create priorityclass usual --value=5 --global-default": "PriorityClass usual",
+}
+SHUFFLED = sorted(FOLDERS, key=lambda folder: random.Random(f"leftovers {folder.name}").random())
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("start", range(0, len(HARMLESS), 4))
+def test_harmless_leftover_gets_a_note_without_a_field_path(tmp_path, start):
+    lines = HARMLESS[start : start + 4]
+    [found] = verdicts(drill_in(tmp_path, "drill", "changes: []", SETUP), "; ".join(lines))
+    assert found.problems == ()
+    assert len(found.notes) >= len(lines)
+    assert not re.search(r"\w[.\[]\w", " ".join(found.notes))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_harmful_change_is_refused(tmp_path):
+    drill = drill_in(tmp_path, "drill", "changes: []", SETUP)
+    for words, found in zip(HARMFUL.values(), verdicts(drill, *HARMFUL), strict=True):
+        assert (found.earned, found.notes) == (0, ())
+        assert words in found.problems[0]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_leftover_costs_a_goal_only_if_it_does_the_work(tmp_path):
+    goals = """wants:
+  - {run: kubectl exec deploy/web -- printenv A, say: a, points: 3, changes: [deployment/web envFrom]}
+  - {that: 'true', say: b, points: 2, changes: [deployment/other, node/*]}"""
+    label = "kubectl label node worker-1 spare=yes"
+    needed, partial = verdicts(drill_in(tmp_path, "task", goals), f"{label}; kubectl set env deploy/web A=1", label)
+    assert (needed.earned, partial.earned) == (2, 2)
+    assert "works only with a change to the Deployment web" in needed.problems[0]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_tidy_solution_is_checked_once(tmp_path, monkeypatch):
+    monkeypatch.delattr(verdict, "remove_leftovers")
+    [found] = verdicts(drill_in(tmp_path, "drill", "changes: [deployment/web env]"), "kubectl set env deploy/web A=1")
+    assert (found.earned, found.notes) == (1, ())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", cases(4, 24))
+def test_model_repair_passes_with_leftovers(seed):
+    folder = next(each for each in SHUFFLED[seed::24] if not read_lab(each).drill.requires)
+    [result] = grade(folder, [untidy_solution(folder, seed)])
+    assert result.is_expected, f"{lab_name(folder)}: {result.summary}"
