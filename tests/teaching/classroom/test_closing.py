@@ -83,7 +83,7 @@ def readers(work, points):
 @pytest.mark.parametrize("kind", activities())
 def test_all_readers_agree(kind, way):
     work = Assigned(f"{kind}/{NAMES.get(kind) or activities()[kind].choices()[0].name}")
-    Assignment.objects.update(manual_maximum=5)
+    Assignment.objects.update(manual_maximum=5, is_open_book=kind == "exam")
     work.open()
     link_to_platform()
     points = {"cluster": 0, "exam": 2}.get(kind, 1)

@@ -76,6 +76,7 @@ def test_the_console_counts_the_browsers_of_a_running_exam():
 def test_a_required_campus_login_closes_every_route_to_an_earlier_session(platform, monkeypatch):
     monkeypatch.setattr(limits, "GUEST", limits.ALONE)
     work = Assigned("exam/cka")
+    work.configure("open-book", is_open_book="on")
     page, campus, name = work.open(), with_campus_login(platform), Cluster.objects.get().name
     kubeconfig, sockets = reverse("kubeconfig", args=[name]), open_sockets(work.browser)
     assert work.browser.get(kubeconfig).status_code == 200
@@ -105,6 +106,7 @@ def test_a_required_campus_login_closes_every_route_to_an_earlier_session(platfo
 def test_a_word_opens_other_work_but_does_not_restore_a_campus_login(platform):
     work = Assigned("exam/cka")
     work.configure("login", requires_campus_login="on")
+    work.configure("open-book", is_open_book="on")
     start = reverse("open-assignment", args=[work.number])
     assert work.browser.post(start).status_code == 403
     campus = with_campus_login(platform)
