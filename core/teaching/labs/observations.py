@@ -37,6 +37,8 @@ def observation(explanation: Explanation, objects: ListObjects) -> str:
     obj, path = explanation.obj, explanation.path
     if obj is None:
         return missing_object(explanation)
+    if "." in obj.get("apiVersion", ""):  # a custom resource can have any status, and reuse a kind such as Job
+        return _setting(obj, path)
     if not path.startswith(".status"):
         return _setting(obj, path) or (pod_status(obj) if obj["kind"] == "Pod" and is_unready(obj) else "")
     if obj["kind"] == "Pod":
