@@ -43,7 +43,7 @@ function showChart() {
   document.getElementById('chart')?.replaceChildren(...(content?.children ?? []));
 }
 
-const NEWS = ['#step-results .predictions > div', 'article:has(#step-footer) .hints > li'];
+const NEWS = ['#step-results .predictions > div', '.hints > li'];
 const counts = NEWS.map((selector) => column.querySelectorAll(selector).length);
 const isChecking = () => Boolean(column.querySelector('#checking'));
 let awaitsVerdict = isChecking();
