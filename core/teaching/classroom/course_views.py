@@ -159,7 +159,10 @@ def assign_topics(request: HtmxHttpRequest, code: str) -> HttpResponse:
     try:
         fields = forms.AssignTopicsForm.read(request.POST)
         reason = grade_views.reason_of(request)
-        result = topic_assignments.assign_topics(course, fields["topic"], fields["start"], reason, moves=fields["move"])
+        to_move = reason if fields["move"] else None
+        result = topic_assignments.assign_topics(
+            course, fields["topic"], fields["start"], to_move, author=reason.author
+        )
     except BadRequest as error:
         return _assignments_page(request, course, topics_problem=str(error))
     summary = tr("Assignments added: {added}. Already in the class: {kept}.", added=result.added, kept=result.existing)

@@ -33,12 +33,14 @@ def week_schedule(first_day: date, zone: str) -> Schedule:
 
 
 def assign_topics(
-    course: Course, topics: Sequence[Topic], start: date, reason: Reason, *, moves: bool = False
+    course: Course, topics: Sequence[Topic], start: date, reason_to_move: Reason | None = None, *, author: str = ""
 ) -> Assigned:
     """Add the exercises that the class lacks, in one transaction. Raises BadRequest.
 
-    The first topic's week begins on `start`. Existing weeks and assignments get the new dates only if `moves` is set.
+    The first topic's week begins on `start`. Existing weeks and assignments get the new dates only with a `reason_to_move`.
     """
+    moves = reason_to_move is not None
+    reason = reason_to_move or Reason(author)
     plan = _plan(topics, start, course.time_zone)
     # This reads the files of every exercise, which must not happen while the database is locked.
     result = Assigned(unavailable=[item.title for item in plan if not item.is_available])
