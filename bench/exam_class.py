@@ -7,16 +7,18 @@ server, and every student gets a copy of its cluster, its files and its early ve
 import json
 import time
 from dataclasses import replace
+from datetime import date, timedelta
 from functools import cache
 from statistics import mean
 from typing import Any
 
 from django.db import transaction
 
-from core.models import Cluster, ExamTask, FrozenSubmission, Student
+from core.models import Cluster, Course, ExamTask, FrozenSubmission, Student
 from core.models.paging import paged
 from core.models.turns import turn
-from core.teaching.classroom import assignments, courses, roster, runs
+from core.teaching.classroom import assignments, courses, roster, runs, topic_assignments
+from core.teaching.labs.course.topics import topics
 from core.teaching.labs.drills import jobs, overload, starting
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.setup import BrokenCluster
@@ -37,9 +39,15 @@ _early_checks: dict[tuple[str, int], dict[str, Any]] = {}
 def fill(students: int, unchecked: int) -> None:
     """Print the class's code, and each student's login and idle results."""
     assignment = assignments.add(courses.create("Benchmark"), "exam", "cka", assignments.Schedule())
+    add_past_term(assignment.course)
     people = (roster.admit(assignment.course, f"Student {number}") for number in range(students))
     seats = [_seat(runs.student_in(assignment, person), number, unchecked) for number, person in enumerate(people)]
     print(json.dumps({"code": assignment.code, "seats": seats}))
+
+
+def add_past_term(course: Course) -> None:
+    """Assign the ready-made course, so that its last week has just ended."""
+    topic_assignments.assign_topics(course, topics(), date.today() - timedelta(weeks=13))
 
 
 def print_frozen_bytes() -> None:

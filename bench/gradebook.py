@@ -1,4 +1,4 @@
-"""The gradebook of the largest class at the end of a term: every student has handed in everything, some of it late."""
+"""The gradebook of the largest class after the ready-made course and an exam. A fifth of the work was late."""
 
 import time
 from collections.abc import Iterator
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from bench.visitor import Browser
 from tests.support.machine import Machine
 
-STUDENTS, ASSIGNMENTS, LOADS = 200, 30, 5
+STUDENTS, UNITS, LOADS = 200, 13, 5
 CODE = "GRADE"
 
 
@@ -19,14 +19,15 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
         began = time.monotonic()
         page = teacher.look(f"/class/{CODE}/gradebook/").text
         seconds.append(time.monotonic() - began)
-        assert page.count("/runs/") == STUDENTS * ASSIGNMENTS
+        assert page.count("/weeks/") + page.count("/runs/") == STUDENTS * UNITS
     yield "gradebook_s", max(seconds)
 
 
 def fill() -> None:
-    """Write the rows directly, in the instance's own Django: 6,000 real runs would take hours."""
+    """Write the rows directly, in the instance's own Django: 15,000 real runs would take hours."""
+    from bench.exam_class import add_past_term
     from core.models import AssignmentWork, Course, Enrollment
-    from core.teaching.labs.runs.activities import activities
+    from core.teaching.classroom import assignments
 
     now = time.time()
     course = Course.objects.create(code=CODE, name="Benchmark", opened=now)
@@ -34,20 +35,18 @@ def fill() -> None:
         Enrollment(course=course, name=f"Student {number}", student_id=f"{number:06}", word="-", is_on_roster=True)
         for number in range(STUDENTS)
     )
-    kinds = [(kind, activity.choices()) for kind, activity in activities().items()]
-    for number in range(ASSIGNMENTS):
-        kind, choices = kinds[number % len(kinds)]
-        choice, due = choices[number // len(kinds) % len(choices)], now - 3 * 86_400 * (ASSIGNMENTS - number)
-        assignment = course.assignments.create(kind=kind, lab=choice.name, due=due)
-        results = [(due - 600, choice.maximum / 2), (due + 7200, choice.maximum)]
-        submissions = [{"time": at, "points": points, "seconds": 1500} for at, points in results]
-        AssignmentWork.objects.bulk_create(
-            AssignmentWork(
-                classroom=assignment,
-                enrollment=person,
-                joined=due - 3600,
-                maximum=choice.maximum,
-                submissions=submissions[: 2 if (place + number) % 5 == 0 else 1],
-            )
-            for place, person in enumerate(people)
-        )
+    add_past_term(course)
+    assignments.add(course, "exam", "cka", assignments.Schedule(due=now - 86_400))
+    for number, assignment in enumerate(course.assignments.all()):
+        maximum = assignments.choice_of(assignment).maximum
+        steps = min(10, round(maximum))
+        rows = []
+        for place, person in enumerate(people):
+            end = (assignment.due or 0) + (120 if (place + number) % 5 == 0 else -600)
+            history = [[end - 150 * (steps - step), maximum * step / steps] for step in range(1, steps + 1)]
+            work = AssignmentWork(classroom=assignment, enrollment=person, joined=end - 1500, scored=end)
+            work.points = work.maximum = maximum
+            work.point_history = [] if assignment.kind == "exam" else history
+            work.submissions = [{"time": end, "points": maximum, "seconds": 1500}]
+            rows.append(work)
+        AssignmentWork.objects.bulk_create(rows)
