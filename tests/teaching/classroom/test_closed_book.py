@@ -202,7 +202,7 @@ async def test_an_open_terminal_waits_and_keeps_its_shell(term, quick_checks):
     async with connected("test", "terminal", term.browser) as socket:
         await output(socket, "NOTE=kept")
         exam = await sync_to_async(start_exam)(term.ada)
-        await socket.send_json_to({"t": "run", "line": "echo $NOTE"})
+        await socket.send_json_to({"t": "run", "line": "echo $NOTE", "draft": ""})
         assert await socket.receive_nothing(0.5)
         await exam.adelete()
         assert (await socket.receive_json_from(30))["text"].strip() == "kept"
