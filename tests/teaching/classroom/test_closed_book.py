@@ -213,7 +213,9 @@ async def test_an_open_feed_closes_and_names_the_exam(term, quick_checks):
     since = ".".join(map(str, snapshot.json()["at"]))
     cookies = "; ".join(f"{name}={each.value}" for name, each in term.browser.cookies.items())
     headers = [(b"host", b"localhost"), (b"origin", b"http://localhost"), (b"cookie", cookies.encode())]
-    feed = WebsocketCommunicator(socket_guard.guarded(websocket_application), f"/ws/clusters/test/?since={since}", headers)
+    feed = WebsocketCommunicator(
+        socket_guard.guarded(websocket_application), f"/ws/clusters/test/?since={since}", headers
+    )
     assert (await feed.connect(30))[0]
     exam = await sync_to_async(start_exam)(term.ada)
     async with asyncio.timeout(30):

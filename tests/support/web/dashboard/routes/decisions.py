@@ -169,7 +169,9 @@ class Site:
         }
 
     def start_other_exam(self):
-        work = self.course.assignments.create(kind="exam", lab="cka").students.create(enrollment=self.student.enrollment)
+        work = self.course.assignments.create(kind="exam", lab="cka").students.create(
+            enrollment=self.student.enrollment
+        )
         Exam.objects.create(name="cka", seed=1, student=work, started=0, deadline=2**40)
 
     def give_to_owner(self):
