@@ -110,7 +110,7 @@ def test_work_is_graded_kept_and_exported(client, base):
 
     kim.post(f"{page}do/on")
     kim.post(f"{page}do/answer", {"answer": "waits"})
-    assert exported(client, base)["007"]["Past: points"] == ""
+    assert exported(client, base)["007"]["Past: points"] == "1"
     for _ in range(2):
         kim.post(f"/me/assignments/{past.pk}/hand-in")
     kim.post(f"{page}do/over")

@@ -14,7 +14,7 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.injection.dispatch import do
 from core.simulator.engine.loop.clock_changes import skip_to
 from core.simulator.jobs.protocol import JobStalled
-from core.teaching.classroom import assignments, courses, roster
+from core.teaching.classroom import assignments, courses, dates, gradebook, roster, step_checks
 from core.teaching.classroom.submissions.contents import objects_of
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.drills import jobs
@@ -31,6 +31,7 @@ from core.teaching.labs.runner import checks
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.instructor import send
 from tests.support.teaching.labs.game_days.runs import Learner
+from tests.support.wall_clock import stop_wall_clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SHORT = {"seconds: 240": "seconds: 20", "percent: 93": "percent: 50", "at 30s": "at 5s"}
@@ -165,6 +166,23 @@ def test_review_has_the_design_that_met_the_objective(monkeypatch):
     assert "spent 25% of the error budget" in review.text
     names = {obj["metadata"]["name"] for obj in objects_of(review.context["cards"][0]["submission"])}
     assert names & {"web", "afterward"} == {"web"}
+
+
+def test_a_run_counts_from_its_start_although_its_result_arrives_after_the_closing(monkeypatch):
+    clock, queue = stop_wall_clock(), []
+    started, due = clock.time, dates.as_field(clock.time, "UTC")
+    monkeypatch.setattr(GameDaySession, "_measure", lambda *_: Result([10], 40, 80))
+    monkeypatch.setattr(checks, "submit", lambda _, measurement, **options: queue.append(measurement))
+    work = Assigned("game-day/short", due=due, closes=due)
+    learner = Learner(work.browser, work.open())
+    learner.do("start-experiment")
+    learner.do("to", "0")
+    clock.advance(600)
+    chaos.stop(learner.cluster)
+    queue[0]()
+    step_checks.check_active()
+    (grade,) = gradebook.read(learner.cluster.student.classroom.course, clock.time).rows[0].grades
+    assert (grade.points_on_time, grade.handed_in, learner.cluster.run.step) == (1, started, 0)
 
 
 def test_class_gets_one_seed_and_is_ranked_by_best_runs(client, monkeypatch):
