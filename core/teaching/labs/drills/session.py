@@ -255,6 +255,8 @@ class DrillSession:
         with suppress(LabRun.DoesNotExist), self._locked():
             stored, before = self.run.steps[Repair.kind], self.result
             gains = gains_of(stored)
+            if before.is_task and not before.earned and self.is_assigned and not self.exam_task:
+                stored["maximum"] = self.drill.repair.criteria.maximum  # a regrade may have changed it
             stored["verdict"] = [stage or PASSED, *problems]
             stored |= goal_fields(stored, verdict, counts=counts)
             if counts and stage != NOT_EVALUATED and stored["passed"] is None:
