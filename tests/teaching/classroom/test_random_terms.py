@@ -1,0 +1,338 @@
+"""Plays seeded terms through the views, and compares every page and export with a model of two rules.
+
+1. An assignment keeps its edition until the teacher regrades it.
+2. A point counts from the time of its check, whatever the student does later.
+
+The model keeps only a log of what the student did. A stub replaces the simulation of a task's check.
+"""
+
+import csv
+import io
+import random
+import re
+import shutil
+from typing import NamedTuple
+
+import pytest
+from django.urls import reverse
+
+from core.models import Assignment, AssignmentWork, Course, Enrollment, IdentityProvider
+from core.teaching.campus import outbox
+from core.teaching.classroom import dates, gradebook, pinning, step_checks
+from core.teaching.classroom.submissions import closing
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.loading import registry
+from core.teaching.labs.runner import checks
+from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
+from tests.support.teaching.classroom.submissions import one_task, write
+from tests.support.teaching.labs.custom_lab import home, write_lab
+from tests.support.teaching.labs.drills.tasks import ANSWER, NAME
+from tests.support.wall_clock import stop_wall_clock
+
+__all__ = ["folder", "home", "one_task"]
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+TICK = 120  # wall seconds between two events
+POINTS = r"Points: ([\d.]+) of ([\d.]+)"
+ESSAY = "---\nkind: write\ntitle: Explain\nask: Why?\npoints: 3\n---\n"
+EVENTS = (
+    "hand_in",
+    "collect",
+    "start_over",
+    "reset",
+    "retry",
+    "delete",
+    "move_due",
+    "extend",
+    *["publish", "regrade"] * 2,
+)
+
+
+class Action(NamedTuple):
+    time: float
+    attempt: int
+    what: object
+
+
+class Term(Assigned):
+    """One student's homework in a week. `edition` is the assignment's, and `newest` the catalog's."""
+
+    def __init__(self, activity, seed):
+        self.random, self.clock = random.Random(seed), stop_wall_clock()
+        self.clock.advance(-self.clock.time % 60)
+        self.start, self.due, self.extension = self.clock.time, self.clock.time + 2 * TICK, 0
+        self.log, self.attempt, self.edition, self.newest = [], 0, 0, 0
+        self.write_edition()
+        super().__init__(activity, due=dates.as_field(self.due, "UTC"), attempts=5)
+        self.course, self.ada = Course.objects.get(), Enrollment.objects.get()
+        self.week = self.course.weeks.create(number=1, due=self.due)
+        self.week_page = f"{self.base}students/{self.ada.pk}/weeks/{self.week.pk}/"
+        Course.objects.update(is_weighted=True)
+        Assignment.objects.update(week=self.week)
+        platform = IdentityProvider.objects.create(name="Campus", kind=IdentityProvider.Kind.LTI)
+        platform.identities.create(subject="ada", enrollment=self.ada, contexts=["course"])
+        self.links = {
+            "outbox": platform.links.create(assignment_id=self.number, context="course", line_item="one"),
+            "week's outbox": platform.links.create(week=self.week, context="course", key="week", line_item="two"),
+        }
+        self.begin()
+
+    @property
+    def cluster(self):
+        return AssignmentWork.objects.get().cluster.name
+
+    def play(self, *events):
+        for count, event in enumerate(events, 1):
+            self.clock.advance(TICK)
+            getattr(self, event)()
+            self.compare(events[:count])
+
+    def note(self, what):
+        self.log.append(Action(self.clock.time, self.attempt, what))
+
+    def points_at(self, time):
+        done = [each for each in self.log if each.time <= time]
+        return max((self.worth({one.what for one in done if one.attempt == each.attempt}) for each in done), default=0)
+
+    def compare(self, events):
+        points, due = self.points_at(self.clock.time), max(self.due, self.extension)
+        row, found = self.row(), self.readers()
+        found["CSV"] = row["A: points"], row["A: maximum"]
+        assert f"Edition {self.edition}." in self.ticket(), f"rule 1: {events}"
+        for reader, (shown, maximum) in found.items():
+            assert float(maximum) == self.maximum, f"rule 1: {reader} after {events}"
+            assert number(shown) == points, f"rule 2: {reader} after {events}"
+        assert number(row["A: points by the due date"]) == self.points_at(due), f"rule 2: {events}"
+        assert number(self.row("&by=week")["Week 1 (%)"]) == round(100 * points / self.maximum, 2), events
+        if points:
+            last = min(each.time for each in self.log if self.points_at(each.time) == points)
+            assert number(row["A: minutes late"]) == max(0, last - due) // 60, f"rule 2: {events}"
+            assert {link.scores.get().handed_in for link in self.links.values()} == {last}, f"rule 2: {events}"
+
+    def row(self, query=""):
+        return next(csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain{query}").text)))
+
+    def readers(self):
+        """Return the points and the maximum that each reader shows."""
+        outbox.enqueue(Course.objects.get())
+        empty, query = (0, self.maximum), f"?week={self.week.pk}"
+        (data,) = self.browser.get("/me/?as=json").json()["assignments"]
+        own = re.search(POINTS, self.browser.get(f"/me/labs/{query}").text)
+        cell = re.search(r'/runs/\d+/">(.*?)</a>', self.teacher.get(f"{self.base}gradebook/{query}").text)
+        sent = {name: link.scores.values_list("points", "maximum").first() for name, link in self.links.items()}
+        return {
+            "personal data": (data["points"], data["maximum"]),
+            "student's page": own.groups() if own else empty,
+            "week's grade page": re.search(POINTS, self.teacher.get(self.week_page).text).groups(),
+            "gradebook": (cell[1], self.maximum),
+            "grade page": re.search(r"<strong>(\S+) / (\S+)</strong>", self.teacher.get(self.page).text).groups(),
+            **{name: score or empty for name, score in sent.items()},
+        }
+
+    def ticket(self):
+        return self.browser.get(f"{self.url}step").text
+
+    def begin(self, **form):
+        self.attempt += 1
+        self.url = self.open(**form)
+
+    def hand_in(self):
+        self.browser.post(f"/me/assignments/{self.number}/hand-in")
+
+    def collect(self):
+        self.configure("collect")
+
+    def start_over(self):
+        self.do("over")
+
+    def reset(self):
+        assert self.browser.post(reverse("do-reset", args=[self.cluster])).status_code < 400
+
+    def retry(self):
+        self.finish_check()
+        self.begin(after=AssignmentWork.objects.get().attempt)
+
+    def delete(self):
+        self.finish_check()
+        self.teacher.post(reverse("delete", args=[self.cluster]))
+        assert AssignmentWork.objects.get().cluster is None
+        self.begin()
+
+    def finish_check(self):
+        """Only a task has a queue."""
+
+    def some_time(self, earliest):
+        return self.random.randrange(int(earliest), int(max(earliest, self.clock.time)) + 2 * TICK, TICK)
+
+    def move_due(self):
+        self.due = self.some_time(self.start)
+        form = {"action": "save", "due": dates.as_field(self.due, "UTC")}
+        assert self.teacher.post(f"{self.base}weeks/{self.week.pk}/", form).status_code == 302
+
+    def extend(self):
+        self.extension = self.some_time(self.due + TICK)
+        form = {"action": "extend", "due": dates.as_field(self.extension, "UTC")}
+        assert self.teacher.post(self.week_page, form).status_code == 302
+
+    def publish(self):
+        self.newest += 1
+        self.write_edition()
+
+    def regrade(self):
+        self.finish_check()
+        self.edition = self.newest
+        self.configure("regrade")
+        closing.freeze_due()
+
+    def end_class(self):
+        self.teacher.post(f"{self.base}do/close")
+        closing.freeze_due()
+
+
+class LabTerm(Term):
+    """A teacher's lab. Each edition has other points, and accepts another answer."""
+
+    WORK = ("answer", "answer", "answer", "stop_scheduler", "stop_scheduler", "essay", "essay", "award")
+    KEYS = ("etcd", "raft")
+
+    def __init__(self, seed, home, monkeypatch):
+        self.home = home
+        super().__init__("lab/mine", seed)
+
+    def write_edition(self):
+        question = QUESTION.replace("etcd", self.KEYS[self.newest % 2])
+        steps = question, GOAL.replace("points: 2", f"points: {2 + self.newest}"), ESSAY
+        write_lab(self.home, "".join(f"{step}Edition {self.newest}.\n" for step in steps))
+
+    @property
+    def maximum(self):
+        return 10 + self.edition
+
+    def worth(self, done):
+        values = {self.KEYS[self.edition % 2]: 5, "stopped": 2 + self.edition, "graded essay": 3}
+        return sum(values.get(each, 0) for each in done)
+
+    def begin(self, **form):
+        super().begin(**form)
+        self.do("on")
+        self.do("on")
+
+    def answer(self):
+        self.do("to", 0)
+        self.do("answer", word := self.random.choice(self.KEYS))
+        self.note(word)
+
+    def stop_scheduler(self):
+        """The page is closed meanwhile."""
+        self.do("to", 1)
+        fault = {"verb": "kill", "target": "scheduler"}
+        self.browser.post(f"/api/clusters/{self.cluster}/faults", fault, "application/json")
+        step_checks.check_active()
+        self.note("stopped")
+
+    def essay(self):
+        self.do("to", 2)
+        self.do("answer", f"Because of {len(self.log)}")
+        self.note("essay")
+
+    def award(self):
+        url = f"{self.base}written-answers/"
+        sheet = self.teacher.get(url).context["sheets"][-1]
+        for row in sheet.rows:
+            self.teacher.post(url, {"sheet": sheet.key, f"points-{row.key}": 3, f"shown-{row.key}": row.answer.digest})
+        self.log = [each._replace(what="graded essay") if each.what == "essay" else each for each in self.log]
+
+
+class TaskTerm(Term):
+    """A built-in task. Each edition has other points for the second goal. A check waits until a later event."""
+
+    WORK = (*["request_check"] * 5, *["finish_check"] * 3)
+
+    def __init__(self, seed, home, monkeypatch):
+        self.original, listed = next(registry.DRILLS.glob(f"*{NAME}")), registry._folders_in
+        self.copy, self.queue = shutil.copytree(self.original, home / ".catalog" / self.original.name), []
+        replaced = {self.original: self.copy}
+        monkeypatch.setattr(registry, "_folders_in", lambda *args: [replaced.get(each, each) for each in listed(*args)])
+        monkeypatch.setattr(jobs, "judge", self.judge)
+        monkeypatch.setattr(checks, "submit", lambda key, run, **_: self.queue.append(run) if key > 0 else run())
+        super().__init__(f"drill/{NAME}", seed)
+
+    @staticmethod
+    def judge(state, expectations, *_):
+        met, criteria = str(expectations.files).count("goal!"), expectations.criteria
+        earned = sum(goal.points for goal in criteria.wants[:met])
+        return Verdict("now" if met < 3 else "", (), tuple(index < met for index in range(3)), earned, criteria.maximum)
+
+    def write_edition(self):
+        lesson = (self.original / "lesson.md").read_text().replace("points: 2", f"points: {2 + self.newest}")
+        lesson = lesson.replace("---\nkind: repair", f"\nEdition {self.newest}.\n---\nkind: repair")
+        (self.copy / "lesson.md").write_text(lesson)
+
+    @property
+    def maximum(self):
+        return 4 + self.edition
+
+    def worth(self, done):
+        return sum((1, 2 + self.edition, 1)[: max(done)])
+
+    def readers(self):
+        console = self.teacher.get(self.base, headers={"HX-Request": "true"}).text
+        count = re.search(r'"number">(\d+) of (\d+)<', console)
+        assert int(count[1]) == 1 + ((self.attempt, 3) in {each[1:] for each in self.log}), "the console's passed steps"
+        return super().readers()
+
+    def request_check(self):
+        self.finish_check()
+        self.requested = Action(self.clock.time, self.attempt, self.random.choice((0, 1, 1, 2, 2, 3)))
+        write(ANSWER, "goal!" * self.requested.what)
+        self.do("check")
+        write(ANSWER, "")
+
+    def finish_check(self):
+        if self.queue:
+            self.queue.pop()()
+            self.log.append(self.requested)
+
+
+def number(shown):
+    return 0 if shown in (None, "", "–") else float(shown)
+
+
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("kind", [LabTerm, TaskTerm])
+def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
+    term, events = kind(seed, home, monkeypatch), [*EVENTS, *kind.WORK]
+    term.random.shuffle(events)
+    term.play(*events, "end_class", "finish_check", "move_due")
+
+
+def test_late_work_does_not_change_what_a_regrade_or_an_award_gives_on_time(home, monkeypatch):
+    term = LabTerm(0, home, monkeypatch)
+    term.play("essay", "answer", "essay", "stop_scheduler", "hand_in", "award", "publish", "regrade")
+    assert term.points_at(term.due) == 8
+    assert "edited after the due date" in term.teacher.get(f"{term.base}written-answers/").text
+
+
+def test_a_check_after_a_regrade_earns_the_new_points_from_the_time_of_its_request(home, monkeypatch):
+    term = TaskTerm(1, home, monkeypatch)
+    term.publish()
+    term.play("regrade", "request_check", "hand_in", "finish_check")
+    assert term.points_at(term.due) == 1
+
+
+def test_the_model_catches_an_assignment_that_follows_the_catalog(home, monkeypatch):
+    monkeypatch.setattr(pinning, "_pin", lambda sources: "")
+    with pytest.raises(AssertionError, match="rule 1"):
+        TaskTerm(0, home, monkeypatch).play("publish")
+
+
+def test_the_model_catches_points_that_count_from_the_hand_in(home, monkeypatch):
+    term = LabTerm(0, home, monkeypatch)
+    monkeypatch.setattr(
+        gradebook, "counted", lambda work, *_: work._replace(point_history=()) if work.submissions else work
+    )
+    term.play("stop_scheduler", "reset")
+    with pytest.raises(AssertionError, match="rule 2"):
+        term.play("hand_in")
