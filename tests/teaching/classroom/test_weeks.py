@@ -248,6 +248,6 @@ def test_the_gradebook_fits_a_laptop():
     with chromium() as browser:
         for html in pages:
             page = show(browser, html)
-            page.set_viewport_size({"width": 1366 - 2 * 17, "height": 650})  # two scroll bars
+            page.locator(".gradebook").evaluate("box => box.style.marginRight = '17px'")  # a long list has a scroll bar
             assert page.locator("#gradebook thead th").count() == 15
             assert page.locator("html, .gradebook, .gradebook :is(th, td)").evaluate_all(overflowing) == []
