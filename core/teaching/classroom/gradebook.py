@@ -109,6 +109,8 @@ def counted(work: Work, assignment: Assignment, now: float) -> Work:
         return work
     if work.points and not work.point_history:
         work = work._replace(point_history=history_of(work))
+    if assignment.closes is None and assignment.closed is None:  # saves building a policy for each cell
+        return work
     policy = policy_in(assignment, work)
     is_over = policy.is_closed(now) if policy.is_graded else assignment.closed is not None and work.points > 0
     return collected(work) if is_over else work
