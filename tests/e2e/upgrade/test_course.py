@@ -74,7 +74,7 @@ def test_the_kubeconfig_in_the_data_folder_still_earns_points():
 
 
 def test_an_assignment_keeps_the_grading_rules_of_a_built_in_exercise():
-    Assignment.objects.update(kind="game-day", lab="losing-a-node")
+    Assignment.objects.update(kind="game-day", lab="losing-a-node", edition="2f1a4656")
     cluster = runs.open_run(Assignment.objects.get(), Enrollment.objects.get(name="Student 2")).cluster
     assert cluster.allows(GUARD_RAILS["nodes"])
     session = LabSession(cluster.run, lab_named("losing-a-node"))
