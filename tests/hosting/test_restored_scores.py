@@ -4,6 +4,7 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
+from core.teaching.campus.lti import assignment_key
 from core.teaching.classroom import assignments, courses
 from tests.support.teaching.campus.fixtures import manage, mode, platform
 from tests.support.teaching.campus.launches import grade, launch, run_round, trial
@@ -61,3 +62,14 @@ def test_a_hold_covers_a_link_that_the_backup_lacks(platform, exam):
     launch(platform, exam)
     grade(exam, 2)
     assert not platform.posted
+
+
+def test_the_link_of_work_that_a_restore_removed_opens_no_later_work(exam, tmp_path):
+    def new_keys():
+        targets = exam.course.weeks.create(number=1), exam.course.assignments.create(lab="pods")
+        return set(map(assignment_key, targets))
+
+    call_command("backup", tmp_path / "backup.zip")
+    removed = new_keys()
+    call_command("restore", tmp_path / "backup.zip")
+    assert not removed & new_keys()

@@ -182,6 +182,14 @@ def _prepared(field: "Field[Any, Any]", value: Any, target: BaseDatabaseWrapper)
     return field.get_db_prep_save(value, target)
 
 
+def skip_ids(table: str, count: int) -> None:
+    """Make a table of the default SQLite database leave its next IDs unused."""
+    with connections[DEFAULT_DB_ALIAS].cursor() as cursor:
+        cursor.execute("UPDATE sqlite_sequence SET seq = seq + %s WHERE name = %s", [count, table])
+        if not cursor.rowcount:
+            cursor.execute("INSERT INTO sqlite_sequence (name, seq) VALUES (%s, %s)", [table, count])
+
+
 def _copy_sequence(table: str, column: str, source: BaseDatabaseWrapper, target: BaseDatabaseWrapper) -> None:
     """Keep the IDs of deleted rows out of use: the session of a deleted student must not match a new one."""
     with source.cursor() as reading, target.cursor() as writing:

@@ -23,10 +23,11 @@ from core.hosting.backup.progress import Progress
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.instance import instances, restarts
 from core.lib.instance.environment import DATABASE
-from core.models import Cluster, Course, IdentityProvider
+from core.models import Assignment, Cluster, Course, IdentityProvider, Week
 from core.models.schema import newer_migrations
 
 STOP_SECONDS = 60.0  # for a running instance to stop its processes
+SKIPPED_IDS = 10_000
 START_SECONDS = 120.0  # for it to start again
 CLOSE_SECONDS = 5.0  # for the last connections to the database to close
 SQLITE_SUFFIXES = ("-wal", "-shm", "")
@@ -129,6 +130,8 @@ def _prepare(staged: Path, progress: Progress, *, needs_instructor: bool) -> int
                 "it has no instructor, and a shared instance does not start without one; stop the instance first"
             )
         Course.objects.update(holds_scores=True)  # also without links, which can be newer than the backup
+        for model in (Assignment, Week):  # a platform can have links to IDs that are newer than the backup
+            database.skip_ids(model._meta.db_table, SKIPPED_IDS)
         clusters = Cluster.objects.count()
     for file in filter(Path.is_file, staged.rglob("*")):
         with file.open("rb") as opened:
