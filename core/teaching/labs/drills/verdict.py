@@ -16,9 +16,9 @@ from core.linux.kernel.inodes import Tree
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.teaching.labs.drills.baseline import Setting, regressions, settings_of
+from core.teaching.labs.drills.change_review import Review, review_changes
 from core.teaching.labs.drills.changes.comparison import Change
 from core.teaching.labs.drills.changes.leftovers import Leftover, remove_leftovers
-from core.teaching.labs.drills.changes.review import Review, review_changes
 from core.teaching.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.teaching.labs.drills.goal_tester import Finding, GoalTester
 from core.teaching.labs.drills.goals import Criteria, Goal

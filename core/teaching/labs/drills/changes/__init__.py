@@ -12,8 +12,7 @@ comparison  finds the changes that no entry allows
 leftovers   finds the harmless additions among them, and removes those from a copy
 harm        recognizes the additions that are not harmless
 wording     what the learner reads about a change
-review      sorts all changes of a cluster
 exposure    finds values of Secrets in new ConfigMaps and in annotations
 
-Start with: `review.py`.
+Start with: `comparison.py`.
 """

@@ -63,7 +63,7 @@ def is_harmful_field(obj: Obj, path: str, earlier: Sequence[FieldValues], around
         taints = {each["key"] for node in around.nodes for each in node["spec"].get("taints") or ()}
         return any(each.get("key", "") in {"", *taints} for each in pod_spec(obj).get("tolerations") or ())
     if match_end("nodeSelector", path):
-        selector = {"matchLabels": next(iter(values_of(obj.get("spec"), "nodeSelector")), {})}
+        selector: Obj = {"matchLabels": next(iter(values_of(obj.get("spec"), "nodeSelector")), {})}
         return not all(matches(selector, labels_of(node)) for node in around.nodes)
     end = match_end("*ontainers.*", path)
     if end and not any(f"{path[:end]}.name" in each for each in earlier):  # it replaces no program
