@@ -1,9 +1,9 @@
 """Assigns the core exercises of one topic, or of the whole course, with a week for each topic."""
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
+from statistics import mode
 from zoneinfo import ZoneInfo
 
 from core.models import Assignment, Course
@@ -46,7 +46,7 @@ def assign_topics(
     result = Assigned(unavailable=[item.title for item in plan if not item.is_available])
     with courses.locked(course) as row:
         if moves and row.is_weighted:
-            _move_weeks(row, plan, reason)
+            _move_weeks(row, topics, plan, reason)
         earlier_weeks = set(row.weeks.all())
         existing = {(each.kind, each.lab): each for each in row.assignments.order_by("-pk")}
         for item, schedule in plan.items():
@@ -69,13 +69,14 @@ def assign_topics(
     return result
 
 
-def _move_weeks(course: Course, plan: dict[Item, Schedule], reason: Reason) -> None:
-    """Give each week the dates that the plan has for most of its exercises."""
+def _move_weeks(course: Course, topics: Sequence[Topic], plan: dict[Item, Schedule], reason: Reason) -> None:
+    """Move the week that has most of each topic, to the dates that the plan has for most of its exercises."""
     planned = {item.name: schedule for item, schedule in plan.items()}
-    for week in course.weeks.all():
-        schedules = Counter(planned[each.lab] for each in week.assignments.filter(lab__in=planned).order_by("pk"))
-        for schedule, _ in schedules.most_common(1):
-            weeks.reschedule(week, replace(schedule, title=week.title, closes=week.closes), reason)
+    members = list(course.assignments.filter(lab__in=planned).exclude(week=None).order_by("pk"))
+    weeks_by_topic = [[each.week_id for each in members if each.lab in topic.core] for topic in topics]
+    for week in course.weeks.filter(pk__in=[mode(ids) for ids in weeks_by_topic if ids]):
+        schedule = mode(planned[each.lab] for each in members if each.week_id == week.pk)
+        weeks.reschedule(week, replace(schedule, title=week.title, closes=week.closes), reason)
 
 
 def _plan(topics: Sequence[Topic], start: date, zone: str) -> dict[Item, Schedule]:

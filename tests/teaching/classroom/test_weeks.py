@@ -155,6 +155,15 @@ def test_a_week_and_its_exercises_always_have_the_same_dates():
     assert "cannot be part of a week" in term.edit(1, action="add", activity="exam/cka-short").text
 
 
+def test_moving_a_topic_leaves_another_week_that_has_one_of_its_exercises():
+    term = Term()
+    moved = week(2).assignments.earliest("pk")
+    term.edit(1, action="add", activity=f"{moved.kind}/{moved.lab}")
+    before = dict(Week.objects.values_list("number", "due"))
+    assign(term, "services", "2130-03-06", move="on")
+    assert [each.number for each in Week.objects.all() if each.due != before[each.number]] == [2]
+
+
 def test_an_instructor_builds_a_week_and_removing_an_exercise_loses_no_work():
     work = Assigned("lab/basics-pods", due=in_hours(5), in_week="on")
     url = f"{work.base}weeks/{week(1).pk}/"
