@@ -80,13 +80,14 @@ def add_exercise(week: Week, kind: str, name: str, reason: Reason) -> None:
 
 
 def include(week: Week, assignment: Assignment, reason: Reason) -> None:
-    """Make an assignment part of a week, with the week's dates. Lock the class first."""
+    """Make an assignment part of a week, whose dates and weight replace its own. Lock the class first."""
     if assignment.week_id == week.pk:
         return
     grade_changes.leave_week(assignment, reason)
     _copy_dates(week, assignment, reason)
     week_changes.pass_on(week, assignment, reason)
-    week.assignments.add(assignment)
+    assignment.week, assignment.weight = week, None
+    assignment.save(update_fields=["week", "weight"])
     log_change(week, GradeChange.Action.ADD, reason, assignments.choice_of(assignment).title[: grade_changes.TITLE_MAX])
 
 

@@ -164,6 +164,16 @@ def test_moving_a_topic_leaves_another_week_that_has_one_of_its_exercises():
     assert [each.number for each in Week.objects.all() if each.due != before[each.number]] == [2]
 
 
+def test_a_removed_exercise_that_returns_loses_the_weight_0():
+    work = Assigned("lab/basics-pods", due=in_hours(5), in_week="on")
+    url = f"{work.base}weeks/{week(1).pk}/"
+    earn(Enrollment.objects.get(), Assignment.objects.all())
+    work.teacher.post(url, {"remove": work.number})
+    work.teacher.post(url, {"action": "add", "activity": "lab/basics-pods"})
+    work.configure(due=in_hours(9))  # it leaves the week
+    assert "Total: 100%" in work.browser.get("/me/labs/").text
+
+
 def test_an_instructor_builds_a_week_and_removing_an_exercise_loses_no_work():
     work = Assigned("lab/basics-pods", due=in_hours(5), in_week="on")
     url = f"{work.base}weeks/{week(1).pk}/"
