@@ -141,7 +141,7 @@ class Cells:
             note = f"<small>{self._statuses[Status.EXCUSED if grade.is_excused else Status.GRADED]}</small>"
         elif grade.points_on_time < (grade.points or 0):
             note = f'<small class="tone-wait">{self._week_late}</small>'
-        elif grade.extension:
+        elif (grade.extension or 0) > (unit.source.due or unit.source.closes or 0):
             note = f"<small>{self._extended}</small>"
         points = "–" if grade.percent is None else f"{grade.percent:.0f}%"
         url = f"{self._students_url}{row.enrollment.pk}/weeks/{unit.source.pk}/"

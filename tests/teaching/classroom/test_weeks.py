@@ -174,6 +174,15 @@ def test_a_removed_exercise_that_returns_loses_the_weight_0():
     assert "Total: 100%" in work.browser.get("/me/labs/").text
 
 
+def test_a_week_is_extended_only_while_the_extension_is_later():
+    work = Assigned("lab/basics-pods", due=in_hours(5), in_week="on")
+    path, ada = f"weeks/{week(1).pk}/", Enrollment.objects.get()
+    work.teacher.post(f"{work.base}students/{ada.pk}/{path}", {"action": "extend", "due": in_hours(9)})
+    assert ">extended<" in work.teacher.get(f"{work.base}gradebook/").text
+    work.teacher.post(work.base + path, {"action": "save", "due": in_hours(20)})
+    assert ">extended<" not in work.teacher.get(f"{work.base}gradebook/").text
+
+
 def test_an_instructor_builds_a_week_and_removing_an_exercise_loses_no_work():
     work = Assigned("lab/basics-pods", due=in_hours(5), in_week="on")
     url = f"{work.base}weeks/{week(1).pk}/"
