@@ -4,6 +4,8 @@
 """
 
 import re
+import subprocess
+import sys
 from argparse import _SubParsersAction
 from importlib import import_module
 
@@ -69,9 +71,12 @@ def test_examples():
 
 
 @pytest.mark.long
+@pytest.mark.slow
 def test_exported_names():
-    names = map(str.split, released("python"))
-    assert [(module, name) for module, name in names if not hasattr(__import__(module, fromlist=[name]), name)] == []
+    """The modules of a test process never get their released names."""
+    imports = [f"from {module} import {name}" for module, name in map(str.split, sorted(released("python")))]
+    program = "\n".join(["import django", "django.setup()", *imports])
+    subprocess.run([sys.executable], input=program, text=True, cwd=ROOT, check=True)
 
 
 @pytest.mark.long
