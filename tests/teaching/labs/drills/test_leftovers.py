@@ -50,6 +50,19 @@ def test_harmless_leftover_gets_a_note_without_a_field_path(tmp_path, start):
 
 
 @pytest.mark.django_db(transaction=True)
+def test_spare_definition_and_its_resource_are_leftovers(tmp_path):
+    manifests = [
+        "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.example.com},"
+        " spec: {group: example.com, scope: Namespaced, names: {plural: widgets, kind: Widget},"
+        " versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object} } }] } }",
+        "{apiVersion: example.com/v1, kind: Widget, metadata: {name: spare} }",
+    ]
+    line = "; sleep 3; ".join(f"(echo ---; echo '{each}') | kubectl create -f -" for each in manifests)
+    [found] = verdicts(drill_in(tmp_path, "drill", "changes: []"), line)
+    assert (found.problems, len(found.notes)) == ((), 2)
+
+
+@pytest.mark.django_db(transaction=True)
 def test_harmful_change_is_refused(tmp_path):
     drill = drill_in(tmp_path, "drill", "changes: []", SETUP)
     for words, found in zip(HARMFUL.values(), verdicts(drill, *HARMFUL), strict=True):

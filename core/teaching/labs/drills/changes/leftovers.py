@@ -69,7 +69,8 @@ def classify(change: Change, obj: Obj | None, entries: Sequence[Entry], around: 
 def remove_leftovers(cluster: VirtualCluster, leftovers: Sequence[Leftover]) -> bool:
     """Return whether the API server has accepted every removal."""
     rows, errors = cluster.look().registry.by_name.values(), []
-    for _, obj, without in leftovers:
+    definitions_last = sorted(leftovers, key=lambda each: each.obj["kind"] == "CustomResourceDefinition")
+    for _, obj, without in definitions_last:
         group = obj["apiVersion"].rpartition("/")[0]
         resource = next(row.name for row in rows if (row.kind, row.group) == (obj["kind"], group))
         namespace, name = key_of(obj).namespace.partition(".")[0], key_of(obj).name  # see `api_objects`
