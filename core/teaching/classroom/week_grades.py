@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from math import inf
 from typing import NamedTuple
 
 from django.urls import reverse
@@ -99,12 +100,18 @@ def unit_of(book: Gradebook, week: Week) -> Unit:
 
 
 def units_of(book: Gradebook) -> list[Unit]:
-    """Return the units by due date. In a class that is not weighted, each assignment is one."""
+    """Return the units by due date, with the weeks in the order in which they open.
+
+    In a class that is not weighted, each assignment is a unit.
+    """
     weeks = book.course.weeks.order_by("number") if book.course.is_weighted else ()
     units = [unit_of(book, week) for week in weeks]
     grouped = {index for unit in units for index in unit.columns}
     units += [Unit(each.assignment, {index: each}) for index, each in enumerate(book.columns) if index not in grouped]
-    return sorted(units, key=lambda unit: (unit.source.due is None, unit.source.due or 0))
+    units.sort(key=lambda unit: unit.source.due or inf)
+    by_opening = sorted(units, key=lambda unit: unit.source.opens or unit.source.due or inf)
+    ordered_weeks = (unit for unit in by_opening if unit.week)
+    return [next(ordered_weeks) if unit.week else unit for unit in units]
 
 
 def grade_in(unit: Unit, row: Row) -> UnitGrade:

@@ -47,6 +47,7 @@ class Overview:
         """The open week that is due next, or else the last one that has opened, or else the first."""
         opened = [week for week in self.weeks if week.is_open]
         running = [week for week in opened if (week.unit.source.due or 0) > WallClock().wall()]
+        running.sort(key=lambda week: week.unit.source.due or 0)
         return next(iter(running or opened[-1:] or self.weeks), None)
 
 

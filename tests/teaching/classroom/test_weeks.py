@@ -236,6 +236,13 @@ def test_more_students_need_no_more_queries():
     assert counts[1] == counts[2]
 
 
+def test_a_later_due_date_keeps_the_order_of_the_weeks():
+    term = Term()
+    term.edit(1, action="save", opens=in_hours(-240), due=in_hours(900))
+    assert [name for name in term.row() if name.startswith("Week")] == [f"Week {n} (%)" for n in range(1, 13)]
+    assert "<h3>Week 2:" in term.browser.get("/me/labs/").text
+
+
 def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     pages = [admin_client.get("/class/")]
 
