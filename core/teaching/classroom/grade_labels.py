@@ -143,7 +143,7 @@ class Cells:
             note = f'<small class="tone-wait">{self._week_late}</small>'
         elif (grade.extension or 0) > (unit.source.due or unit.source.closes or 0):
             note = f"<small>{self._extended}</small>"
-        points = "–" if grade.percent is None else f"{grade.percent:.0f}%"
+        points = "–" if grade.percent is None else f"{int(grade.percent + 0.5)}%"  # half up, as in templates
         url = f"{self._students_url}{row.enrollment.pk}/weeks/{unit.source.pk}/"
         return f'<td class="week"><a href="{url}">{points}</a>{note}</td>'
 

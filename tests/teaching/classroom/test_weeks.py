@@ -243,6 +243,14 @@ def test_a_later_due_date_keeps_the_order_of_the_weeks():
     assert "<h3>Week 2:" in term.browser.get("/me/labs/").text
 
 
+def test_teacher_and_student_see_the_same_rounded_percentage():
+    term = Term()
+    maximum = earn(term.ada, week(1).assignments.all())
+    term.grade(1, "override", points=str(maximum / 8))
+    assert ">13%</span>" in term.browser.get("/me/labs/").text
+    assert ">13%</a>" in term.teacher.get(f"{term.base}gradebook/").text
+
+
 def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     pages = [admin_client.get("/class/")]
 
