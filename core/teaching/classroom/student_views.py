@@ -23,6 +23,7 @@ from core.teaching.classroom.lookup import enrollment_in, find_work
 from core.teaching.classroom.next_assignment import next_assignment
 from core.teaching.classroom.retention import kept_until
 from core.teaching.classroom.roster import NotJoined
+from core.teaching.classroom.week_grades import student_url
 from core.teaching.classroom.week_labels import overview_of
 from core.teaching.labs.pages.forms import parse_index
 from core.teaching.labs.runs.policy import policy_of
@@ -183,7 +184,7 @@ def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
     is_closed = policy_of(work).is_closed(now)  # the points are then from before, so they are not late
     scores.hand_in(work, now=(work.scored or work.joined or now) if is_closed else now)
     messages.info(request, tr("Your work is handed in. Your best result counts."))
-    return redirect("my-labs")
+    return redirect(student_url(assignment.week) if assignment.week else "my-labs")
 
 
 def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Assignment, Enrollment]:

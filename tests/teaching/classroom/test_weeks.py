@@ -251,6 +251,13 @@ def test_teacher_and_student_see_the_same_rounded_percentage():
     assert ">13%</a>" in term.teacher.get(f"{term.base}gradebook/").text
 
 
+def test_handing_in_returns_to_the_same_week():
+    term = Term()
+    exercise = week(1).assignments.first()
+    earn(term.ada, [exercise])
+    assert "<h3>Week 1:" in term.browser.post(f"/me/assignments/{exercise.pk}/hand-in", follow=True).text
+
+
 def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     pages = [admin_client.get("/class/")]
 
