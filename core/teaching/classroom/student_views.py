@@ -106,7 +106,10 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
         to_do = [work for work in pending if work.is_open]
         later = [work for work in pending if not work.is_open]
         classes.append((enrollment, overview, week, to_do, later, [work for work in works if not work.is_pending]))
-    return render(request, "classroom/my-labs.html", {"classes": classes}) if classes else redirect("join")
+    exams = student_sessions.exams_of(request.session)
+    only_open = [exam.assignment_id for exam in exams] if closing_exam(exams) else []
+    context = {"classes": classes, "only_open": only_open}
+    return render(request, "classroom/my-labs.html", context) if classes else redirect("join")
 
 
 @require_POST

@@ -269,3 +269,12 @@ async def test_a_kubeconfig_and_its_streams_stop_during_the_exam(live, owner, ap
     for task in (watch, staff_watch):
         task.cancel()
     await asyncio.wait([watch, staff_watch])
+
+
+def test_the_list_of_assignments_offers_only_what_opens(running):
+    def offered():
+        return set(map(int, re.findall(r"/me/assignments/(\d+)/", running.browser.get("/me/labs/").text)))
+
+    assert offered() == {running.number}
+    Assignment.objects.filter(kind="exam").update(is_open_book=True)
+    assert offered() == {running.number, running.homework.pk}
