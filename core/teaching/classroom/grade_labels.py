@@ -66,6 +66,12 @@ class WorkLabels:
         return short_span(self.grade.minutes_late) if self.grade.minutes_late else ""
 
     @property
+    def on_time(self) -> str:
+        """The points of late work that were earned by the due date, or an empty string."""
+        points = self.grade.points_on_time
+        return tr("{points} on time", points=decimal(f"{points:g}")) if self.late and points else ""
+
+    @property
     def can_hand_in(self) -> bool:
         """Whether the list offers to hand in. An exam ends on its own page, which asks first."""
         is_due = not self.grade.is_handed_in

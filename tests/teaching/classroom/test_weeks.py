@@ -258,6 +258,15 @@ def test_handing_in_returns_to_the_same_week():
     assert "<h3>Week 1:" in term.browser.post(f"/me/assignments/{exercise.pk}/hand-in", follow=True).text
 
 
+def test_a_student_sees_the_points_that_were_on_time():
+    term = Term()
+    earn(term.ada, week(1).assignments.all()[:1])
+    work = AssignmentWork.objects.get()
+    work.submissions.insert(0, {"time": week(1).due - 60, "points": 1.5, "seconds": 30})
+    work.save()
+    assert "1.5 on time" in term.browser.get(f"/me/labs/?week={week(1).pk}").text
+
+
 def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     pages = [admin_client.get("/class/")]
 
