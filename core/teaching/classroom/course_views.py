@@ -211,6 +211,7 @@ def rows_of(book: gradebook.Gradebook, units: list[week_grades.Unit]) -> list[di
             "due": dates.as_text(unit.source.due, zone),
             "is_near": unit.source.due is None or abs(unit.source.due - now) < WEEK,
             "is_current": any(each.pk == book.course.current_id for each in members),
+            "has_newer_edition": any(map(pinning.changed_folders, members)),
             "is_paused": any(each.frozen for each in members),
             "started": sum(any(each.work.joined is not None for each in grades) for grades in students),
             "handed_in": sum(all(each.is_handed_in for each in grades) for grades in students),

@@ -36,6 +36,15 @@ def test_trying_every_answer_earns_nothing_also_in_parallel():
     assert AssignmentWork.objects.get().points == 0
 
 
+def test_the_list_of_assignments_marks_a_newer_edition(home):
+    work = Assigned(in_week="on", due=in_hours(1))
+    assert "newer edition" not in work.teacher.get(f"{work.base}assignments/").text
+    write_lab(home, QUESTION)
+    assert "newer edition" in work.teacher.get(f"{work.base}assignments/").text
+    work.configure("regrade")
+    assert "newer edition" not in work.teacher.get(f"{work.base}assignments/").text
+
+
 def test_assignment_keeps_its_edition_until_a_regrade(home, folder):
     work = Assigned()
     shutil.rmtree(folder)
