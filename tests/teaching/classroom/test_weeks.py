@@ -226,6 +226,13 @@ def test_a_student_sees_the_current_week_or_the_selected_one():
         assert page.count('/open"') == (week(number).assignments.count() if number <= 2 else 0)
 
 
+def test_an_exercise_links_back_to_its_own_week():
+    term = Term()
+    lab = week(1).assignments.filter(kind="lab").earliest("pk")
+    page = term.browser.post(f"/me/labs/{lab.pk}/open", follow=True).text
+    assert f'href="/me/labs/?week={week(1).pk}"' in page
+
+
 def test_more_students_need_no_more_queries():
     term, counts = Term(), []
     for name in ("Bo", "Cy", "Di"):
