@@ -38,7 +38,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
         total = week_grades.total_of(units, grades, now) if is_weighted else sums.points
         rows.append((row.enrollment, sums, total, cells.of_row(row, units, grades)))
         table.append([each.percent if unit.week else each.points for unit, each in zip(units, grades, strict=True)])
-        if any(grade.points is not None for grade in grades):
+        if is_weighted or any(grade.points is not None for grade in grades):
             totals.append(total)
     context = {
         "course": book.course,
