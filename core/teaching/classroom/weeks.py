@@ -53,6 +53,17 @@ def _group(course: Course, loose: Iterable[Assignment]) -> None:
     for dates, members in groups.items():
         if len(members) > 1 or not has_weeks:
             course.assignments.filter(pk__in=members).update(week=week_for(course, dict(dates)))
+    if not course.weeks.exists():
+        _weight_by_points(course)
+
+
+def _weight_by_points(course: Course) -> None:
+    """Keep each assignment's share. The default weights suit only a class that has weeks."""
+    for column in gradebook.columns_of(course):
+        if column.maximum:
+            course.assignments.filter(pk=column.assignment.pk, weight=None).update(
+                weight=min(column.maximum, WEIGHT_MAX)
+            )
 
 
 def reschedule(week: Week, schedule: Schedule, reason: Reason) -> None:

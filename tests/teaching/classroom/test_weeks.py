@@ -218,6 +218,15 @@ def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
         assert "topic-tiles" not in term.browser.get("/me/labs/").text
 
 
+def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
+    term = Term(is_weighted=False)
+    Assignment.objects.update(opens=None, due=None)
+    earn(term.ada, Assignment.objects.filter(kind="exam"))
+    before = term.row()["Total (%)"]
+    term.post("assignments/weights", grading="weeks")
+    assert term.row()["Total (%)"] == before != "0"
+
+
 def test_a_student_sees_the_current_week_or_the_selected_one():
     term = Term()
     for query, number in {"": 2, "x": 2, "9" * 30: 2, week(1).pk: 1, week(7).pk: 7}.items():
