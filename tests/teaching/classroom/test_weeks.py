@@ -238,7 +238,7 @@ def test_a_student_sees_the_current_week_or_the_selected_one():
 def test_an_exercise_links_back_to_its_own_week():
     term = Term()
     lab = week(1).assignments.filter(kind="lab").earliest("pk")
-    page = term.browser.post(f"/me/labs/{lab.pk}/open", follow=True).text
+    page = term.browser.post(f"/me/assignments/{lab.pk}/open", follow=True).text
     assert f'href="/me/labs/?week={week(1).pk}"' in page
 
 
