@@ -55,6 +55,10 @@ class Setting(NamedTuple):
         """What the learner reads if this setting breaks its guard rail."""
         return SENTENCES[self.rail].format(kind=self.kind, name=self.name)
 
+    def is_about_policy(self, key: tuple[str, str]) -> bool:
+        """Return whether this is a setting of the NetworkPolicy with a namespace and a name."""
+        return self.kind == "NetworkPolicy" and (self.detail.partition(" ")[0], self.name) == key
+
     def is_allowed(self, allow: Iterable[str]) -> bool:
         """Return whether `allow` turns its guard rail off."""
         return not {self.rail, self.reference, f"{self.rail} {self.reference}"}.isdisjoint(allow)

@@ -11,7 +11,8 @@ from core.teaching.labs.drills.changes.exposure import exposed_secrets
 from core.teaching.labs.drills.changes.harm import Surroundings
 from core.teaching.labs.drills.changes.leftovers import Leftover, classify
 from core.teaching.labs.drills.changes.ports import with_initial_port_forms
-from core.teaching.labs.drills.changes.snapshot import api_objects, decode_versions, format_of, snapshot_of
+from core.teaching.labs.drills.changes.scratch import application_pods, scratch_uids
+from core.teaching.labs.drills.changes.snapshot import Versions, api_objects, decode_versions, format_of, snapshot_of
 from core.teaching.labs.drills.goals import Criteria
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
@@ -45,8 +46,7 @@ def review_changes(
     if "default" not in {namespace, *(key_of(obj).namespace for obj in originals)}:
         definitions = cluster.all("customresourcedefinitions.apiextensions.k8s.io")
         changes = {each.key: each for each in misplaced_objects(initial, current, "default", definitions)} | changes
-    applications = [pod for pod in pods if controller_of(pod) or "/".join(("Pod", *key_of(pod))) in initial]
-    around = Surroundings(initial, applications, cluster.all("nodes"), repr(criteria.wants))
+    around = _surroundings(cluster, criteria, initial, objects)
     found = [classify(each, objects.get(key), criteria.changes, around) for key, each in changes.items()]
     refused = [each for each in found if isinstance(each, Change)]
     if "secrets" not in criteria.allow:
@@ -54,6 +54,17 @@ def review_changes(
     free = [obj for key, obj in objects.items() if key not in initial and key not in changes]
     notes = [] if refused else list(_notes(free, criteria.changes, around))
     return Review(refused, [each for each in found if isinstance(each, Leftover)], notes)
+
+
+def _surroundings(
+    cluster: VirtualCluster, criteria: Criteria, initial: Versions, objects: dict[str, Obj]
+) -> Surroundings:
+    goals = repr(criteria.wants)
+    scratch = frozenset(scratch_uids(objects, initial, criteria.changes or (), goals))
+    pods = [pod for pod in cluster.all("pods") if controller_of(pod) or "/".join(("Pod", *key_of(pod))) in initial]
+    owners = [*cluster.all("replicasets.apps"), *cluster.all("jobs.batch")]
+    applications = application_pods(pods, owners, cluster.all("services"), scratch)
+    return Surroundings(initial, applications, cluster.all("nodes"), goals, objects, scratch)
 
 
 def _notes(added: Sequence[Obj], entries: Sequence[Entry], around: Surroundings) -> Iterator[str]:

@@ -143,8 +143,8 @@ class Check:
 
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
-        workarounds = self._find_workarounds()  # before the goals change the cluster
         review = self._review_changes()
+        workarounds = self._find_workarounds(review.leftovers)  # before the goals change the cluster
         untouched = (self.cluster.state(), self.cluster.home_files()) if review.leftovers else None
         if not self.expectations.uses_hosts_file:
             self.protection.ignore_added_hosts()
@@ -158,7 +158,7 @@ class Check:
             (RAILS, self.protection.violations),
             ("now", self._play_scripts),
             (RAILS, lambda: workarounds),
-            (RAILS, self._baseline_violations),
+            (RAILS, lambda: self._baseline_violations(review.leftovers)),
             (RAILS, lambda: self._report_changes(review, untouched)),
         ]
         for stage, find_problems in stages:
@@ -215,12 +215,17 @@ class Check:
     def _violations(self) -> list[str]:
         return list(self.rails.violations(self.cluster.find, self.expectations.opened))
 
-    def _find_workarounds(self) -> list[str]:
+    def _find_workarounds(self, leftovers: Sequence[Leftover]) -> list[str]:
+        spare = {each.obj["metadata"]["uid"] for each in leftovers if each.obj["kind"] == "Ingress"}
+
+        def objects(resource: str) -> list[Obj]:
+            return [obj for obj in self.cluster.all(resource) if obj["metadata"]["uid"] not in spare]
+
         originals = self.expectations.originals
         sentences = list(changed_fields(self.criteria.keep, originals, self.cluster.find))
         if self.criteria.has_partial_credit or self.cluster.cluster.allows(WORKAROUNDS):
             return sentences
-        found = sorted(find_workarounds(self.cluster.all, originals, self.expectations.opened))
+        found = sorted(find_workarounds(objects, originals, self.expectations.opened))
         for node in sorted(self.cluster.host.disks):
             found += disabled_authorization(node, NodeFiles(self.cluster.host.tasks.volumes, node).read)
         return sentences + [each.sentence for each in found if not each.is_allowed(self.rails.allow)]
@@ -271,10 +276,12 @@ class Check:
         found = regressions(baseline, current)
         return sorted(each for each in found if not each.is_allowed(self.rails.allow))
 
-    def _baseline_violations(self) -> list[str]:
+    def _baseline_violations(self, leftovers: Sequence[Leftover]) -> list[str]:
         """This stage is last, because a goal's own sentence says more, and because the exemptions are costly."""
-        exemptions = self.expectations.exemptions() if self.regressions else set()
-        return [each.sentence for each in self.regressions if not each.is_allowed(exemptions)]
+        spare = {key_of(each.obj) for each in leftovers if each.obj["kind"] == "NetworkPolicy"}  # select no application
+        found = [each for each in self.regressions if not any(map(each.is_about_policy, spare))]
+        exemptions = self.expectations.exemptions() if found else set()
+        return [each.sentence for each in found if not each.is_allowed(exemptions)]
 
     def _start(self) -> list[str]:
         if any(goal.request and not goal.sender for goal in self.criteria.conditions):

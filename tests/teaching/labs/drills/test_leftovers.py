@@ -17,6 +17,7 @@ PATCH = "kubectl patch deployment/web -p 'spec: {template: {spec: {%s}}}'"
 SETUP = """== setup
 > kubectl set env deployment/web A=1
 > kubectl create service clusterip web --tcp=80
+> kubectl create ingress web --rule=web.example/=web:80
 > kubectl create job once --image=busybox:1.36 -- date
 """
 HARMLESS = [
@@ -28,7 +29,22 @@ HARMLESS = [
     "kubectl create job once --image=busybox:1.36 --dry-run=client -o json -- date"
     """ | jq '.spec.template.spec.containers[0].env = [{name: "B", value: "1"}]' | kubectl replace --force -f -""",
 ]
+SCRATCH = "kubectl create deployment test --image=nginx; kubectl expose deployment test --port=80 --type=NodePort"
+OF_SCRATCH = [
+    "kubectl create ingress test --rule=test.example/=test:80 --rule=/=absent:80",
+    "kubectl create pdb test --selector=app=test --min-available=1",
+    "kubectl autoscale deployment test --max=2",
+    "kubectl create serviceaccount test; kubectl set serviceaccount deployment/test test",
+    "kubectl create role test --verb=get --resource=pods",
+    "kubectl create rolebinding test --role=test --serviceaccount=default:test",
+    "(echo ---; echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: test},"
+    " spec: {podSelector: {matchLabels: {app: test} }, ingress: [{}] } }') | kubectl create -f -",
+]
 HARMFUL = {
+    "kubectl create ingress direct --rule=test.example/=web:80": "Ingress direct",
+    "kubectl expose deploy web --name=b --port=80; kubectl create ingress indirect --rule=/=b:80": "Ingress indirect",
+    "kubectl create ingress same-host --rule=web.example/a=absent:80": "Ingress same-host",
+    f"{SCRATCH}; kubectl create ingress other --rule=web.example/a=test:80": "answers in place of",
     "kubectl set env deployment/web A=2 0DEBUG=1": "the environment variable A",
     PATCH % "tolerations: [{operator: Exists}]": "the taints that it tolerates",
     "kubectl expose deployment web --name=open --port=80 --type=NodePort": "Service open",
@@ -47,6 +63,18 @@ def test_harmless_leftover_gets_a_note_without_a_field_path(tmp_path, start):
     assert found.problems == ()
     assert len(found.notes) >= len(lines)
     assert not re.search(r"\w[.\[]\w", " ".join(found.notes))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_objects_that_concern_only_a_scratch_workload_are_leftovers(tmp_path):
+    [found] = verdicts(drill_in(tmp_path, "drill", "changes: []", SETUP), "; ".join([SCRATCH, *OF_SCRATCH, "sleep 20"]))
+    assert (found.problems, found.earned) == ((), 1)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_workload_that_the_exercise_asks_for_is_not_scratch(tmp_path):
+    [found] = verdicts(drill_in(tmp_path, "drill", "changes: [deployment/test]"), f"{SCRATCH}; sleep 20")
+    assert "Service test" in found.problems[0]
 
 
 @pytest.mark.django_db(transaction=True)
