@@ -3,7 +3,8 @@
 The unit is the kernel's unit of work. The weights below approximate the cost of everything else.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from math import inf
 from typing import Any, TypeVar
@@ -53,6 +54,14 @@ class MeteredDriver(Driver):
 
     def _work(self) -> int:
         return self.host.tasks.kernel.work_done + WRITE_UNITS * self.host.cluster.revision
+
+
+@contextmanager
+def metered_separately() -> Iterator[None]:
+    """Give the block the whole limit. Afterward, the larger of its work and the earlier work counts."""
+    before, _meter.used = _meter.used, 0
+    yield
+    _meter.used = max(before, _meter.used)
 
 
 def metered(limit: float, function: Callable[..., T], *arguments: Any) -> tuple[T | None, int]:

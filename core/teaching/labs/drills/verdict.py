@@ -14,6 +14,7 @@ from core.lib.kube.times import parse_timestamp
 from core.lib.language import noted
 from core.linux.kernel.inodes import Tree
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.work import metered_separately
 from core.teaching.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.teaching.labs.drills.baseline import Setting, regressions, settings_of
 from core.teaching.labs.drills.change_review import Review, review_changes
@@ -241,7 +242,7 @@ class Check:
         """Return the leftovers that do the solution's work. Each test is a check of another copy."""
 
         def holds_without(removed: Sequence[Leftover]) -> bool:
-            with VirtualCluster.restore(state) as cluster:
+            with metered_separately(), VirtualCluster.restore(state) as cluster:
                 cluster.reset_workstation(files)
                 if not remove_leftovers(cluster, removed):
                     return False

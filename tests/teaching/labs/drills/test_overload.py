@@ -12,6 +12,7 @@ from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runner.jobs import using
 from core.teaching.labs.runner.script import read_script
 from tests.support.teaching.labs.drills.runs import NAME, SEED, broken_cluster
+from tests.support.teaching.labs.drills.verdicts import drill_in
 
 pytestmark = pytest.mark.long
 
@@ -33,6 +34,21 @@ def test_two_busy_pods_are_an_overload_but_the_drills_own_work_is_not(drill, mon
         overload.judge_within_limit(each, expectations, drill) for each in (repaired, jobs.play(repaired, chatter))
     ]
     assert [(each.stage, each.earned) for each in verdicts] == [("", 1), (verdict.OVERLOAD, 0)]
+
+
+def test_the_search_for_a_needed_leftover_is_no_overload(tmp_path, monkeypatch):
+    monkeypatch.setattr(overload, "WORK_MAX", 1)
+    goals = """wants:
+  - {run: kubectl exec deploy/web -- printenv A, say: a, points: 3, changes: [deployment/web envFrom]}
+  - {that: 'true', say: b, points: 2}"""
+    repair = "kubectl create cm a --from-literal=A=1; kubectl patch deploy web -p 'spec: {template: {spec: %s } }'"
+    repair %= "{containers: [{name: web, envFrom: [{configMapRef: {name: a} }] }] }"
+    task = drill_in(tmp_path, "task", goals, f"== setup\n> true\n== repair: r\n> {repair}\n")
+    broken = jobs.set_up(task)
+    untidy = "> kubectl set env deploy/web A=1; for n in a b; do kubectl create priorityclass $n --value=5; done"
+    state = jobs.play(broken.state, read_script("test", untidy))
+    found = overload.judge_within_limit(state, task.expectations(broken.state.time, broken.baseline), task)
+    assert (found.stage, found.earned) == (verdict.RAILS, 2)
 
 
 def test_a_check_always_takes_the_same_work(drill):
