@@ -38,6 +38,10 @@ class GradeChange(models.Model):
         WEIGHT = "weight", marked("Weight")
         ADD = "add", marked("Exercise added")
         REMOVE = "remove", marked("Exercise removed")
+        OPEN_BOOK = "open-book", marked("Open-book exam")
+        CLOSED_BOOK = "closed", marked("Closed-book exam")
+        BY_WEEK = "by-week", marked("Grade by week")
+        BY_POINTS = "by-points", marked("Grade by points")
 
     assignment = models.ForeignKey(Assignment, null=True, on_delete=models.CASCADE, related_name="changes")
     week = models.ForeignKey(Week, null=True, on_delete=models.CASCADE, related_name="changes")

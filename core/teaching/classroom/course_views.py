@@ -143,7 +143,7 @@ def weights(request: HtmxHttpRequest, code: str) -> HttpResponse:
             typed = {name: request.POST.get(name, "") for name in request.POST}
             weeks.set_weights(course, typed, grade_views.reason_of(request))
         elif request.POST["grading"] in ("weeks", "points"):
-            weeks.set_weighted(course, is_weighted=request.POST["grading"] == "weeks")
+            weeks.set_weighted(course, grade_views.reason_of(request), is_weighted=request.POST["grading"] == "weeks")
         else:
             raise BadRequest(tr("choose one of the actions on this page"))
     except BadRequest as error:
@@ -266,7 +266,8 @@ def _change_rule(request: HtmxHttpRequest, assignment: Assignment, action: str) 
         if action == "debriefs":
             exam_rules.open_debriefs(assignment, reason)
         elif action == "open-book":
-            exam_settings.set_open_book(assignment, is_open_book=forms.OpenBookForm.read(request.POST)["is_open_book"])
+            is_open_book = forms.OpenBookForm.read(request.POST)["is_open_book"]
+            exam_settings.set_open_book(assignment, reason, is_open_book=is_open_book)
         else:
             is_required = forms.ExamLoginForm.read(request.POST)["requires_campus_login"]
             exam_rules.require_campus_login(assignment, reason, is_required=is_required)

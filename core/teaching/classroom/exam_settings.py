@@ -5,9 +5,10 @@ from collections.abc import Collection, Mapping
 from django.db import transaction
 
 from core.lib.language import retold, tr
-from core.models import Assignment
+from core.models import Assignment, GradeChange
 from core.models.turns import turn
 from core.teaching.classroom import pinning
+from core.teaching.classroom.grade_history import Reason, locked, log_change
 from core.teaching.labs.exams import plans
 from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.loading.registry import drill_catalog
@@ -52,12 +53,15 @@ def configure(assignment: Assignment, names: list[str], minutes: int | None, lab
         row.save(update_fields=["exam_tasks", "exam_minutes"])
 
 
-def set_open_book(assignment: Assignment, *, is_open_book: bool) -> None:
+def set_open_book(assignment: Assignment, reason: Reason, *, is_open_book: bool) -> None:
     """Store the choice, which also applies to exams that are running. Raises BadRequest."""
     if assignment.kind != "exam":
         raise BadRequest(tr("only an exam can be open-book"))
-    with turn():
-        Assignment.objects.filter(pk=assignment.pk).update(is_open_book=is_open_book)
+    action = GradeChange.Action.OPEN_BOOK if is_open_book else GradeChange.Action.CLOSED_BOOK
+    with locked(assignment):
+        if assignment.is_open_book != is_open_book:
+            Assignment.objects.filter(pk=assignment.pk).update(is_open_book=is_open_book)
+            log_change(assignment, action, reason)
 
 
 def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:

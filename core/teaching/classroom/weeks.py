@@ -34,14 +34,20 @@ def week_for(course: Course, dates: Mapping[str, float | None]) -> Week:
     return course.weeks.create(number=last + 1, **dates)
 
 
-def set_weighted(course: Course, *, is_weighted: bool) -> None:
+def set_weighted(course: Course, reason: Reason, *, is_weighted: bool) -> None:
     """Grade the class by week, or by the sum of its points. Weeks and weights stay stored in both cases."""
     with courses.locked(course) as row:
-        if is_weighted and not row.is_weighted:
+        if is_weighted == row.is_weighted:
+            return
+        if is_weighted:
             loose = assignments.in_order(row).filter(week=None, weight=None)
             _group(row, loose.exclude(kind="exam").exclude(due=None))
         row.is_weighted = is_weighted
         row.save(update_fields=["is_weighted"])
+        action = GradeChange.Action.BY_WEEK if is_weighted else GradeChange.Action.BY_POINTS
+        targets: list[Week | Assignment] = [*row.weeks.all(), *row.assignments.all()]
+        for target in targets:
+            log_change(target, action, reason)
 
 
 def _group(course: Course, loose: Iterable[Assignment]) -> None:

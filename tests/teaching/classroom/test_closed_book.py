@@ -164,6 +164,14 @@ def test_an_earlier_exam_closes_only_lessons_until_the_teacher_chooses(running):
     assert "an exam can be open-book" in running.configure("open-book")
 
 
+def test_the_history_has_each_change_of_the_rule_once(term):
+    for value in ("", "on", "on", ""):
+        page = term.configure("open-book", is_open_book=value)
+    changes = Assignment.objects.get(kind="exam").changes.order_by("pk")
+    assert [each.action for each in changes] == ["open-book", "closed"]
+    assert "Closed-book exam" in page
+
+
 def test_only_the_same_person_is_affected_also_in_another_class(term):
     start_exam(term.course.enrollments.create(name="Bob"))
     elsewhere = courses.create().enrollments.create(name="Ada")

@@ -227,6 +227,14 @@ def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
     assert term.row()["Total (%)"] == before != "0"
 
 
+def test_the_history_has_each_switch_once():
+    term = Term(is_weighted=False)
+    for grading in ("weeks", "weeks", "points", "points"):
+        term.post("assignments/weights", grading=grading)
+    for target in (week(1), Assignment.objects.get(kind="exam")):
+        assert [each.action for each in target.changes.order_by("pk")] == ["by-week", "by-points"]
+
+
 def test_a_student_sees_the_current_week_or_the_selected_one():
     term = Term()
     for query, number in {"": 2, "x": 2, "9" * 30: 2, week(1).pk: 1, week(7).pk: 7}.items():
