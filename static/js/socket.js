@@ -21,6 +21,7 @@ export class Feed {
   async start() {
     const answer = await this.ask();
     if (answer === 404) return this.end();
+    if (answer === 403) return this.again(() => (this.at ? this.connect() : this.start())); // the socket names an exam
     if (!answer) return this.again(() => this.start());
     this.at = answer.at;
     this.pulse.hear(performance.now());
@@ -28,12 +29,12 @@ export class Feed {
     return this.connect();
   }
 
-  /** A snapshot; 404 when the cluster is gone, null when there is no answer. */
+  /** A snapshot; 404 when the cluster is gone, 403 when it is closed, null when there is no answer. */
   async ask() {
     try {
       const answer = await fetch(this.snapshotUrl);
       if (answer.ok) return await answer.json();
-      return answer.status === 404 ? 404 : null;
+      return [403, 404].includes(answer.status) ? answer.status : null;
     } catch {
       return null;
     }

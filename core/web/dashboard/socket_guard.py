@@ -32,6 +32,7 @@ from core.web.common.guards import exam_access
 from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.web.common.guards.paused_input import PausedInput
 from core.web.common.guards.staff_routes import needs_changes_allowed
+from core.web.common.origins import same_origin_only
 from core.web.common.policies import route_policy
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.routing import SOCKETS
@@ -57,6 +58,10 @@ def guarded(application: Application) -> Any:
 
     async def guard(scope: Scope, receive: Receive, send: Send) -> None:
         visitor = await in_thread(lambda: admitted(scope), _threads)
+        exam = await in_thread(lambda: _access(scope)[1], _threads) if visitor is None else None
+        if exam and not route_policy(_route_of(scope)).is_terminal:
+            await same_origin_only(partial(_announce_exam, exam))(scope, receive, send)
+            return
         if visitor is None:
             await receive()  # "websocket.connect": ASGI allows no reply before it
             await send(CLOSE)
@@ -66,6 +71,14 @@ def guarded(application: Application) -> Any:
         await application(guarded_scope, socket.receive, socket.send)
 
     return CookieMiddleware(guard)
+
+
+async def _announce_exam(exam: RunningExam, scope: Scope, receive: Receive, send: Send) -> None:
+    """Accept a feed only to say why it closes. A page cannot read the reason for a refused handshake."""
+    await receive()
+    with suppress(Disconnected):
+        for message in ({"type": "websocket.accept"}, _shut_during(exam), CLOSE):
+            await send(message)
 
 
 async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:

@@ -216,14 +216,27 @@ async def test_an_open_terminal_waits_and_keeps_its_shell(term, quick_checks):
         assert (await socket.receive_json_from(30))["text"].strip() == "kept"
 
 
+def feed_of(term, since="0.0", origin=b"http://localhost"):
+    cookies = "; ".join(f"{name}={each.value}" for name, each in term.browser.cookies.items())
+    headers = [(b"host", b"localhost"), (b"origin", origin), (b"cookie", cookies.encode())]
+    return WebsocketCommunicator(
+        socket_guard.guarded(websocket_application), f"/ws/clusters/test/?since={since}", headers
+    )
+
+
+async def test_a_feed_that_reconnects_gets_only_the_notice(term):
+    exam = await sync_to_async(start_exam)(term.ada)
+    feed = feed_of(term)
+    assert (await feed.connect(30))[0]
+    assert await feed.receive_json_from(30) == {"t": "shut", "exam": f"/exams/{exam.pk}/"}
+    assert (await feed.receive_output(30))["code"] == socket_guard.FORBIDDEN
+    assert not (await feed_of(term, origin=b"http://other.example").connect(30))[0]
+
+
 async def test_an_open_feed_closes_and_names_the_exam(term, quick_checks):
     snapshot = await sync_to_async(term.browser.get)(reverse("snapshot", args=["test"]))
     since = ".".join(map(str, snapshot.json()["at"]))
-    cookies = "; ".join(f"{name}={each.value}" for name, each in term.browser.cookies.items())
-    headers = [(b"host", b"localhost"), (b"origin", b"http://localhost"), (b"cookie", cookies.encode())]
-    feed = WebsocketCommunicator(
-        socket_guard.guarded(websocket_application), f"/ws/clusters/test/?since={since}", headers
-    )
+    feed = feed_of(term, since)
     assert (await feed.connect(30))[0]
     exam = await sync_to_async(start_exam)(term.ada)
     async with asyncio.timeout(30):

@@ -92,3 +92,14 @@ test('a feed that an exam closes keeps that state until it can resume', (t) => {
   say({ t: 'tick' });
   assert.deepEqual([links, sockets.length], [['exam', 'live'], 3]);
 });
+
+test('a feed whose snapshot is refused learns of the exam from a socket', async (t) => {
+  t.mock.method(globalThis, 'fetch', async () => ({ status: 403 }));
+  const timers = t.mock.method(globalThis, 'setTimeout', () => {});
+  const { feed, links } = openFeed();
+  delete feed.again;
+  await feed.restart();
+  await timers.mock.calls[0].arguments[0]();
+  say({ t: 'shut', exam: '/exams/1/' });
+  assert.equal(links.at(-1), 'exam');
+});
