@@ -181,7 +181,6 @@ class Term(Assigned):
         self.write_edition()
 
     def regrade(self):
-        self.finish_check()
         self.edition = self.newest
         self.configure("regrade")
         closing.freeze_due()
@@ -320,6 +319,19 @@ def test_a_check_after_a_regrade_earns_the_new_points_from_the_time_of_its_reque
     term.publish()
     term.play("regrade", "request_check", "hand_in", "finish_check")
     assert term.points_at(term.due) == 1
+
+
+@pytest.mark.parametrize("goals_met", [(2,), (1, 2)])
+def test_a_queued_check_follows_a_regrade(home, monkeypatch, goals_met):
+    term = TaskTerm(0, home, monkeypatch)
+    goals = iter(goals_met)
+    monkeypatch.setattr(term.random, "choice", lambda _: next(goals))
+    term.play(*["request_check"] * len(goals_met), "publish")
+    term.edition = term.newest
+    monkeypatch.setattr(closing, "wake", lambda: None)
+    term.configure("regrade")
+    term.play("finish_check", "end_class")
+    assert term.points_at(term.due) == 4
 
 
 def test_the_model_catches_an_assignment_that_follows_the_catalog(home, monkeypatch):

@@ -9,12 +9,15 @@ import logging
 from functools import partial
 from typing import Any
 
+from django.dispatch import receiver
+
 from core.models import Assignment, AssignmentWork, DrillEvent, FrozenSubmission, GradeChange, LabRun
 from core.simulator.engine.history.clusterfile import BadFile, read
 from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.classroom import scores
 from core.teaching.classroom.grade_history import Reason, locked, logging_regrade
 from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.session import check_starting
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.frozen.capture import add_verdict
@@ -55,6 +58,13 @@ def queue_checks() -> None:
     """Queue the marked submissions, apart from the checks that students ask for."""
     for student_id in set(FrozenSubmission.objects.filter(awaits_regrade=True).values_list("student", flat=True)):
         checks.submit(-student_id, partial(_regrade, student_id), kind="background-check")
+
+
+@receiver(check_starting)
+def _before_check(run: LabRun, **_: Any) -> None:
+    """A check counts only if it beats the earlier ones, so those need their new verdicts first."""
+    if work := AssignmentWork.owning(run.cluster_id):
+        _regrade(work.pk)
 
 
 def _attempts(**filters: object) -> list[Attempt]:

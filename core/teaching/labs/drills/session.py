@@ -37,7 +37,7 @@ from core.teaching.labs.runs.result import hidden_parts, lab_of
 from core.teaching.labs.teacher_undo import without_instructor
 from core.terminal.workstation.task_files import decode_files, encode_files, learner_files, provide_files
 
-__all__ = ["NOT_EVALUATED", "PASSED", "UNAVAILABLE", "DrillSession", "check_scored", "lab_of"]
+__all__ = ["NOT_EVALUATED", "PASSED", "UNAVAILABLE", "DrillSession", "check_scored", "check_starting", "lab_of"]
 
 logger = logging.getLogger(__name__)
 
@@ -50,6 +50,9 @@ NOT_IN_EXAM = phrase("Hints, checks and the debrief are unavailable until the ex
 NO_DIAGNOSIS = phrase("A task has no diagnosis.")
 TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
+
+check_starting = Signal()
+"""Sent with `run` before a queued check is evaluated, outside a transaction."""
 
 check_scored = Signal()
 """Sent with `session`, `state` and `home` in the transaction that stores a check which earns more than any before it.
@@ -165,6 +168,7 @@ class DrillSession:
             files = checked_files(home, self.drill.repair.criteria)
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
             own._home, own._requested = home, WallClock().wall()
+            own.run.edition = self.run.edition  # that of its drill
             counts = not (own.result.has_debrief or own.result.is_abandoned)
             checks.submit(
                 self.run.pk, partial(own.judge, state, counts=counts), requester=requester_of(own.run.cluster)
@@ -221,14 +225,25 @@ class DrillSession:
             self.run.events.filter(kind=DrillEvent.Kind.RECOVERY).delete()
 
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
-        """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed."""
+        """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed.
+
+        If a regrade has moved the run to another edition meanwhile, that edition checks the copy again.
+        """
+        check_starting.send(DrillSession, run=self.run)
         try:
             verdict = self.evaluate(state)
         except jobs.JobFailed as error:
             logger.warning("cannot check the drill %s: %s", self.run.lab, error)
             verdict = Verdict(NOT_EVALUATED)
-        self.store(verdict, state, counts=counts)
-        return verdict.stage or PASSED
+        with turn(), transaction.atomic():
+            row = LabRun.objects.select_for_update().only("edition").filter(pk=self.run.pk).first()
+            if row is None or row.edition == self.run.edition:
+                self.store(verdict, state, counts=counts)
+                return verdict.stage or PASSED
+        self.run.edition = row.edition
+        self.drill = DrillLab(lab_of(self.run))
+        self._files = checked_files(self._home, self.drill.repair.criteria)
+        return self.judge(state, counts=counts)
 
     def signing_key(self) -> str:
         """Return the key that signs the cluster's tokens, and seeds the random values of a check."""
