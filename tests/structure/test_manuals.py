@@ -20,3 +20,7 @@ def test_a_package_says_what_it_is_and_where_to_start(folder):
 def test_what_is_written_from_the_code_is_up_to_date(path):
     text = (ROOT / path).read_text()
     assert WRITTEN[path](text) == text, "run `make docs`"
+
+
+def test_the_guide_warns_that_a_check_can_misjudge():
+    assert "writing-drills.md#how-often-a-check-misjudges" in (ROOT / "docs/grades.md").read_text()
