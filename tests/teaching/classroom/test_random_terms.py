@@ -348,3 +348,14 @@ def test_the_model_catches_points_that_count_from_the_hand_in(home, monkeypatch)
     term.play("stop_scheduler", "reset")
     with pytest.raises(AssertionError, match="rule 2"):
         term.play("hand_in")
+
+
+def test_a_late_hand_in_takes_no_points_away(folder):
+    clock = stop_wall_clock()
+    work = Assigned(due=dates.as_field(clock.time + TICK, "UTC"))
+    work.open()
+    work.do("answer", "etcd")
+    clock.advance(2 * TICK)
+    work.browser.post(f"/me/assignments/{work.number}/hand-in")
+    (row,) = csv.DictReader(io.StringIO(work.teacher.get(f"{work.base}gradebook.csv?format=plain").text))
+    assert (row["A: points"], row["A: points by the due date"]) == ("5", "5")
