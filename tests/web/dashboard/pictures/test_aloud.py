@@ -464,6 +464,11 @@ def test_a_class(visit: Visit) -> None:
     teacher.page.select_option("#select select", index=1)
     teacher.press("#select button", ".exam-students")
     teacher.judge("classroom/exam-console.html")
+    student.page.goto("me/labs/")
+    student.press("main li:has-text('CKA') button", "#exam-timer")
+    student.page.goto("learn/")
+    student.see("main a[href*='/exams/']")
+    student.judge("dashboard/closed-book.html")
 
 
 def test_the_pages_of_a_campus_login(visit: Visit, monkeypatch: pytest.MonkeyPatch) -> None:
