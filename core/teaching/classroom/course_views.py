@@ -145,7 +145,7 @@ def weights(request: HtmxHttpRequest, code: str) -> HttpResponse:
         elif request.POST["grading"] in ("weeks", "points"):
             weeks.set_weighted(course, grade_views.reason_of(request), is_weighted=request.POST["grading"] == "weeks")
         else:
-            raise BadRequest(tr("choose one of the actions on this page"))
+            raise BadRequest(tr(grade_views.UNKNOWN_ACTION))
     except BadRequest as error:
         return _assignments_page(request, course, weights_problem=str(error))
     messages.info(request, tr("Your changes are saved."))

@@ -33,6 +33,8 @@ STAYS_ENDED = marked(
 )
 NEW_MAXIMUM = marked("The maximum has changed from {before} to {after}. Check the manual grades of: {names}")
 
+UNKNOWN_ACTION = marked("choose one of the actions on this page")
+
 
 @never_cache
 @require_http_methods(["GET", "POST"])
@@ -144,7 +146,7 @@ def _change_grade(work: AssignmentWork, fields: dict[str, Any], reason: Reason) 
     elif action == "review":
         grade_changes.review(work, fields["task"] or 0, fields["points"], reason)
     else:
-        raise BadRequest(tr("choose one of the actions on this page"))
+        raise BadRequest(tr(UNKNOWN_ACTION))
 
 
 def _required(points: float | None) -> float:

@@ -74,7 +74,7 @@ def _change_week(request: HtmxHttpRequest, week: Week) -> None:
     elif fields["action"] == "save":
         weeks.reschedule(week, course_views.posted_schedule(request, week.course), reason)
     else:
-        raise BadRequest(tr("choose one of the actions on this page"))
+        raise BadRequest(tr(grade_views.UNKNOWN_ACTION))
 
 
 @never_cache
@@ -117,7 +117,7 @@ def _change_grade(request: HtmxHttpRequest, week: Week, enrollment: Enrollment) 
     elif fields["action"] in ("excuse", "include"):
         week_changes.excuse(week, enrollment, reason, is_excused=fields["action"] == "excuse")
     else:
-        raise BadRequest(tr("choose one of the actions on this page"))
+        raise BadRequest(tr(grade_views.UNKNOWN_ACTION))
 
 
 def _saved(request: HtmxHttpRequest) -> HttpResponse:
