@@ -1,0 +1,90 @@
+"""The document of the Application view. All its text is translated and short, and none of it is markup."""
+
+from dataclasses import dataclass, field
+from typing import Literal
+
+Tone = Literal["", "wait", "bad", "gone", "active"]
+"""Healthy, waiting or out of date, broken, finished or terminating, and on the path of a request."""
+
+
+@dataclass(slots=True)
+class Row:
+    """A field on a card, or a heading above some fields.
+
+    id    unique on its card
+    key   shown as it is, so it includes its colon if it needs one
+    path  the keys and indexes of the field in the card's object; empty if the manifest has no such field
+    """
+
+    id: str
+    key: str
+    value: str = ""
+    note: str = ""
+    tone: Tone = ""
+    is_heading: bool = False
+    path: tuple[str | int, ...] = ()
+
+
+@dataclass(slots=True)
+class Card:
+    """An object, a stack of `count` equal objects, or a missing object.
+
+    subject   what selecting the card opens, as in a `#kind/subject` link; empty if there is no such panel
+    subjects  all that the card stands for, to match highlights: also the rest of a stack, and folded owners
+    object    `resource/namespace/name` or `resource/name` of the object that the paths of the rows refer to
+    can_open  whether `?open=ID` shows more
+    is_open   whether the card is one that `?open=` asked for; to close it, remove its id
+    """
+
+    id: str
+    kind: str
+    name: str
+    subject: str = ""
+    group: str = ""
+    status: str = ""
+    tone: Tone = ""
+    count: int = 1
+    can_open: bool = False
+    is_open: bool = False
+    is_missing: bool = False
+    rows: list[Row] = field(default_factory=list)
+    subjects: list[str] = field(default_factory=list)
+    object: str = ""
+
+
+@dataclass(slots=True)
+class Edge:
+    """A line from the card `source` on the left to `target` on the right. Without a row, it ends at the card's title.
+
+    state    met, waiting, stale, broken or unknown; active on the path of a request
+    label    a few words beside the line
+    message  a sentence that says what is wrong
+    """
+
+    source: str
+    target: str
+    source_row: str = ""
+    target_row: str = ""
+    state: str = "met"
+    label: str = ""
+    message: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """A frame around the cards of a namespace or a node."""
+
+    id: str
+    label: str
+
+
+@dataclass(slots=True)
+class Document:
+    """What the view draws. The focus leaves out `omitted` objects, and `namespaces` are the values for `?namespace=`."""
+
+    cards: list[Card] = field(default_factory=list)
+    edges: list[Edge] = field(default_factory=list)
+    groups: list[Group] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    omitted: int = 0
+    namespaces: list[str] = field(default_factory=list)
