@@ -78,8 +78,8 @@ document.addEventListener('told', ({ detail }) => {
 /** The picture follows the caption; what waits is looked at again. */
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
-  const { act, level, layout, highlight, parts, opens, waits, clockState } = told.dataset;
-  present({ level: act === arranged ? '' : level, parts: act === arranged ? null : parts.split(' '), highlight: highlight.split(' ').filter(Boolean) });
+  const { act, level, layout, highlight, focus, parts, opens, waits, clockState } = told.dataset;
+  present({ level: act === arranged ? '' : level, parts: act === arranged ? null : parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean) });
   if (layout && act !== arranged) document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout } }));
   arranged = act;
   const links = [...told.querySelectorAll('[data-points]')].map((link) => link.dataset.points);

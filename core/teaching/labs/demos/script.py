@@ -125,9 +125,15 @@ class Script:
             (act for act in self.acts[scene::-1] if act.arguments("parts") or act.arguments("level")), self.acts[0]
         )
         parts = filled(" ".join(last.arguments("parts")[-1:]), known).split()
+        focus = filled(" ".join(self.acts[scene].arguments("focus")), known).split()
+        commands = "\n".join(f"kubectl {line}" for line in self.acts[scene].arguments("kubectl"))
         return Presentation(
-            layouts[-1] if layouts else "", levels[-1] if levels else FIRST_LEVEL, tuple(highlight), tuple(parts)
-        )
+            layouts[-1] if layouts else "",
+            levels[-1] if levels else FIRST_LEVEL,
+            tuple(highlight),
+            tuple(parts),
+            tuple(focus),
+        ).with_default_focus(commands)
 
 
 def read_script(path: Path) -> Script:
@@ -208,6 +214,7 @@ def _check_names(place: str, script: Script, acts: list[list[Exchange]]) -> None
     known: set[str] = set()
     for act, paragraph in zip(script.acts, acts, strict=True):
         known |= {action.typed.split()[1] for action in act.actions if action.word == "let"}
-        for name in NAME.findall(" ".join([act.caption, *act.arguments("highlight"), *act.arguments("parts")])):
+        subjects = [line for word in ("highlight", "focus", "parts") for line in act.arguments(word)]
+        for name in NAME.findall(" ".join([act.caption, *subjects])):
             if name not in known:
                 raise BadLab(place, paragraph[-1].line, NAMELESS.format(name=name))

@@ -151,6 +151,11 @@ class Step(ABC):
         """The title to display."""
         return self.title
 
+    @property
+    def focus(self) -> tuple[str, ...]:
+        """The subjects that fill the Application view. Hints and the set-up add none, because they can name a cause."""
+        return self.presentation.with_default_focus(f"{self.text}\n{getattr(self, 'manifest', '')}").focus
+
     def take(self, text: str) -> Any:
         """Parse an answer into the value to store. Raises BadAnswer, also if the step has no question."""
         question: Question | None = getattr(self, "question", None)

@@ -1,25 +1,22 @@
 """How the page arranges itself for a lab step: the panes, the diagram's level of detail, and what is highlighted."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Self
 
 from core.lib.kube.resources import REGISTRY
 from core.teaching.labs.expressions import CUSTOM
+from core.teaching.labs.parsing.changed_objects import changed_objects
 from core.teaching.labs.parsing.fields import Fields
 from core.web.dashboard.parts.names import parts_problem
 
 LAYOUTS = ("diagram", "terminal", "editor", "ticket")
-LEVELS = ("overview", "components", "internals", "objects", "traffic", "connections", "permissions")
+LEVELS = ("overview", "components", "internals", "application", "objects", "traffic", "connections", "permissions")
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
     *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),
+    *("storageclass", "autoscaler"),
 )
 """The kinds of subject that the diagram draws at some level. `static/js/model/subjects.js` finds them there."""
-OBJECT_RESOURCES = (
-    *("deployments.apps", "replicasets.apps", "statefulsets.apps", "daemonsets.apps", "replicationcontrollers"),
-    *("jobs.batch", "cronjobs.batch", "ingresses.networking.k8s.io", "configmaps", "secrets"),
-)
-"""The resources that the diagram draws as `object/RESOURCE/NAMESPACE/NAME`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +27,7 @@ class Presentation:
     level: str = ""
     highlight: tuple[str, ...] = ()
     parts: tuple[str, ...] = ()
+    focus: tuple[str, ...] = ()
 
     @classmethod
     def read(cls, fields: Fields) -> Self:
@@ -39,13 +37,23 @@ class Presentation:
             _choice(fields, "level", LEVELS),
             _subjects(fields, "highlight"),
             _parts(fields),
+            _subjects(fields, "focus"),
         )
 
     def with_defaults(self, lab: Self) -> Self:
         """Take each field that the step leaves empty from the fields in `lab.yaml`."""
         return type(self)(
-            self.layout or lab.layout, self.level or lab.level, self.highlight or lab.highlight, self.parts or lab.parts
+            self.layout or lab.layout,
+            self.level or lab.level,
+            self.highlight or lab.highlight,
+            self.parts or lab.parts,
+            self.focus or lab.focus,
         )
+
+    def with_default_focus(self, text: str) -> Self:
+        """Without a `focus`, use the highlights and the objects that the commands and manifests in `text` change."""
+        subjects = dict.fromkeys([*self.highlight, *changed_objects(text)])
+        return replace(self, focus=self.focus or tuple(subjects))
 
 
 def _choice(fields: Fields, name: str, choices: tuple[str, ...]) -> str:
@@ -70,11 +78,6 @@ def _parts(fields: Fields) -> tuple[str, ...]:
     return parts
 
 
-def is_custom(resource: str) -> bool:
-    """Return whether a name can be that of a custom resource."""
-    return resource not in REGISTRY and CUSTOM.fullmatch(resource) is not None
-
-
 def subject_problem(subject: str) -> str:
     """Return why the diagram cannot highlight `subject`, or an empty string if it can."""
     kind, slash, path = subject.partition("/")
@@ -83,6 +86,8 @@ def subject_problem(subject: str) -> str:
     if not slash or subject.split() != [subject]:
         return f"{subject!r} must have a slash and no spaces, as in 'scheduler/' or 'node/worker-1'"
     resource = path.partition("/")[0]
-    if kind == "object" and "*" not in resource and resource not in OBJECT_RESOURCES and not is_custom(resource):
-        return f"the diagram does not draw the resource {resource!r}; use one of {', '.join(OBJECT_RESOURCES)}"
+    if kind == "object" and "*" not in resource and resource not in REGISTRY and not CUSTOM.fullmatch(resource):
+        return (
+            f"the diagram does not draw the resource {resource!r}; write its plural and group, as in 'deployments.apps'"
+        )
     return ""

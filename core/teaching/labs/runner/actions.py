@@ -11,11 +11,13 @@ level overview                  show this level of detail, from this scene on
 parts etcd apiserver            open these parts of the diagram, until the next `parts` or `level`
 layout terminal                 arrange the panes, from this scene on
 highlight node/worker-1 etcd/   draw a ring around these subjects, in this scene
+focus service/default/web       fill the Application view with these subjects, in this scene
 """
 
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import NothingThere
@@ -39,7 +41,7 @@ NO_TIME = "{word!r} is not a duration; write it in seconds, as in 10s"
 NO_NAME = "expected `let name = EXPRESSION`, with a name of lowercase letters"
 NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
 NO_PANEL = "unknown panel {kind!r}"
-NO_SUBJECT = "`highlight` needs at least one subject, as in `highlight node/worker-1`"
+NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
 
 
 class ActionPending(Exception):
@@ -210,7 +212,7 @@ def _open(subject: str, given: str) -> Do:
 
 
 def _left_to_the_page(context: ActionContext) -> str:
-    """The page applies `level`, `layout`, `parts` and `highlight` as the scene begins (`Script.presentation`)."""
+    """The page applies `level`, `layout`, `parts`, `highlight` and `focus` as the scene begins (`Script.presentation`)."""
     return ""
 
 
@@ -223,9 +225,9 @@ def _one_of(name: str, choices: tuple[str, ...]) -> Callable[[str, str], Do]:
     return read
 
 
-def _highlight(subjects: str, given: str) -> Do:
+def _subjects(word: str, subjects: str, given: str) -> Do:
     if not subjects:
-        raise ValueError(NO_SUBJECT)
+        raise ValueError(NO_SUBJECT.format(word=word))
     for subject in subjects.split():
         if problem := subject_problem(subject):
             raise ValueError(problem)
@@ -256,7 +258,8 @@ WORDS: dict[str, Callable[[str, str], Do]] = {
     "level": _one_of("level", LEVELS),
     "layout": _one_of("layout", LAYOUTS),
     "parts": _parts,
-    "highlight": _highlight,
+    "highlight": partial(_subjects, "highlight"),
+    "focus": partial(_subjects, "focus"),
     **dict.fromkeys(VERBS, _turn),
 }
 """Command name → the function that parses its arguments and input lines."""
