@@ -28,6 +28,7 @@ from core.web.dashboard.api.copies import download
 from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
 from core.web.dashboard.views import commands, editor, history, recording, trials
+from core.web.dashboard.views.application import application
 from core.web.dashboard.views.compare import compare
 from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
 from core.web.dashboard.views.find import find
@@ -92,6 +93,7 @@ urlpatterns = [
     route(f"{CLUSTER}/history.json", history.data, "history-data", LOOK_UNLESS_DRILL),
     route(f"{CLUSTER}/find", find, "find", PANEL),
     route(f"{CLUSTER}/part", part, "part", PANEL),
+    route(f"{CLUSTER}/application.json", application, "application", PANEL),
     route(f"{CLUSTER}/matrix.json", matrix, "matrix", PANEL),
     route(f"{CLUSTER}/text/", text, "text", LOOK, "dashboard/#find-out-what-happened"),
     route(f"{CLUSTER}/inspect/<str:kind>/", inspect, "inspect", PANEL),

@@ -1,0 +1,139 @@
+"""Gives each object a card. Equal Pods share one, and so does a workload that adds nothing to its Pods."""
+
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Sequence
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Address, Kind, Reference, State
+from core.lib.kube.objects import Obj, controller_of
+from core.lib.kube.pods import containers_of, workload_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.language import tr, trn
+from core.web.dashboard.application.fields import shortened
+from core.web.dashboard.application.model import Card
+from core.web.dashboard.application.objects import path_of, subject_of
+from core.web.dashboard.application.status import Statuses
+
+STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
+NAME_MAX = 26
+OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
+FOLDING_ORDER = (
+    "replicasets.apps",
+    "replicationcontrollers",
+    "deployments.apps",
+    "statefulsets.apps",
+    "daemonsets.apps",
+)
+
+
+class Cards:
+    """Cards without rows. `addresses` has the object whose fields each card shows, by the card's id."""
+
+    def __init__(self, view: ClusterView, objects: dict[Address, Obj], opened: Collection[str]) -> None:
+        self.view, self.objects, self.opened = view, objects, opened
+        self.by_address: dict[Address, Card] = {}
+        self.addresses: dict[str, Address] = {}
+        self._statuses = Statuses(view)
+
+    def __getitem__(self, card_id: str) -> Card:
+        return self.by_address[self.addresses[card_id]]
+
+    def of(self, address: Address) -> Card:
+        """Return the card that stands for an object, which need not exist."""
+        return self.by_address.get(address) or self._add(address, subject_of(address))
+
+    def _add(self, address: Address, card_id: str) -> Card:
+        resource, namespace, name = address
+        row = self.view.registry.find(resource)
+        card = Card(card_id, shortened(row.kind if row else resource), shortened(name, NAME_MAX), group=namespace)
+        card.subjects = [subject_of(address)]
+        if obj := self.objects.get(address):
+            card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened
+            card.status, card.tone = self._statuses.of(resource, obj)
+        else:
+            card.is_missing, card.status = True, tr("not found")
+        self.by_address[address], self.addresses[card_id] = card, address
+        return card
+
+    def stack_pods(self, references: Sequence[Reference], separate: Collection[str]) -> None:
+        """Give all Pods their cards. Those whose path is in `separate` get their own."""
+        traits = _traits(references)
+        owners: dict[str, dict[Hashable, list[Address]]] = defaultdict(lambda: defaultdict(list))
+        for address, pod in self.objects.items():
+            if address[0] != "pods":
+                continue
+            owner, status = controller_of(pod), self._statuses.of("pods", pod)
+            stacks = owners[f"{address[1]}/{owner['kind']}/{owner['name']}" if owner else address[1]]
+            images = tuple(container.get("image") for container in containers_of(pod["spec"]))
+            is_separate = path_of(address) in separate
+            key: Hashable = (status, images, frozenset(traits[address])) if owner and not is_separate else address
+            if key not in stacks and len(stacks) >= STACKS_MAX and not is_separate:
+                key = status
+            stacks[key].append(address)
+        for name, stacks in owners.items():
+            for index, (key, pods) in enumerate(stacks.items()):
+                self._add_stack(subject_of(pods[0]) if key == pods[0] else f"stack/{name}/{index}", pods)
+
+    def _add_stack(self, card_id: str, pods: list[Address]) -> None:
+        """The first Pod of an open stack keeps the stack's id, so that its card closes the stack again."""
+        if card_id in self.opened and len(pods) > 1:
+            for pod in pods[:STACKS_MAX]:
+                self._add_stack(card_id if pod == pods[0] else subject_of(pod), [pod])
+            if rest := pods[STACKS_MAX:]:
+                self._add_stack(f"{card_id}/rest", rest)
+            return
+        card = self._add(pods[0], card_id)
+        card.count, card.subjects = len(pods), [subject_of(pod) for pod in pods]
+        self.by_address.update(dict.fromkeys(pods, card))
+        kind, _, name = workload_of(self.objects[pods[0]]).split("/", 2)
+        if kind != "Pod":
+            card.kind = trn("Pod of {kind}", "{count} Pods of {kind}", len(pods), kind=shortened(kind))
+        if len(pods) > 1:
+            card.name = trn("{count} Pod", "{count} Pods", len(pods)) if kind == "Pod" else shortened(name, NAME_MAX)
+
+    def fold_owners(self, references: Sequence[Reference], subjects: Collection[Address]) -> None:
+        """Fold an old ReplicaSet into its Deployment, and a workload into the only card that it owns."""
+        kept = {*subjects}
+        owned: dict[Address, list[Address]] = defaultdict(list)
+        for reference in references:
+            source = reference.source.address
+            if reference.kind not in OWNING or reference.is_problem:
+                kept.update(field.address for field in (reference.source, *reference.found))
+            elif reference.kind == Kind.OWNER and reference.found and source[0] in ("pods", *WORKLOADS):
+                owned[reference.found[0].address].append(source)
+        kept.update(each for owner in owned if subject_of(owner) in self.opened for each in (owner, *owned[owner]))
+        old = {
+            each: owner
+            for owner in owned
+            for each in owned[owner]
+            if each not in kept and each not in owned and self._is_idle(each)
+        }
+        for resource in FOLDING_ORDER:
+            for owner in [each for each in owned if each[0] == resource and each not in kept]:
+                cards = {self.of(each).id for each in owned[owner] if each not in old}
+                if len(cards) == 1 and self.addresses[card_id := cards.pop()][0] == "pods":
+                    self._fold(owner, self[card_id])
+        for address, owner in old.items():
+            self._fold(address, self.of(owner))
+
+    def _is_idle(self, address: Address) -> bool:
+        return address[0] == "replicasets.apps" and not self.objects[address]["spec"].get("replicas")
+
+    def _fold(self, address: Address, card: Card) -> None:
+        """A workload that lacks Pods keeps its card, unless the status of its Pods already says so."""
+        if card.tone or self._statuses.of(address[0], self.objects[address])[1] != "wait":
+            self.by_address[address] = card
+            card.subjects.append(subject_of(address))
+
+
+def _traits(references: Sequence[Reference]) -> dict[Address, set[Hashable]]:
+    """Return what can tell a Pod from its siblings: the states of its references, its claims, and what selects it."""
+    traits: dict[Address, set[Hashable]] = defaultdict(set)
+    for reference in references:
+        source = reference.source
+        if source.resource != "pods":
+            for field in reference.found:
+                traits[field.address].add((source, reference.state))
+        elif reference.state != State.MET or reference.kind == Kind.CLAIM:
+            traits[source.address].add((source.path, reference.desired, reference.state, reference.actual))
+    return traits

@@ -1,0 +1,79 @@
+"""The rows of a Pod: its containers in the order of their start, with their variables, mounts and probes."""
+
+from collections.abc import Iterator
+
+from core.analysis.readmodel.pod_states import tone_of
+from core.analysis.references.model import Path
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import container_statuses, is_sidecar
+from core.lib.language import marked, tr, trn
+from core.web.dashboard.application.fields import field_row, shortened, text_of, values_at
+from core.web.dashboard.application.model import Row
+from core.web.dashboard.application.status import TONES
+
+HEADINGS = {
+    "initContainers": marked("Init container {name}"),
+    "containers": marked("Container {name}"),
+    "ephemeralContainers": marked("Ephemeral container {name}"),
+}
+SIDECAR = marked("Sidecar {name}")
+PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
+TOKEN_VOLUME = "kube-api-access-"  # every Pod mounts it
+
+
+def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
+    """Yield the images, and for an open Pod the other fields too. `with_headings` sorts them into containers."""
+    for pattern in ("metadata.labels", "spec.nodeName", "status.podIP") if is_open else ():
+        yield from (field_row(*found) for found in values_at(pod, pattern.split(".")))
+    for path, container in _containers(pod):
+        yield field_row((*path, "image"), container.get("image", ""))
+        if is_open:
+            yield from _details(path, container)
+
+
+def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
+    """Return the Pod's own rows, followed by those of each container under its heading."""
+    containers, statuses = dict(_containers(pod)), container_statuses(pod)
+    result = [row for row in rows if row.path[:3] not in containers]
+    for path, container in containers.items():
+        if own := [row for row in rows if row.path[:3] == path]:
+            result += [_heading(path, container, statuses.get(container["name"], {})), *own]
+    return result
+
+
+def named_row(path: Path, name: str, value: str) -> Row:
+    """Return the row of a variable or a file. One field of the manifest can have many."""
+    return Row(".".join(map(str, (*path, name))), shortened(name), shortened(value), path=path)
+
+
+def _containers(pod: Obj) -> Iterator[tuple[Path, Obj]]:
+    for name in HEADINGS:
+        yield from values_at(pod, ["spec", name, "*"])
+
+
+def _heading(path: Path, container: Obj, status: Obj) -> Row:
+    words = SIDECAR if path[1] == "initContainers" and is_sidecar(container) else HEADINGS[str(path[1])]
+    row = Row(f"heading.{container['name']}", tr(words, name=shortened(container["name"])), is_heading=True, path=path)
+    if reason := next((reason for _, reason in values_at(status, ["state", "*", "reason"])), ""):
+        row.note, row.tone = shortened(reason), TONES.get(tone_of(reason), "")
+    elif restarts := status.get("restartCount"):
+        row.note = trn("{count} restart", "{count} restarts", restarts)
+    return row
+
+
+def _details(path: Path, container: Obj) -> Iterator[Row]:
+    for place, variable in values_at(container, ["env", "*"], path):
+        yield named_row(
+            place, f"${variable['name']}", variable.get("value") or ",".join(variable.get("valueFrom") or ())
+        )
+    for place, mount in values_at(container, ["volumeMounts", "*"], path):
+        if not mount["name"].startswith(TOKEN_VOLUME):
+            yield named_row(place, mount["mountPath"], mount["name"])
+    for name in PROBES:
+        if probe := container.get(name):
+            action = next((part for part in probe.values() if isinstance(part, dict)), {})
+            target = (
+                f":{action['port']}{action.get('path', '')}" if "port" in action else text_of(action.get("command"))
+            )
+            yield field_row((*path, name), target)
+    yield from (field_row(*found) for found in values_at(container, ["resources", "*"], path))

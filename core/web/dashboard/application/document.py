@@ -1,0 +1,108 @@
+"""Builds the document: objects become cards, references become links, and the focus selects among them."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.references.model import Address, Kind, Reference
+from core.lib.language import tr, trn
+from core.web.dashboard.application.cards import Cards
+from core.web.dashboard.application.drawing import Graph
+from core.web.dashboard.application.focus import focused
+from core.web.dashboard.application.links import Link, links_of
+from core.web.dashboard.application.model import Document
+from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
+from core.web.dashboard.feed.compact import COMPACT
+from core.web.dashboard.feed.custom import is_custom
+from core.web.dashboard.inspect.disclosure import disclosed_references
+
+CARDS_MAX, SUBJECTS_MAX = 120, 40
+RECORDED_VALUES = frozenset({Kind.SELECTOR, Kind.TARGET_PORT})
+"""The kinds whose rows a recording keeps, because its diffs also show labels, selectors and ports."""
+
+
+@dataclass(frozen=True, slots=True)
+class Query:
+    """The subjects to focus on, the ids of the open cards, and the namespace to show without a focus."""
+
+    focus: Sequence[str] = ()
+    opened: Collection[str] = ()
+    namespace: str = ""
+    is_recording: bool = False
+
+
+def document_of(view: ClusterView, query: Query) -> Document:
+    """Return what the view draws. If the focus names no object, that is the whole application."""
+    objects = objects_of(view)
+    references = disclosed_references(view, is_recording=query.is_recording)
+    patterns = list(path_patterns(query.focus))
+    subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
+    own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
+
+    cards = Cards(view, objects, query.opened)
+    cards.stack_pods(references, patterns)
+    cards.fold_owners(references, subjects)
+    graph = _graph(cards, [*own, *subjects], references, query)
+
+    subject_ids = {cards.of(address).id for address in subjects}
+    visible = _visible(graph, {cards.of(address).id for address in own} | subject_ids, query)
+    wanted = subject_ids or _in_namespace(graph, visible, query.namespace)
+    first = _failing_first(graph, wanted)[: SUBJECTS_MAX if subjects else CARDS_MAX]
+    document = focused(graph, first, visible) if subjects else graph.draw(first)
+
+    shown = {card.id for card in document.cards}
+    document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0
+    document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
+    if rest := len(wanted - shown):
+        document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))
+    if not shown:
+        document.notes.append(tr("There are no objects to show yet."))
+    return document
+
+
+def _absent(view: ClusterView, pattern: str) -> Iterator[Address]:
+    """Yield the object that a pattern names in full, for a step that has yet to create it."""
+    resource, _, key = pattern.partition("/")
+    namespace, _, name = key.rpartition("/")
+    if name and "*" not in pattern and view.registry.find(resource) and EXPLANATIONS not in view.hidden:
+        yield resource, namespace, name
+
+
+def _graph(cards: Cards, addresses: Sequence[Address], references: Sequence[Reference], query: Query) -> Graph:
+    view, sources = cards.view, {cards.of(address).id for address in addresses}
+    known = set(addresses)
+    relevant = (each for each in references if any(field.address in known for field in (each.source, *each.found)))
+    links = list(links_of(cards, relevant))
+    if query.is_recording:
+        links = [
+            link if link.kind in RECORDED_VALUES else Link(replace(link.edge, message=""), link.kind) for link in links
+        ]
+    whole = Document([cards[each] for each in sorted(sources.union(*(link.ends for link in links)))])
+    links += map(Link, whole.edges)
+    has_fields = not query.is_recording and EXPLANATIONS not in view.hidden
+    return Graph({card.id: card for card in whole.cards}, links, cards, has_fields)
+
+
+def _visible(graph: Graph, own: set[str], query: Query) -> set[str]:
+    """Add the cards of no object, and what the user's objects lack. A recording has only the kinds that its feed has."""
+    addresses = graph.source.addresses
+    visible = own | (graph.cards.keys() - addresses.keys())
+    visible |= {link.ends[1] for link in graph.links if link.is_unmet and link.ends[0] in own}
+    if query.is_recording:
+        visible -= {
+            each for each, (resource, *_) in addresses.items() if resource not in COMPACT and not is_custom(resource)
+        }
+    return visible
+
+
+def _in_namespace(graph: Graph, visible: set[str], namespace: str) -> set[str]:
+    inside = {each for each in visible if namespace in ("", graph.cards[each].group)}
+    return inside.union(*(link.ends for link in graph.links if inside.intersection(link.ends))) & visible
+
+
+def _failing_first(graph: Graph, ids: set[str]) -> list[str]:
+    failing = {end for link in graph.links if link.is_unmet for end in link.ends}
+    failing |= {each for each in ids if graph.cards[each].tone in ("bad", "wait")}
+    has_pods = {each for each in ids if graph.cards[each].object.startswith(("pods/", "services/"))}
+    return sorted(ids, key=lambda each: (each not in failing, each not in has_pods, graph.cards[each].name, each))

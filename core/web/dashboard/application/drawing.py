@@ -1,0 +1,97 @@
+"""Fills a selection of cards with the rows that matter now, and attaches the edges to them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from itertools import islice
+
+from core.lib.language import tr
+from core.web.dashboard.application.cards import Cards
+from core.web.dashboard.application.containers import pod_rows, with_headings
+from core.web.dashboard.application.fields import field_rows
+from core.web.dashboard.application.links import Link
+from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
+
+ROWS_MAX, OPEN_ROWS_MAX = 6, 60
+FIELDS_MAX = 1000  # that are read from one object
+SEVERITY = {"waiting": 1, "stale": 1, "broken": 2}
+
+
+@dataclass(frozen=True)
+class Graph:
+    """All cards by their id, and all links. Without `has_fields`, a card has only the rows of its unmet links."""
+
+    cards: dict[str, Card]
+    links: Sequence[Link]
+    source: Cards
+    has_fields: bool
+
+    def draw(self, shown: Collection[str], subjects: Collection[str] = ()) -> Document:
+        """Return these cards. Subjects and open cards list their fields, and the others only what joins them to those."""
+        detailed = {each for each in shown if self.has_fields and (each in subjects or self.cards[each].is_open)}
+        rows = {each: self._fields(each) if each in detailed else {} for each in shown}
+        links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
+        edges: list[Edge] = []
+        linked: dict[str, set[str]] = defaultdict(set)
+        for link in sorted(links, key=lambda link: SEVERITY.get(link.edge.state, 0)):
+            edge = replace(link.edge)
+            if link.is_unmet or detailed.intersection(link.ends):
+                edge.source_row = self._attach(edge.source, rows[edge.source], link.left) or edge.source_row
+                edge.target_row = self._attach(edge.target, rows[edge.target], link.right) or edge.target_row
+            linked[edge.source].add(edge.source_row)
+            linked[edge.target].add(edge.target_row)
+            edges.append(edge)
+        cards = [self._card(each, list(rows[each].values()), linked[each]) for each in sorted(shown)]
+        return _grouped(Document(cards, _merged(edges, cards)))
+
+    def _fields(self, card_id: str) -> dict[str, Row]:
+        address = self.source.addresses.get(card_id)
+        if address is None or not self.has_fields or (obj := self.source.objects.get(address)) is None:
+            return {}
+        is_open = self.cards[card_id].is_open
+        rows = pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj)
+        return {row.id: row for row in islice(rows, FIELDS_MAX)}
+
+    def _attach(self, card_id: str, rows: dict[str, Row], row: Row | None) -> str:
+        """Add a link's row, and return its id. If the kind lists the field, or one that contains it, use that row."""
+        if row is None:
+            return ""
+        if not self.cards[card_id].object.startswith("pods/"):
+            listed = (each for each in self._fields(card_id).values() if row.path[: len(each.path)] == each.path)
+            row = replace(next(listed, row), tone=row.tone)
+        rows[row.id] = row
+        return row.id
+
+    def _card(self, card_id: str, rows: list[Row], linked: set[str]) -> Card:
+        card = self.cards[card_id]
+        is_pod = card.object.startswith("pods/")
+        if is_pod and not card.is_open and not card.tone:  # an image matters only if nothing else does
+            busy = {row.path[:3] for row in rows if row.id in linked}
+            rows = [row for row in rows if row.id in linked or row.path[:3] not in busy]
+        most = OPEN_ROWS_MAX if card.is_open else ROWS_MAX
+        first = sorted(rows, key=lambda row: (not row.tone, row.id not in linked))[:most]
+        kept = [row for row in rows if row in first]
+        if is_pod and kept:
+            kept = with_headings(self.source.objects[self.source.addresses[card_id]], kept)
+        if len(rows) > most:
+            kept.append(Row("more", tr("and {count} more", count=len(rows) - most)))
+        has_more = is_pod or len(card.subjects) > 1 or bool(self._fields(card_id).keys() - {row.id for row in kept})
+        return replace(card, rows=[*kept, *card.rows], can_open=self.has_fields and (has_more or card.is_open))
+
+
+def _merged(edges: list[Edge], cards: list[Card]) -> list[Edge]:
+    """Move each edge whose row is folded to the title. Of the edges that then coincide, keep the last."""
+    rows = {(card.id, row.id) for card in cards for row in card.rows}
+    for edge in edges:
+        edge.source_row = edge.source_row if (edge.source, edge.source_row) in rows else ""
+        edge.target_row = edge.target_row if (edge.target, edge.target_row) in rows else ""
+    merged = {(edge.source, edge.target, edge.source_row, edge.target_row): edge for edge in edges}
+    return [merged[key] for key in sorted(merged) if key[0] != key[1]]
+
+
+def _grouped(document: Document) -> Document:
+    """Frame each namespace, unless everything is in `default`."""
+    namespaces = sorted({card.group for card in document.cards} - {""})
+    if namespaces == ["default"]:
+        return replace(document, cards=[replace(card, group="") for card in document.cards])
+    return replace(document, groups=[Group(name, tr("Namespace {name}", name=name)) for name in namespaces])

@@ -1,0 +1,76 @@
+"""Chooses the neighbors of the subjects: the most relevant ones that still fit the pane of a lab."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
+
+from core.analysis.references.model import Kind
+from core.web.dashboard.application.drawing import Graph
+from core.web.dashboard.application.links import Link
+from core.web.dashboard.application.model import Card, Document
+
+WIDTH, HEIGHT = 940, 250  # pixels
+TITLE_HEIGHT, ROW_HEIGHT, CARD_GAP, COLUMN_GAP, CHARACTER, PADDING = 46, 26, 16, 50, 7.5, 24
+CANDIDATES_MAX, DISTANCE_MAX = 16, 3
+CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS, Kind.ROLE, Kind.SUBJECT, Kind.OWNER})
+"""The kinds that the focus follows to the right, also beyond the direct neighbors."""
+
+
+def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> Document:
+    """Return all subjects, and neighbors among `visible`. The other end of a subject's first unmet link always stays."""
+    candidates = list(islice(_neighbors(graph.links, subjects, visible), CANDIDATES_MAX))
+    near = {*subjects, *(card for card, _ in candidates)}
+    graph = replace(graph, links=[link for link in graph.links if near.issuperset(link.ends)])
+    closed = replace(graph, cards={each: replace(graph.cards[each], is_open=False) for each in near})
+    shown = list(subjects)
+    width, height = size_of(closed.draw(shown, subjects))
+    has_open = any(graph.cards[each].is_open for each in near)  # the user asked for more than fits
+    for index, (card, link) in enumerate(candidates):
+        if set(link.ends).isdisjoint(shown):
+            continue
+        new_width, new_height = size_of(closed.draw([*shown, card], subjects))
+        fits = new_width <= max(width, WIDTH) and (has_open or new_height <= max(height, HEIGHT))
+        if fits or (index == 0 and link.is_unmet):
+            shown.append(card)
+    return graph.draw(shown, subjects)
+
+
+def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:
+    """Yield each neighbor with the link that leads to it: the nearest first, and of those the unmet ones."""
+    reached = set(subjects)
+    ordered = sorted(links, key=lambda link: (not link.is_unmet, link.kind == Kind.CALL))
+    for distance in range(DISTANCE_MAX):
+        before = set(reached)
+        for link in ordered:
+            for start, end in (link.ends, link.ends[::-1]):
+                if start in before and end not in reached and end in visible and _follows(link, start, distance):
+                    reached.add(end)
+                    yield end, link
+
+
+def _follows(link: Link, start: str, distance: int) -> bool:
+    if (link.is_unmet and start == link.ends[0]) or (link.kind in CHAINS and start == link.edge.source):
+        return True
+    return distance == 0 and link.kind != Kind.OWNER  # a Pod's card names its owner
+
+
+def size_of(document: Document) -> tuple[float, float]:
+    """Estimate the width and height of a layout in columns. A card without an edge has its own column."""
+    ranks = dict.fromkeys((end for edge in document.edges for end in (edge.source, edge.target)), 0)
+    for _ in range(2 * DISTANCE_MAX):  # a fixed number, because edges can form a cycle
+        for edge in document.edges:
+            ranks[edge.target] = max(ranks[edge.target], ranks[edge.source] + 1)
+    columns: dict[int | str, list[Card]] = defaultdict(list)
+    for card in document.cards:
+        columns[ranks.get(card.id, card.id)].append(card)
+    width = sum(max(map(_width, cards)) + COLUMN_GAP for cards in columns.values())
+    heights = (
+        sum(TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + CARD_GAP for card in cards) for cards in columns.values()
+    )
+    return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP
+
+
+def _width(card: Card) -> float:
+    lines = [card.name, card.kind + card.status, *(f"{row.key} {row.value}{row.note}" for row in card.rows)]
+    return PADDING + CHARACTER * max(map(len, lines))

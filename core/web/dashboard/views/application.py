@@ -1,0 +1,33 @@
+"""Serves the document of the Application view."""
+
+import orjson
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.views.decorators.http import conditional_page, require_GET
+
+from core.lib.language import retold
+from core.simulator.engine.history.past import Forgotten
+from core.web.common.found import cluster_named
+from core.web.dashboard.application.model import Document
+from core.web.dashboard.views.inspector import requested_view
+
+VALUES_MAX, LENGTH_MAX = 100, 700
+
+
+@require_GET
+@conditional_page
+def application(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the document: now, or with `?at=` at an earlier time. `focus` and `open` can be repeated."""
+    from core.web.dashboard.application.document import Query, document_of  # on first use, like the panels
+
+    cluster = cluster_named(name)
+    focus, opened = request.GET.getlist("focus"), request.GET.getlist("open")
+    if len(focus) > VALUES_MAX or any(len(subject) > LENGTH_MAX for subject in focus):
+        error = f"`focus` takes at most {VALUES_MAX} subjects of {LENGTH_MAX} characters each"
+        return JsonResponse({"error": error}, status=400)
+    try:
+        view = requested_view(request, cluster)
+        document = document_of(view, Query(focus, set(opened), request.GET.get("namespace", "")))
+    except Forgotten as forgotten:
+        document = Document(notes=[retold(str(forgotten))])
+    headers = {"Cache-Control": "private, no-cache"}
+    return HttpResponse(orjson.dumps(document), content_type="application/json", headers=headers)
