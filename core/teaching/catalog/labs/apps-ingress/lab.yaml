@@ -10,7 +10,7 @@ members: 1
 workers: 1
 controls: [health, panes, terminal, levels]
 layout: terminal
-level: traffic
+level: application
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -10,7 +10,7 @@ members: 1
 workers: 2
 controls: [panes, terminal, health]
 layout: terminal
-level: overview
+level: application
 ---
 apiVersion: v1
 kind: Namespace
