@@ -10,10 +10,14 @@ import pytest
 
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.runs.grading import grade
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.focus import HEIGHT, WIDTH, size_of
+from core.web.dashboard.application.objects import path_patterns
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
 from tests.support.teaching.labs.onlooker import Onlooker
+from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.long
 
@@ -38,9 +42,11 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     def execute(command: list[str], given: str) -> str:
         if path.stem == "solution" and command[0] == "next":
             assert_subjects_have_existed(desk)
+            assert_subjects_are_drawn(desk, must_exist=True)
         output = onlooker.execute(command, given)
         if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
             assert_nothing_is_ticked(desk)
+            assert_subjects_are_drawn(desk, must_exist=False)
         return output
 
     with closing(desk):
@@ -67,6 +73,23 @@ def assert_subjects_have_existed(desk: words.Desk) -> None:
         if resource and name:
             keys = desk.on.cluster.revisions.filter(resource=resource).values_list("key", flat=True)
             assert any(fnmatchcase(key, f"*/{name}") for key in keys), f"{step.id}: {subject}"
+
+
+def assert_subjects_are_drawn(desk: words.Desk, *, must_exist: bool) -> None:
+    """The Application view fits a lab's pane. By the end of a step, it has a card for each subject and highlight."""
+    step = desk.at.step
+    if step.presentation.level != "application":
+        return
+    document = document_of(moment_of(desk.on), Query(step.focus))
+    width, height = size_of(document)
+    assert step.focus, step.id
+    assert 0 < width <= WIDTH, step.id
+    assert height <= HEIGHT, step.id
+    drawn = list(path_patterns(subject for card in document.cards if not card.is_missing for subject in card.subjects))
+    for subject in (*step.focus, *step.presentation.highlight) if must_exist else ():
+        assert any(fnmatchcase(path, each) for each in path_patterns([subject]) for path in drawn), (
+            f"{step.id}: {subject}"
+        )
 
 
 def assert_nothing_is_ticked(desk: words.Desk) -> None:

@@ -25,6 +25,7 @@ def test_a_step_names_its_layout_level_and_highlights() -> None:
         ("level: details", "'level' must be one of overview"),
         ("highlight: [deployment/default/web]", "unknown kind 'deployment'"),
         ("highlight: [fault/scheduler]", "unknown kind 'fault'"),
+        ("focus: [deployment/web]", "'focus': .*unknown kind"),
         ("highlight: [scheduler]", "must have a slash"),
         ("highlight: [node/worker-1 node/worker-2]", "no spaces"),
         ("highlight: [object/deployments/default/web]", "does not draw the resource 'deployments'"),
@@ -33,6 +34,24 @@ def test_a_step_names_its_layout_level_and_highlights() -> None:
 def test_a_value_that_the_page_cannot_show_is_rejected_with_its_line(field: str, message: str) -> None:
     with pytest.raises(BadLab, match=f"lesson.md:2: .*{message}"):
         read(field)
+
+
+@pytest.mark.parametrize(
+    ("text", "changed"),
+    [
+        ("kubectl get pod web\nkubectl rollout status deploy/web\nkubectl create -f web.yaml", []),
+        ("kubectl -n shop set image deploy/web a=b", ["deployments.apps/shop/web"]),
+        ("`kubectl create secret generic db` and `kubectl run web`", ["secrets/*/db", "pods/*/web"]),
+        ("kind: StorageClass\nmetadata: {name: NAME}", ["storageclasses.storage.k8s.io/*"]),
+        ("kind: Service\nmetadata:\n  name: web", ["services/*/web"]),
+    ],
+)
+def test_the_default_focus_is_the_highlights_and_the_changed_objects(text: str, changed: list[str]) -> None:
+    assert read("highlight: [node/a]").with_default_focus(text).focus == (
+        "node/a",
+        *(f"object/{each}" for each in changed),
+    )
+    assert read("highlight: [node/a]\nfocus: [node/b]").with_default_focus(text).focus == ("node/b",)
 
 
 def test_every_kind_of_subject_has_a_panel() -> None:

@@ -18,12 +18,12 @@ SYSTEM_PLURALS = frozenset(
     }
 )
 SYSTEM_NAMES = {
-    "configmaps": ROOT_CA,
-    "gatewayclasses": "simulated",
-    "ingressclasses": "simulated",
-    "serviceaccounts": "default",
-    "services": "kubernetes",
-    "storageclasses": "standard",
+    "configmaps": (ROOT_CA,),
+    "gatewayclasses": ("simulated",),
+    "ingressclasses": ("simulated",),
+    "serviceaccounts": ("default",),
+    "services": ("kubernetes",),
+    "storageclasses": ("standard", "standard-immediate"),
 }
 BOXES = {
     "services/": ("service/*",),
@@ -45,7 +45,7 @@ def is_system(address: Address, obj: Obj, shown_namespace: str = "") -> bool:
     """Return whether the cluster creates the object for its own use. Pass a system namespace to see its workloads."""
     resource, namespace, name = address
     plural = resource.partition(".")[0]
-    if plural in SYSTEM_PLURALS or SYSTEM_NAMES.get(plural) == name or obj.get("type") == "helm.sh/release.v1":
+    if plural in SYSTEM_PLURALS or name in SYSTEM_NAMES.get(plural, ()) or obj.get("type") == "helm.sh/release.v1":
         return True
     if namespace:
         return namespace in SYSTEM_NAMESPACES and namespace != shown_namespace

@@ -1,0 +1,240 @@
+"""The document of the Application view: what it draws, what it folds, and what it never reveals."""
+
+import re
+from base64 import b64encode
+from dataclasses import replace
+
+import pytest
+from django.urls import reverse
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.lib.kube.errors import AlreadyExists
+from core.lib.kube.objects import clone, owner_reference
+from core.web.common.access.rights import Permission
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.objects import objects_of, subject_of
+from core.web.dashboard.inspect.panel_access import as_seen
+from core.web.dashboard.recording.page import content_of
+from core.web.dashboard.recording.period import period_of
+from tests.support.kinds import examples, row_of
+from tests.support.upgrade.clusters import run
+from tests.support.web.dashboard.hand import kubectl
+from tests.support.world import World, played_once
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+# Each marker has a capital Z, which no generated name has, and is too short for a recording's search for values.
+MANIFEST = b"""
+{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {PASSWORD: Zs1}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {GREETING: Zv1, page: Zf1}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      volumes: [{name: db, secret: {secretName: db}}, {name: settings, configMap: {name: settings}}]
+      initContainers: [{name: prepare, image: "busybox:1.37", command: ["true"]}]
+      containers:
+        - name: nginx
+          image: nginx:1.27
+          envFrom: [{secretRef: {name: db}}]
+          env:
+            - {name: GREETING, valueFrom: {configMapKeyRef: {name: settings, key: GREETING}}}
+            - {name: URL, value: "Zl1:$(PASSWORD)"}
+            - {name: EXTRA, valueFrom: {configMapKeyRef: {name: extra, key: a, optional: true}}}
+          volumeMounts: [{name: db, mountPath: /db}, {name: settings, mountPath: /page, subPath: page}]
+          readinessProbe: {httpGet: {port: 80, path: "/?Zp1"}}
+"""
+INGRESS = "object/ingresses.networking.k8s.io/default/shop"
+
+
+@played_once
+def _changed_configuration():
+    world = World(members=1, workers=2)
+    kubectl(world, "apply -f -", stdin=MANIFEST)
+    kubectl(world, "create ingress shop --rule=shop.example/*=web:80 --rule=shop.example/api=api:80")
+    world.run(40)
+    kubectl(world, """patch configmap settings -p '{"data": {"GREETING": "Zv2", "page": "Zf2"}}'""")
+    kubectl(world, """patch secret db -p '{"stringData": {"PASSWORD": "Zs2"}}'""")
+    return world
+
+
+@pytest.fixture
+def world():
+    world = _changed_configuration()
+    run(world, 1)
+    return world
+
+
+def drawn(world, *focus, **query):
+    return document_of(ClusterView.of(world.cluster), Query(focus, **query))
+
+
+def pods_in(document):
+    return [card for card in document.cards if card.object.startswith("pods/")]
+
+
+def joined(document, state):
+    rows = {(card.id, row.id): f"{row.key} {row.value}" for card in document.cards for row in card.rows}
+    ends = [
+        (edge.source, edge.source_row, edge.target, edge.target_row) for edge in document.edges if edge.state == state
+    ]
+    return {(rows.get(each[:2], each[0]), rows.get(each[2:], each[2])) for each in ends}
+
+
+def every_document(view):
+    """The overview and the focus on each card, with all cards closed and with all open."""
+    cards = document_of(view, Query()).cards
+    focuses = [[], *([card.subject] for card in cards)]
+    return [
+        document_of(view, Query(focus, opened)) for focus in focuses for opened in ([], [card.id for card in cards])
+    ]
+
+
+def markers(documents):
+    assert not any(b64encode(value).decode() in repr(documents) for value in (b"Zs1", b"Zs2"))
+    return set(re.findall(r"Z[a-z]\d", repr(documents)))
+
+
+def test_a_stale_variable_is_joined_to_its_key(world):
+    assert ("GREETING: Zv2", "$GREETING Zv1") in joined(drawn(world, "object/configmaps/default/settings"), "stale")
+
+
+def test_a_broken_reference_shows_both_values_or_its_missing_target(world):
+    for document in (drawn(world), drawn(world, INGRESS)):
+        assert joined(document, "broken") == {
+            ("targetPort: 8080", "listens on 80"),
+            ("/api → api:80", "service/default/api"),
+        }
+        assert [card.name for card in document.cards if card.is_missing] == ["api"]
+
+
+def test_equal_pods_are_a_stack_until_they_differ(world):
+    (stack,) = pods_in(drawn(world))
+    assert (stack.kind, stack.name) == ("3 Pods of Deployment", "web")
+    assert "object/deployments.apps/default/web" in stack.subjects
+    world.api("delete", *stack.object.split("/"))
+    run(world, 40)
+    assert sorted(card.count for card in pods_in(drawn(world))) == [1, 2]
+
+
+def test_an_open_stack_shows_each_pod_and_the_containers_in_start_order(world):
+    pods = pods_in(drawn(world, opened=[pods_in(drawn(world))[0].id]))
+    (rows,) = (card.rows for card in pods if card.is_open)
+    assert len(pods) == 3
+    assert [row.key for row in rows if row.is_heading] == ["Init container prepare", "Container nginx"]
+    assert {"$URL", "$PASSWORD", "/db/PASSWORD", "readinessProbe:"} <= {row.key for row in rows}
+
+
+def test_a_rollout_shows_both_replicasets(world):
+    kubectl(world, "set image deployment/web nginx=nginx:1.72")
+    run(world, 20)
+    document = drawn(world, "object/deployments.apps/default/web")
+    assert [card.kind for card in document.cards].count("ReplicaSet") == 2
+    assert {(card.count, card.tone) for card in pods_in(document)} == {(3, ""), (1, "bad")}
+
+
+@pytest.mark.parametrize("options", [{}, {"layout": "kubeadm"}])
+def test_system_objects_are_drawn_only_as_subjects(options):
+    world = World(members=1, workers=1, **options)
+    run(world, 5)
+    assert [card.id for card in drawn(world).cards] == []
+    assert [card.name for card in drawn(world, "service/default/kubernetes").cards] == ["kubernetes"]
+
+
+def test_every_kind_has_a_card(world):
+    for obj in examples():
+        try:
+            world.create(row_of(obj).name, obj)
+        except AlreadyExists:
+            continue
+    view = ClusterView.of(world.cluster)
+    for address in {address[0]: address for address in objects_of(view)}.values():
+        subject = subject_of(address)
+        assert subject in [card.subject for card in document_of(view, Query([subject], [subject])).cards]
+
+
+def test_long_values_many_keys_and_a_cycle_of_owners_fold(world):
+    data = {f"{'k' * 200}{number}": "<b>\n" * 200 for number in range(300)}
+    maps = [
+        world.create("configmaps", {"metadata": {"name": name * 250, "namespace": "default"}, "data": data})
+        for name in "ab"
+    ]
+    for obj, owner in (maps, maps[::-1]):
+        patch = {"metadata": {"ownerReferences": [owner_reference(owner)]}}
+        world.patch("configmaps", "default", obj["metadata"]["name"], patch)
+    document = drawn(world, "object/configmaps/default/a*")
+    assert (len(document.cards), len(document.edges)) == (2, 2)
+    card = document.cards[0]
+    assert card.rows[-1].key == "and 294 more"
+    assert max(len(text) for row in card.rows for text in (card.name, row.key, row.value)) <= 32
+
+
+class WithPods:
+    def __init__(self, objects, pods):
+        self.objects, self.pods, self.get = objects, pods, objects.get
+
+    def all(self, resource, namespace=""):
+        return self.pods if resource == "pods" else self.objects.all(resource, namespace)
+
+
+@pytest.mark.parametrize("has_owner", [True, False])
+def test_a_thousand_pods_fold_and_the_failed_one_stays_in_sight(world, has_owner):
+    view = ClusterView.of(world.cluster)
+    pods = [clone(view.objects.all("pods", "default")[0]) for _ in range(1000)]
+    for number, pod in enumerate(pods):
+        pod["metadata"] |= {"name": f"web-{number}"} | ({} if has_owner else {"ownerReferences": []})
+    pods[-1]["status"] = {"phase": "Failed"}
+    cards = pods_in(document_of(replace(view, objects=WithPods(view.objects, pods)), Query()))
+    assert len(cards) == (2 if has_owner else 14)
+    assert sum(card.count for card in cards) == 1000
+    assert [card.name for card in cards if card.tone == "bad"] == ["web-999"]
+
+
+def test_no_document_has_a_secret_and_a_viewer_gets_no_file(world):
+    view, in_objects = ClusterView.of(world.cluster), {"Zv2", "Zf2", "Zl1", "Zp1"}
+    assert markers(every_document(view)) == in_objects | {"Zv1", "Zf1"}
+    assert in_objects <= markers(every_document(as_seen(view, frozenset({Permission.LOOK})))) <= in_objects | {"Zv1"}
+
+
+def test_a_recording_has_the_cards_without_their_values(world):
+    documents = [each["application"] for each in content_of(period_of(world.cluster, "", ""))["parts"]]
+    assert {"settings", "db", "web", "api"} <= {card["name"] for card in documents[-1]["cards"]}
+    assert markers(documents) == set()
+
+
+@pytest.mark.parametrize("key", [EXPLANATIONS, CAUSES])
+def test_an_exercise_that_hides_its_cause_marks_no_field(world, key):
+    documents = every_document(replace(ClusterView.of(world.cluster), hidden={key: "hidden"}))
+    cards = [card for document in documents for card in document.cards]
+    assert {(edge.state, edge.message) for document in documents for edge in document.edges} == {("unknown", "")}
+    assert not any(card.is_missing or any(row.tone in ("bad", "wait") for row in card.rows) for card in cards)
+    assert not re.search("listens on|Zv1|Zf1", repr(documents))
+    if key == EXPLANATIONS:
+        assert not re.search(r"endpoint|Row\(", repr(documents))
+
+
+def test_no_label_answers_a_prediction_before_the_value_changes(world):
+    assert any(edge.label for edge in drawn(world, "object/configmaps/default/settings").edges)
+    kubectl(world, "rollout restart deployment/web")
+    run(world, 60)
+    assert {edge.label + edge.message for edge in drawn(world, "object/configmaps/default/settings").edges} == {""}
+
+
+def test_the_route_serves_the_present_and_the_past(world, client):
+    url, query = reverse("application", args=[world.cluster.name]), {"focus": "object/configmaps/default/settings"}
+    response = client.get(url, query)
+    assert "Zv2" in response.text
+    assert client.get(url, query, headers={"If-None-Match": response["ETag"]}).status_code == 304
+    assert markers(client.get(url, query | {"at": world.now - world.cluster.started - 10}).text) == {"Zv1", "Zf1"}
+    assert client.get(url, {"focus": ["[", "object/", "pod/*/*/*"], "open": "x", "namespace": "<"}).json()["notes"]
+    assert client.get(url, {"focus": "*" * 1000}).status_code == 400
