@@ -24,7 +24,7 @@ const idOf = (node) => (node instanceof Element ? node.id : '');
  * @param {Node} parent
  * @param {Node} desired
  */
-function updateChildren(parent, desired) {
+export function updateChildren(parent, desired) {
   const children = [...desired.childNodes];
   const ids = new Set(children.map(idOf));
   for (const old of [...parent.childNodes]) if (idOf(old) && !ids.has(idOf(old))) old.remove();

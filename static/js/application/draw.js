@@ -1,0 +1,134 @@
+// @ts-check
+// Draws a layout as SVG. Strings always become text nodes or attribute values.
+/** @import {Card, CardBox, Frame, Label, Layout, Line, Row} from './types.js' */
+import { tr } from '../language.js';
+import { updateChildren } from '../update-dom.js';
+import { FRAME, LINE, PADDING, ROW, STACK, TITLE, TOGGLE, hasToggle, valueOffset, withSign } from './measure.js';
+
+const RADIUS = 10;
+
+/** @type {(tag: string, attributes: Record<string, unknown>, ...children: (Node | string)[]) => SVGElement} */
+function element(tag, attributes, ...children) {
+  const node = document.createElementNS('http://www.w3.org/2000/svg', tag);
+  for (const [name, value] of Object.entries(attributes)) if (value !== '') node.setAttribute(name, String(value));
+  node.append(...children.filter(Boolean));
+  return node;
+}
+
+/** @type {(content: string, x: number, y: number, classes: string) => SVGElement | string} */
+const text = (content, x, y, classes) => content && element('text', { x, y, class: classes }, content);
+
+/** @type {(classes: string, ...name: string[]) => Record<string, unknown>} */
+const button = (classes, ...name) => ({ class: `hit ${classes}`, role: 'button', tabindex: -1, 'aria-label': name.filter(Boolean).join(' ') });
+
+/**
+ * Changes only what differs, so that the keyboard focus stays.
+ * @type {(svg: Element, layout: Layout, scale: number, selected?: (card: Card, row?: Row) => boolean) => void}
+ */
+export function draw(svg, layout, scale, isSelected = () => false) {
+  svg.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
+  svg.setAttribute('width', String(Math.floor(layout.width * scale)));
+  svg.setAttribute('height', String(Math.floor(layout.height * scale)));
+  const lines = layout.lines.toSorted((one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'));
+  const names = new Map(layout.cards.map(({ card }) => [card.id, `${card.kind} ${card.name}`]));
+  const layers = [
+    element('g', {}, ...layout.frames.map(drawFrame)),
+    element('g', { 'data-region': 'application' }, ...layout.cards.map((box) => drawCard(box, isSelected))),
+    element('g', {}, ...lines.map((line) => drawLine(line, names))),
+    element('g', {}, ...layout.labels.map(drawLabel)),
+  ];
+  updateChildren(svg, element('g', {}, ...layers));
+}
+
+/** @param {Frame} frame */
+function drawFrame({ label, ...box }) {
+  const outline = element('rect', { ...box, rx: RADIUS + 4, class: 'app-frame' });
+  return element('g', {}, outline, text(label, box.x + FRAME.side, box.y + 20, 'strong'));
+}
+
+/** @type {(box: CardBox, isSelected: (card: Card, row?: Row) => boolean) => SVGElement} */
+function drawCard({ card, x, y, width, height }, isSelected) {
+  const shape = { width, height, rx: RADIUS };
+  const offsets = card.count > 1 ? [STACK, STACK / 2] : [];
+  const title = element(
+    'g',
+    { ...button('head', card.kind, card.name, card.status), 'data-inspect': card.subject, 'data-contains': card.subjects.join(' ') },
+    element('rect', { ...shape, height: TITLE, class: 'app-area' }),
+    text(card.kind, PADDING, 18, 'small mute'),
+    text(withSign(card.status, card.tone), width - PADDING, 18, 'small end app-note'),
+    text(card.name, PADDING, 36, 'strong'),
+  );
+  const attributes = {
+    id: `card-${encodeURIComponent(card.id)}`,
+    class: `app-card${card.is_missing ? ' is-missing' : ''}${isSelected(card) ? ' is-selected' : ''}`,
+    transform: `translate(${x} ${y})`,
+    'data-card': card.id,
+    'data-tone': card.tone,
+  };
+  return element(
+    'g',
+    attributes,
+    ...offsets.map((offset) => element('rect', { ...shape, x: offset, y: offset, class: 'app-stack' })),
+    element('rect', { ...shape, class: 'room' }),
+    title,
+    hasToggle(card) ? drawToggle(card, width) : '',
+    ...card.rows.map((row) => drawRow(card, row, width, isSelected(card, row))),
+  );
+}
+
+/** @type {(card: Card, width: number) => SVGElement} */
+function drawToggle(card, width) {
+  const name = tr('Details of {name}', { name: card.name });
+  const place = { id: `toggle-${encodeURIComponent(card.id)}`, transform: `translate(${width - TOGGLE - 4} ${TITLE - TOGGLE - 1})` };
+  return element(
+    'g',
+    { ...button('app-toggle', name), ...place, 'aria-expanded': card.is_open },
+    element('title', {}, name),
+    element('rect', { width: TOGGLE, height: TOGGLE, rx: 6, class: 'app-area' }),
+    element('path', { d: card.is_open ? 'M8 14l4-4 4 4' : 'M8 10l4 4 4-4' }),
+  );
+}
+
+/** @type {(card: Card, row: Row, width: number, isSelected: boolean) => SVGElement} */
+function drawRow(card, row, width, isSelected) {
+  const classes = `app-row${row.is_heading ? ' is-heading' : ''}${isSelected ? ' is-selected' : ''}`;
+  const transform = `translate(0 ${TITLE + card.rows.indexOf(row) * ROW})`;
+  const content = row.is_heading
+    ? [text(`${row.key} ${row.value}`, PADDING, 17, 'small strong app-note')]
+    : [
+        text(row.key, PADDING, 17, `mono small ${row.value ? 'app-note' : 'app-value'}`),
+        text(row.value, PADDING + valueOffset(card, row), 17, 'mono small app-value'),
+      ];
+  return element(
+    'g',
+    { ...button(classes, row.key, row.value, row.note), transform, 'data-row': row.id, 'data-tone': row.tone },
+    element('rect', { x: 0.75, width: width - 1.5, height: ROW, class: 'app-area' }),
+    element('path', { d: `M1 0H${width - 1}`, class: 'rule' }),
+    ...content,
+    text(withSign(row.note, row.tone), width - PADDING, 17, 'small end app-note'),
+  );
+}
+
+/** @type {(line: Line, names: Map<string, string>) => SVGElement} */
+function drawLine({ edge, points, mark }, names) {
+  const curves = points.slice(1).map(({ x, y }, index) => {
+    const from = points[index];
+    const bend = edge.source === edge.target ? x + ((mark.x - x) * 4) / 3 : (from.x + x) / 2;
+    return `C${bend} ${from.y} ${bend} ${y} ${x} ${y}`;
+  });
+  const cross = [element('circle', { r: 9 }), element('path', { d: 'M-3-3l6 6m0-6l-6 6', class: 'app-cross' })];
+  return element(
+    'g',
+    { class: 'app-line', role: 'img', 'data-state': edge.state },
+    element('title', {}, `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`),
+    element('path', { d: `M${points[0].x} ${points[0].y}${curves.join('')}` }),
+    ...[points[0], points[points.length - 1]].map(({ x, y }) => element('circle', { cx: x, cy: y, r: 3.2 })),
+    edge.state === 'broken' ? element('g', { transform: `translate(${mark.x} ${mark.y})` }, ...cross) : '',
+  );
+}
+
+/** @param {Label} label */
+function drawLabel({ lines, state, x, y, width }) {
+  const texts = lines.map((line, index) => text(line, x + width / 2, y + 11 + index * LINE, 'small middle app-note'));
+  return element('g', { 'data-state': state }, ...texts);
+}

@@ -1,0 +1,39 @@
+// @ts-check
+// Leaves out healthy details, so that a graph fits its pane. Pure.
+/** @import {Card, Edge, Graph, Row} from './types.js' */
+import { groupBy } from './columns.js';
+
+/** What each step leaves out, in addition to the steps before it. */
+export const FOLD = { nothing: 0, unlinkedRows: 1, labels: 2, rows: 3, statuses: 4 };
+
+/** @type {(edge: Edge) => boolean} */
+const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
+
+/** @type {(graph: Graph, step: number) => Graph} */
+export function fold(graph, step) {
+  const shownEdges = graph.edges.filter((edge) => step < FOLD.rows || !isQuiet(edge));
+  const cards = graph.cards.map((card) => (step && !card.is_open ? foldCard(card, shownEdges, step) : card));
+  const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));
+  const edges = graph.edges.map((edge) => ({
+    ...edge,
+    source_row: rows.get(edge.source)?.includes(edge.source_row) ? edge.source_row : '',
+    target_row: rows.get(edge.target)?.includes(edge.target_row) ? edge.target_row : '',
+    ...(step >= FOLD.labels && isQuiet(edge) && { label: '', message: edge.message || edge.label }),
+  }));
+  const visible = edges.filter((edge) => edge.source !== edge.target || edge.source_row !== edge.target_row || !isQuiet(edge));
+  const equal = groupBy(visible, (edge) => JSON.stringify(isQuiet(edge) ? { ...edge, message: '' } : edge));
+  return { ...graph, cards, edges: equal.map(([edge]) => edge) };
+}
+
+/** @type {(card: Card, edges: Edge[], step: number) => Card} */
+function foldCard(card, edges, step) {
+  const linked = new Set([
+    ...edges.filter(({ source }) => source === card.id).map((edge) => edge.source_row),
+    ...edges.filter(({ target }) => target === card.id).map((edge) => edge.target_row),
+  ]);
+  const matters = (/** @type {Row} */ row) => Boolean(row.tone) || linked.has(row.id);
+  const kept = card.rows.filter((row) => row.is_heading || matters(row));
+  const rows = kept.filter((row, index) => matters(row) || (kept[index + 1] && !kept[index + 1].is_heading));
+  const status = step >= FOLD.statuses && !card.tone ? '' : card.status;
+  return { ...card, rows, status, isFolded: rows.length < card.rows.length };
+}

@@ -1,0 +1,146 @@
+// @ts-check
+// Fits a graph into a pane: lays out its connected components, packs them, and folds rows until the text is readable. Pure.
+/** @import {Box, Graph, Layout, Point, Size} from './types.js' */
+import { width as textWidth } from '../draw/letters.js';
+import { boundsOf, frameAround, gridOf, groupBy, layOutConnected } from './columns.js';
+import { FOLD, fold } from './fold.js';
+import { FRAME, wrap } from './measure.js';
+
+const [MARGIN, GAP, SCALE_MAX] = [12, 24, 1.25];
+const MESSAGE = { count: 3, width: 460, widthMin: 240, gap: 6 };
+const SHELF_WIDTHS = [1, 0.8, 0.6]; // as parts of the pane's width
+const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this many times as much into sight
+
+/**
+ * Returns the most detailed layout that fits, and its scale. The scale is never below 1: the pane scrolls instead.
+ * @type {(graph: Graph, pane: Size) => Layout & {scale: number, folding: number, fits: boolean}}
+ */
+export function layOut(graph, pane) {
+  const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
+  const components = componentsOf(graph);
+  const grids = components.map(gridOf);
+  const groups = soleGroup(graph) ? [] : graph.groups;
+  let best = { layout: merged([]), folding: 0, inSight: -Infinity };
+  for (const folding of Object.values(FOLD)) {
+    const parts = components.map((component, index) => {
+      const group = soleGroup({ ...component, groups });
+      const layout = layOutConnected(fold({ ...component, groups: group ? [] : groups }, folding), grids[index]);
+      return { group, layout: withMessages(moved(layout, -layout.x, -layout.y)) };
+    });
+    const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
+      const layouts = members.map(({ layout }) => layout);
+      return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
+    });
+    const layout = pack(blocks, space);
+    const inSight = Math.min(1, space.width / layout.width) * Math.min(1, space.height / layout.height);
+    if (inSight === 1 || inSight > best.inSight * WORTH_FOLDING) best = { layout, folding, inSight };
+    if (inSight === 1) break;
+  }
+  const size = { width: best.layout.width + 2 * MARGIN, height: best.layout.height + 2 * MARGIN };
+  const scale = Math.max(1, Math.floor(scaleOf(size, pane) * 20) / 20);
+  return { ...moved(best.layout, MARGIN, MARGIN), ...size, scale, folding: best.folding, fits: best.inSight === 1 };
+}
+
+/** @param {Graph} graph */
+export const soleGroup = ({ cards, groups }) => groups.find(({ id }) => cards.every(({ group }) => group === id));
+
+/**
+ * The place that a pane which scrolls must show: the first broken line or card, or else the first that waits.
+ * @type {(layout: Layout) => (Point & {id: string}) | undefined}
+ */
+export function firstProblem({ cards, lines }) {
+  const line = lines.find(({ edge }) => edge.state === 'broken');
+  if (line) return { ...line.mark, id: `${line.edge.source} ${line.edge.target}` };
+  const [box] = ['bad', 'wait'].flatMap((tone) =>
+    cards.filter(({ card }) => [card, ...card.rows].some((each) => each.tone === tone)),
+  );
+  return box && { x: box.x + box.width / 2, y: box.y + box.height / 2, id: box.card.id };
+}
+
+/** @type {(size: Size, space: Size) => number} */
+const scaleOf = (size, space) => Math.min(SCALE_MAX, space.width / size.width, space.height / size.height);
+
+/**
+ * The connected components, with single cards last. Neither a state nor the order in the document affects their order.
+ * @type {(graph: Graph) => Graph[]}
+ */
+function componentsOf(graph) {
+  const cards = graph.cards.toSorted((one, other) => one.id.localeCompare(other.id, 'en'));
+  const roots = new Map(cards.map(({ id }) => [id, id]));
+  const keyOf = (/** @type {Graph['edges'][0]} */ edge) => String([edge.source, edge.target, edge.source_row, edge.target_row]);
+  const edges = graph.edges.filter(({ source, target }) => roots.has(source) && roots.has(target));
+  edges.sort((one, other) => keyOf(one).localeCompare(keyOf(other), 'en'));
+  /** @type {(id: string) => string} */
+  const rootOf = (id) => (roots.get(id) === id ? id : rootOf(roots.get(id) ?? id));
+  for (const { source, target } of edges) roots.set(rootOf(target), rootOf(source));
+  return groupBy(cards, ({ id }) => rootOf(id))
+    .sort((one, other) => Number(one.length === 1) - Number(other.length === 1))
+    .map((own) => ({ ...graph, cards: own, edges: edges.filter(({ source }) => rootOf(source) === rootOf(own[0].id)) }));
+}
+
+/**
+ * Adds the messages of the first broken lines below a component, each as near to its line as possible.
+ * @type {(layout: Layout) => Layout}
+ */
+function withMessages(layout) {
+  const broken = layout.lines.filter(({ edge }) => edge.state === 'broken' && edge.message);
+  const result = { ...layout, labels: [...layout.labels] };
+  for (const [{ edge, mark }] of groupBy(broken, (line) => line.edge.message).slice(0, MESSAGE.count)) {
+    const text = wrap(edge.message, Math.min(MESSAGE.width, Math.max(MESSAGE.widthMin, layout.width)));
+    const x = Math.max(0, Math.min(mark.x - text.width / 2, layout.width - text.width));
+    const y = Math.max(result.height, layout.height + MESSAGE.gap) + MESSAGE.gap;
+    result.labels.push({ ...text, x, y, state: edge.state });
+    Object.assign(result, { width: Math.max(result.width, text.width), height: y + text.height });
+  }
+  return result;
+}
+
+/** @type {(layouts: Layout[], label: string, space: Size) => Layout} */
+function framed(layouts, label, space) {
+  const content = pack(layouts, { width: space.width - 2 * FRAME.side, height: 1 }); // as low as possible
+  const width = Math.max(content.width, textWidth(label, 'strong'));
+  const frame = { ...frameAround([{ x: 0, y: 0, width, height: content.height }]), label };
+  return moved({ ...content, frames: [frame], width: frame.width, height: frame.height }, -frame.x, -frame.y);
+}
+
+/**
+ * Puts each layout at the highest free place, in the width that fills the space best.
+ * @type {(layouts: Layout[], space: Size) => Layout}
+ */
+function pack(layouts, space) {
+  const candidates = SHELF_WIDTHS.map((part) => {
+    const limit = Math.max(part * space.width, ...layouts.map(({ width }) => width));
+    /** @type {(Layout & Box)[]} */
+    const placed = [];
+    for (const layout of layouts) {
+      const starts = [0, ...placed.map(({ x, width }) => x + width + GAP)].filter((x) => x + layout.width <= limit);
+      const places = [...new Set(starts)].map((x) => {
+        const above = placed.filter((box) => box.x < x + layout.width + GAP && x < box.x + box.width + GAP);
+        return { x, y: Math.max(0, ...above.map(({ y, height }) => y + height + GAP)) };
+      });
+      placed.push({ ...layout, ...places.sort((one, other) => one.y - other.y || one.x - other.x)[0] });
+    }
+    return merged(placed);
+  });
+  return candidates.reduce((best, each) => (scaleOf(each, space) > scaleOf(best, space) ? each : best));
+}
+
+/** @type {(placed: (Layout & Box)[]) => Layout} */
+function merged(placed) {
+  const parts = placed.map((layout) => moved(layout, layout.x, layout.y));
+  return {
+    ...boundsOf([{ x: 0, y: 0, width: 1, height: 1 }, ...placed]),
+    cards: parts.flatMap(({ cards }) => cards),
+    lines: parts.flatMap(({ lines }) => lines),
+    labels: parts.flatMap(({ labels }) => labels),
+    frames: parts.flatMap(({ frames }) => frames),
+  };
+}
+
+/** @type {(layout: Layout, dx: number, dy: number) => Layout} */
+function moved({ width, height, cards, lines, labels, frames }, dx, dy) {
+  /** @type {<Item extends Point>(item: Item) => Item} */
+  const move = (item) => ({ ...item, x: item.x + dx, y: item.y + dy });
+  const movedLines = lines.map(({ edge, points, mark }) => ({ edge, points: points.map(move), mark: move(mark) }));
+  return { width, height, cards: cards.map(move), lines: movedLines, labels: labels.map(move), frames: frames.map(move) };
+}

@@ -1,0 +1,75 @@
+// @ts-check
+// The sizes of cards and labels. Pure.
+/** @import {Card, Row, Size} from './types.js' */
+import { width } from '../draw/letters.js';
+
+export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, STACK] = [46, 25, 5, 11, 15, 24, 8];
+export const FRAME = { top: 30, side: 12 };
+const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX] = [14, 110, 10, 90];
+
+/** @type {Record<string, string>} */
+const SIGNS = { bad: '✕', wait: '!' };
+
+/** @type {(text: string, tone: string) => string} */
+export const withSign = (text, tone) => `${SIGNS[tone] ?? ''} ${text}`.trim();
+
+/**
+ * Every number gets the room of three digits, so that a changing figure moves nothing.
+ * @type {(text: string) => number}
+ */
+const steadyWidth = (text) => width(text.replace(/\d{1,3}/g, '444'), 'small');
+
+/** @type {(text: string, tone: string) => number} */
+const noteWidth = (text, tone) => (withSign(text, tone) ? GAP + steadyWidth(withSign(text, tone)) : 0);
+
+/** @type {(card: Card) => boolean} */
+export const hasToggle = (card) => Boolean(card.can_open || card.is_open || card.isFolded);
+
+/**
+ * Where a row's value starts. The values of a card form a column if their keys are about equally long.
+ * @type {(card: Card, row: Row) => number}
+ */
+export function valueOffset(card, row) {
+  const keyWidth = (/** @type {Row} */ { key }) => (key ? width(`${key} `, 'mono small') : 0);
+  const aligned = card.rows.filter(({ key, value, is_heading }) => key && value && !is_heading && !key.endsWith(':'));
+  const widths = aligned.map(keyWidth);
+  const isAligned = aligned.includes(row) && Math.max(...widths) - Math.min(...widths) < ALIGN_MAX;
+  return isAligned ? Math.max(...widths) : keyWidth(row);
+}
+
+/** @type {(card: Card) => Size} */
+export function cardSize(card) {
+  const textWidth = (/** @type {Row} */ row) =>
+    row.is_heading
+      ? width(`${row.key} ${row.value}`, 'small strong')
+      : valueOffset(card, row) + width(row.value, 'mono small');
+  const widest = Math.max(
+    width(card.kind, 'small') + noteWidth(card.status, card.tone),
+    width(card.name, 'strong') + (hasToggle(card) ? TOGGLE : 0),
+    ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, row.tone)),
+  );
+  return {
+    width: Math.max(WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),
+    height: TITLE + (card.rows.length ? card.rows.length * ROW + FOOT : 0),
+  };
+}
+
+/**
+ * How far below a card's top a line ends: at its row, or else at the title.
+ * @type {(card: Card, rowId: string) => number}
+ */
+export function portOffset(card, rowId) {
+  const index = card.rows.findIndex(({ id }) => id === rowId);
+  return index < 0 ? TITLE / 2 : TITLE + (index + 0.5) * ROW;
+}
+
+/** @type {(text: string, widthMax: number) => Size & {lines: string[]}} */
+export function wrap(text, widthMax) {
+  /** @type {string[]} */
+  const lines = [];
+  for (const word of text.split(' ').filter(Boolean)) {
+    const fits = lines.length && steadyWidth(`${lines.at(-1)} ${word}`) <= widthMax;
+    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  }
+  return { lines, width: Math.ceil(Math.max(0, ...lines.map(steadyWidth))), height: lines.length * LINE };
+}

@@ -1,0 +1,25 @@
+// @ts-check
+// The document of the Application view, which core/web/dashboard/application/model.py describes, and its layout.
+
+/**
+ * @typedef {(string | number)[]} Path
+ * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path}} Row
+ * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
+ *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
+ *   isFolded?: boolean}} Card
+ * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
+ *   message: string}} Edge
+ * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph
+ * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[]}} Document
+ *
+ * @typedef {{x: number, y: number}} Point
+ * @typedef {{width: number, height: number}} Size
+ * @typedef {Point & Size} Box Its position is its top left corner.
+ * @typedef {Box & {card: Card}} CardBox
+ * @typedef {Box & {lines: string[], state: string}} Label
+ * @typedef {Box & {label: string}} Frame
+ * @typedef {{edge: Edge, points: Point[], mark: Point}} Line The sign of a broken line is at `mark`.
+ * @typedef {Size & {cards: CardBox[], lines: Line[], labels: Label[], frames: Frame[]}} Layout
+ */
+
+export {};
