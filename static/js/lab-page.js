@@ -8,12 +8,13 @@ import { showStep } from './panes/page.js';
 import { listenForOrders } from './sorting.js';
 
 const FOLDED_HEIGHT = { part: 338, internals: 378 }; // of the diagram's pane, with the cluster folded around open parts
+const APPLICATION_HEIGHT = 314; // a picture of 250 pixels, below its bar and the line about a failure
 const HEADING_HEIGHT = 40; // above a verdict
 
 const column = document.getElementById('lab');
 const heading = () => column.querySelector('article h3');
 const article = () => column.querySelector('article');
-let { place, layout, triggers = '' } = article().dataset;
+let { place, layout, standing, triggers = '' } = article().dataset;
 const asking = new Asking(performance.now());
 
 document.addEventListener('told', () => triggers === ANY_CHANGE && asking.hear());
@@ -32,8 +33,9 @@ setInterval(async () => {
 function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
   const { level, parts = '' } = article().dataset;
-  const needsHeight = Boolean(parts) || ['components', 'internals', 'traffic', 'connections', 'permissions'].includes(level);
-  const diagramNeeds = level === 'internals' && !parts.includes('/') ? FOLDED_HEIGHT.internals : parts ? FOLDED_HEIGHT.part : Infinity;
+  const needsHeight = Boolean(parts) || ['components', 'internals', 'traffic', 'application', 'connections', 'permissions'].includes(level);
+  const foldedHeight = level === 'internals' && !parts.includes('/') ? FOLDED_HEIGHT.internals : parts ? FOLDED_HEIGHT.part : Infinity;
+  const diagramNeeds = level === 'application' && !parts ? APPLICATION_HEIGHT : foldedHeight;
   showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]'), needsHeight, diagramNeeds });
 }
 
@@ -72,7 +74,8 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
   const isNew = article().dataset.place !== place;
   const hasNewLayout = article().dataset.layout !== layout;
   const before = triggers;
-  ({ place, layout, triggers = '' } = article().dataset);
+  if (article().dataset.standing !== standing) document.dispatchEvent(new Event('step:standing'));
+  ({ place, layout, standing, triggers = '' } = article().dataset);
   if (triggers !== before) asking.hear(); // a batch may have arrived before this response
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);

@@ -19,10 +19,21 @@ export function chooseLevel(name) {
 /** Choose the next level (1) or the previous one (-1). */
 export const cycleLevel = (step) => chooseLevel(offered().at((offered().indexOf(level()) + step) % offered().length));
 
+/** Follow a link to a level. The link disappears, so the keyboard focus moves to the diagram. */
+function followLink({ target }) {
+  const link = target.closest('[data-show-level]');
+  if (!link) return;
+  link.closest('[popover]')?.hidePopover();
+  chooseLevel(link.dataset.showLevel);
+  document.dispatchEvent(new CustomEvent('pane:open', { detail: { name: 'diagram' } }));
+  document.getElementById('diagram').focus();
+}
+
 /** Bind the buttons, and show the level at which this page opens. */
 export function bindLevelSwitch() {
   const buttons = document.querySelectorAll('#levels button');
   for (const button of buttons) button.addEventListener('click', () => chooseLevel(button.value));
+  document.addEventListener('click', followLink);
   document.addEventListener('levelchange', () => {
     const pressed = isMatrix() ? MATRICES[0] : level(); // the matrices share a button
     for (const button of buttons) button.setAttribute('aria-pressed', String(button.value === pressed));

@@ -1,9 +1,13 @@
 // The diagram's level of detail. `body[data-level]` holds it, and the document gets the event `levelchange`.
 
 export const MATRICES = ['connections', 'permissions'];
-export const LEVELS = ['overview', 'components', 'internals', 'objects', 'traffic', ...MATRICES];
+export const LEVELS = ['overview', 'components', 'internals', 'objects', 'traffic', 'application', ...MATRICES];
 
-const OWN_VIEWS = { objects: { root: 'object-view', svg: 'object-graph' }, traffic: { root: 'traffic-map', svg: 'traffic-graph' } };
+const OWN_VIEWS = {
+  objects: { root: 'object-view', svg: 'object-graph' },
+  traffic: { root: 'traffic-map', svg: 'traffic-graph' },
+  application: { root: 'application', svg: 'application-graph' },
+};
 
 export const level = () => document.body.dataset.level ?? 'internals';
 

@@ -1,4 +1,4 @@
-// Applies the level of detail and the highlights of a lab step or a demo scene.
+// Applies the level of detail, the focus and the highlights of a lab step or a demo scene.
 //
 //   present({ level: 'overview', highlight: ['pod/default/web-*', 'node/worker-1'] });
 //
@@ -16,26 +16,40 @@ let patterns = [];
 let drawn = '[]';
 let isRevealed = true;
 
-/** Call this once when a step begins. An empty `level` keeps the current one; `highlight` replaces the previous highlights, and `parts` the open parts. */
-export function present({ level = '', highlight = [], parts = null }) {
+/** What the current step asks for. The Application view fills its pane with the subjects in `focus`. */
+export const presented = { level: '', focus: [] };
+
+/** Whether showing `level` would undo a user's own switch to the Application view, or away from it. */
+const undoesChoice = (level) => Boolean(presented.level) && [level, presented.level].every((name) => (name === 'application') !== (currentLevel() === 'application'));
+
+/**
+ * Call this once when a step begins. An empty `level` keeps the current one; `highlight` replaces the previous highlights, and `parts` the
+ * open parts. Without `focus`, the highlights are the focus.
+ */
+export function present({ level = '', highlight = [], parts = null, focus = [] }) {
   patterns = highlight;
   isRevealed = !highlight.length;
   document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: highlight }));
-  setLevel(level);
-  if (parts) setParts(parts);
+  if (!undoesChoice(level)) {
+    setLevel(level);
+    if (parts) setParts(parts);
+  }
+  Object.assign(presented, { level: level || presented.level, focus: focus.length ? focus : highlight });
+  document.body.dataset.stepLevel = presented.level;
+  document.getElementById('show-cluster').dataset.showLevel = ['', 'application'].includes(presented.level) ? 'components' : presented.level;
   draw();
 }
 
 function draw() {
   if (!patterns.length && drawn === '[]') return;
   if (!isRevealed) reveal();
-  const found = spotsOf(patterns, layer).map((spot) => (currentLevel() === 'objects' ? snug(spot) : spot));
+  const found = spotsOf(patterns, layer).map((spot) => (['objects', 'application'].includes(currentLevel()) ? snug(spot) : spot));
   if (JSON.stringify(found) === drawn) return;
   drawn = JSON.stringify(found);
   layer.replaceChildren(...found.map((spot) => shape(spot, 'halo-ring')), ...found.map((spot) => shape(spot, 'highlight')));
 }
 
-/** The object view's cards stand close together, and arrows end at their edges. */
+/** These levels' cards stand close together, and lines end at their edges. */
 const snug = ({ x, y, width, height }) => ({ x: x + 3, y: y + 3, width: width - 6, height: height - 6, rx: 9 });
 
 /** Scroll the diagram to the first highlight, once for each step and level. */
@@ -44,7 +58,7 @@ function reveal() {
   if (!first) return;
   isRevealed = true;
   const scroller = first.closest('[data-scrolls]');
-  if (!scroller) return;
+  if (!scroller || scroller.querySelector('.app-card[data-tone="bad"], .app-line[data-state="broken"]')) return; // a failure stays in sight
   const [box, view] = [first, scroller].map((one) => one.getBoundingClientRect());
   if (box.top < view.top || box.bottom > view.bottom) scroller.scrollTop += box.top - view.top - view.height / 4;
 }

@@ -33,7 +33,7 @@ export class Relations {
 
   show(at) {
     const state = this.state();
-    if (!at?.isConnected || !state || at.closest('#object-graph')) return dim(); // there the lines show what is related
+    if (!at?.isConnected || !state || at.closest('#object-graph, #application-graph')) return dim(); // there the lines show what is related
     this.name(at);
     if (at.closest('#traffic-graph')) return dim();
     const { inspect, hit } = at.dataset;

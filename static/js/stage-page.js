@@ -108,6 +108,7 @@ const reports = new ReportSource(incidents.root, () => {
   play.redraw('health', 'services', 'nodes');
   document.dispatchEvent(new Event('incidents'));
 });
+let application = null;
 setInterval(() => {
   const wall = performance.now();
   feed.check(wall);
@@ -117,6 +118,7 @@ setInterval(() => {
   if (!play.state || !isLive() || document.hidden) return;
   reports.tick(play.state, play.now(wall).time, inspector.at);
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
+  application?.tick();
   incidents.draw(hidesOutlook(play.state));
 }, TICK);
 
@@ -152,6 +154,14 @@ const loadTrafficMap = () => {
 };
 document.addEventListener('levelchange', loadTrafficMap);
 loadTrafficMap();
+
+const loadApplication = async () => {
+  if (level() !== 'application') return;
+  const { ApplicationView } = await import('./application/view.js');
+  application ??= new ApplicationView(inspector);
+};
+document.addEventListener('levelchange', loadApplication);
+loadApplication();
 
 let matrixView = null;
 const loadMatrixView = () => {

@@ -23,7 +23,8 @@ export function gridOf({ cards, edges }) {
   const graph = new DagreGraph().setGraph({ rankdir: 'LR', ranksep: CELL });
   const names = new Map(cards.map(({ id }, index) => [id, `card${index}`]));
   for (const name of names.values()) graph.setNode(name, { width: CELL, height: CELL });
-  for (const { source, target } of edges) if (source !== target) graph.setEdge(names.get(source), names.get(target), {});
+  for (const { source, target } of edges)
+    if (source !== target) graph.setEdge(names.get(source), names.get(target), {});
   layout(graph);
   const nodes = cards.map(({ id }) => graph.node(names.get(id)));
   const ranks = ascending(nodes.map(({ x }) => x));

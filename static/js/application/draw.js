@@ -19,7 +19,12 @@ function element(tag, attributes, ...children) {
 const text = (content, x, y, classes) => content && element('text', { x, y, class: classes }, content);
 
 /** @type {(classes: string, ...name: string[]) => Record<string, unknown>} */
-const button = (classes, ...name) => ({ class: `hit ${classes}`, role: 'button', tabindex: -1, 'aria-label': name.filter(Boolean).join(' ') });
+const button = (classes, ...name) => ({
+  class: `hit ${classes}`,
+  role: 'button',
+  tabindex: -1,
+  'aria-label': name.filter(Boolean).join(' '),
+});
 
 /**
  * Changes only what differs, so that the keyboard focus stays.
@@ -29,7 +34,9 @@ export function draw(svg, layout, scale, isSelected = () => false) {
   svg.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
   svg.setAttribute('width', String(Math.floor(layout.width * scale)));
   svg.setAttribute('height', String(Math.floor(layout.height * scale)));
-  const lines = layout.lines.toSorted((one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'));
+  const lines = layout.lines.toSorted(
+    (one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'),
+  );
   const names = new Map(layout.cards.map(({ card }) => [card.id, `${card.kind} ${card.name}`]));
   const layers = [
     element('g', {}, ...layout.frames.map(drawFrame)),
@@ -52,7 +59,11 @@ function drawCard({ card, x, y, width, height }, isSelected) {
   const offsets = card.count > 1 ? [STACK, STACK / 2] : [];
   const title = element(
     'g',
-    { ...button('head', card.kind, card.name, card.status), 'data-inspect': card.subject, 'data-contains': card.subjects.join(' ') },
+    {
+      ...button('head', card.kind, card.name, card.status),
+      'data-inspect': card.subject,
+      'data-contains': card.subjects.join(' '),
+    },
     element('rect', { ...shape, height: TITLE, class: 'app-area' }),
     text(card.kind, PADDING, 18, 'small mute'),
     text(withSign(card.status, card.tone), width - PADDING, 18, 'small end app-note'),
@@ -79,7 +90,10 @@ function drawCard({ card, x, y, width, height }, isSelected) {
 /** @type {(card: Card, width: number) => SVGElement} */
 function drawToggle(card, width) {
   const name = tr('Details of {name}', { name: card.name });
-  const place = { id: `toggle-${encodeURIComponent(card.id)}`, transform: `translate(${width - TOGGLE - 4} ${TITLE - TOGGLE - 1})` };
+  const place = {
+    id: `toggle-${encodeURIComponent(card.id)}`,
+    transform: `translate(${width - TOGGLE - 4} ${TITLE - TOGGLE - 1})`,
+  };
   return element(
     'g',
     { ...button('app-toggle', name), ...place, 'aria-expanded': card.is_open },
@@ -117,11 +131,21 @@ function drawLine({ edge, points, mark }, names) {
     return `C${bend} ${from.y} ${bend} ${y} ${x} ${y}`;
   });
   const cross = [element('circle', { r: 9 }), element('path', { d: 'M-3-3l6 6m0-6l-6 6', class: 'app-cross' })];
+  const d = `M${points[0].x} ${points[0].y}${curves.join('')}`;
+  const title = [
+    `${names.get(edge.source)} → ${names.get(edge.target)}`,
+    edge.message || edge.label,
+    edge.request && tr('Follow a request'),
+  ];
+  const role = edge.request
+    ? { ...button('app-line'), 'data-request': edge.request }
+    : { class: 'app-line', role: 'img' };
   return element(
     'g',
-    { class: 'app-line', role: 'img', 'data-state': edge.state },
-    element('title', {}, `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`),
-    element('path', { d: `M${points[0].x} ${points[0].y}${curves.join('')}` }),
+    { ...role, 'data-state': edge.state },
+    element('title', {}, title.filter(Boolean).join('\n')),
+    element('path', { d }),
+    edge.request ? element('path', { d, class: 'app-target' }) : '',
     ...[points[0], points[points.length - 1]].map(({ x, y }) => element('circle', { cx: x, cy: y, r: 3.2 })),
     edge.state === 'broken' ? element('g', { transform: `translate(${mark.x} ${mark.y})` }, ...cross) : '',
   );

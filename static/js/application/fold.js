@@ -12,7 +12,9 @@ const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 /** @type {(graph: Graph, step: number) => Graph} */
 export function fold(graph, step) {
   const shownEdges = graph.edges.filter((edge) => step < FOLD.rows || !isQuiet(edge));
-  const cards = graph.cards.map((card) => (step && !card.is_open ? foldCard(card, shownEdges, step) : card));
+  const cards = graph.cards.map((card) =>
+    step && !card.is_open && !card.isEdited ? foldCard(card, shownEdges, step) : card,
+  );
   const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));
   const edges = graph.edges.map((edge) => ({
     ...edge,
@@ -20,7 +22,9 @@ export function fold(graph, step) {
     target_row: rows.get(edge.target)?.includes(edge.target_row) ? edge.target_row : '',
     ...(step >= FOLD.labels && isQuiet(edge) && { label: '', message: edge.message || edge.label }),
   }));
-  const visible = edges.filter((edge) => edge.source !== edge.target || edge.source_row !== edge.target_row || !isQuiet(edge));
+  const visible = edges.filter(
+    (edge) => edge.source !== edge.target || edge.source_row !== edge.target_row || !isQuiet(edge),
+  );
   const equal = groupBy(visible, (edge) => JSON.stringify(isQuiet(edge) ? { ...edge, message: '' } : edge));
   return { ...graph, cards, edges: equal.map(([edge]) => edge) };
 }

@@ -67,7 +67,8 @@ const scaleOf = (size, space) => Math.min(SCALE_MAX, space.width / size.width, s
 function componentsOf(graph) {
   const cards = graph.cards.toSorted((one, other) => one.id.localeCompare(other.id, 'en'));
   const roots = new Map(cards.map(({ id }) => [id, id]));
-  const keyOf = (/** @type {Graph['edges'][0]} */ edge) => String([edge.source, edge.target, edge.source_row, edge.target_row]);
+  const keyOf = (/** @type {Graph['edges'][0]} */ edge) =>
+    String([edge.source, edge.target, edge.source_row, edge.target_row, edge.label, edge.message]);
   const edges = graph.edges.filter(({ source, target }) => roots.has(source) && roots.has(target));
   edges.sort((one, other) => keyOf(one).localeCompare(keyOf(other), 'en'));
   /** @type {(id: string) => string} */
@@ -75,7 +76,11 @@ function componentsOf(graph) {
   for (const { source, target } of edges) roots.set(rootOf(target), rootOf(source));
   return groupBy(cards, ({ id }) => rootOf(id))
     .sort((one, other) => Number(one.length === 1) - Number(other.length === 1))
-    .map((own) => ({ ...graph, cards: own, edges: edges.filter(({ source }) => rootOf(source) === rootOf(own[0].id)) }));
+    .map((own) => ({
+      ...graph,
+      cards: own,
+      edges: edges.filter(({ source }) => rootOf(source) === rootOf(own[0].id)),
+    }));
 }
 
 /**
@@ -142,5 +147,12 @@ function moved({ width, height, cards, lines, labels, frames }, dx, dy) {
   /** @type {<Item extends Point>(item: Item) => Item} */
   const move = (item) => ({ ...item, x: item.x + dx, y: item.y + dy });
   const movedLines = lines.map(({ edge, points, mark }) => ({ edge, points: points.map(move), mark: move(mark) }));
-  return { width, height, cards: cards.map(move), lines: movedLines, labels: labels.map(move), frames: frames.map(move) };
+  return {
+    width,
+    height,
+    cards: cards.map(move),
+    lines: movedLines,
+    labels: labels.map(move),
+    frames: frames.map(move),
+  };
 }

@@ -34,7 +34,7 @@ export function valueOffset(card, row) {
   const aligned = card.rows.filter(({ key, value, is_heading }) => key && value && !is_heading && !key.endsWith(':'));
   const widths = aligned.map(keyWidth);
   const isAligned = aligned.includes(row) && Math.max(...widths) - Math.min(...widths) < ALIGN_MAX;
-  return isAligned ? Math.max(...widths) : keyWidth(row);
+  return isAligned ? Math.max(...widths) + GAP / 2 : keyWidth(row);
 }
 
 /** @type {(card: Card) => Size} */

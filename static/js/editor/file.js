@@ -5,6 +5,7 @@ import {
 } from '../../vendor/codemirror.js';
 import { token } from '../commands.js';
 import { tr } from '../language.js';
+import { diagramLink } from './diagram-link.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
@@ -80,7 +81,7 @@ class FileEditor {
       this.keys.extensions(), highlightActiveLineGutter(), history(), drawSelection(this.isVim ? { cursorBlinkRate: 0 } : {}), bracketMatching(), search({ top: true }),
       isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete], activateOnTyping: this.keys.completesWhileTyping }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
       keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
-      EditorView.contentAttributes.of({ 'aria-label': this.path || '[No Name]', tabindex: '0' }), look, phrases, pasteBlocks,
+      EditorView.contentAttributes.of({ 'aria-label': this.path || '[No Name]', tabindex: '0' }), look, phrases, pasteBlocks, diagramLink,
       EditorView.updateListener.of((update) => update.docChanged && this.changed()),
     ];
   }

@@ -5,6 +5,7 @@ import {
   linter, lintGutter, lintKeymap, search, searchKeymap, setDiagnostics, yaml,
 } from '../../vendor/codemirror.js';
 import { token } from '../commands.js';
+import { diagramLink } from './diagram-link.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
@@ -37,7 +38,7 @@ export function mount(form, { focus }) {
     return [
       lineNumbers(), highlightActiveLineGutter(), lintGutter(), history(), drawSelection(), indentUnit.of('  '), yaml(), bracketMatching(), closeBrackets(),
       autocompletion({ override: [help.complete] }), help.explain, highlightActiveLine(), highlightSelectionMatches(), search({ top: true }),
-      linter(check, { delay: 500 }), look, phrases, pasteBlocks,
+      linter(check, { delay: 500 }), look, phrases, pasteBlocks, diagramLink,
       keymap.of([
         { key: 'Mod-Enter', run: () => { form.querySelector('[data-main]').click(); return true; } },
         ...closeBracketsKeymap, ...completionKeymap, ...lintKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab,

@@ -4,6 +4,8 @@
 // that would leave the diagram too narrow, panes share a column: the inspector goes below the lesson, and the editor into the center.
 // The editor needs height, so it hides a pane that shares its column, until that pane is opened again. A low window has no room
 // to share: there, the inspector gets its own column, and a game day's chart takes turns with the diagram.
+// The Application view points at the editor's lines, so it stays above the editor (`keepsDiagram`). In a low window, the editor then
+// takes turns with the terminal.
 
 const DIAGRAM_FULL = 836; // the width at which the diagram is drawn at full size (layout/scale.js)
 const DIAGRAM_USABLE = 690;
@@ -27,14 +29,16 @@ const lessonWidth = (width) => clamp(width * 0.32, 320, 500);
 const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
 
 /** The visible panes as columns, each from top to bottom. User sizes play no part, so that dragging never rearranges the panes. */
-export function columnsOf(open, width, height = Infinity) {
+export function columnsOf(open, width, height = Infinity, keepsDiagram = false) {
   const rivals = open.filter((name) => name === 'chart' || name === 'diagram');
   const covered = height < CHART_WITH_DIAGRAM ? rivals.at(-2) : null;
   const has = (name) => open.includes(name) && name !== covered;
   const isBehindEditor = (name) => open.indexOf(name) < open.indexOf('editor');
   const rest = width - (has('lesson') ? lessonWidth(width) : 0);
   const hasEditorColumn = has('editor') && has('diagram') && rest >= DIAGRAM_USABLE + EDITOR_USABLE;
-  const inCenter = { chart: !isBehindEditor('chart'), diagram: hasEditorColumn || !isBehindEditor('diagram'), editor: !hasEditorColumn, terminal: true };
+  const inCenter = { chart: !isBehindEditor('chart'), diagram: hasEditorColumn || keepsDiagram || !isBehindEditor('diagram'), editor: !hasEditorColumn, terminal: true };
+  const takesTurns = keepsDiagram && !hasEditorColumn && height < LOW && ['diagram', 'editor', 'terminal'].every(has);
+  if (takesTurns) inCenter[isBehindEditor('terminal') ? 'terminal' : 'editor'] = false;
   const center = Object.keys(inCenter).filter((name) => has(name) && inCenter[name]);
   const [lesson, editor, inspector] = [has('lesson') ? ['lesson'] : [], hasEditorColumn ? ['editor'] : [], []];
   if (has('inspector')) {
@@ -54,7 +58,7 @@ function rowsOf(open, { width, height }) {
   return ['lesson', middle, 'terminal'].filter((name) => open.includes(name));
 }
 
-function defaultSizes(columns, { width, height, isTabs, favorsTerminal, diagramNeeds = Infinity }) {
+function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDiagram, diagramNeeds = Infinity }) {
   if (isTabs) {
     const [rows] = columns;
     const terminal = rows.length > 2 || rows[0] !== 'lesson' ? 0.24 : 0.6;
@@ -71,7 +75,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, diagramN
     'editor.width': clamp(rest - DIAGRAM_FULL, EDITOR_USABLE, EDITOR_FULL),
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
     'diagram.height': height * 0.5,
-    'editor.height': height * 0.36,
+    'editor.height': height * (keepsDiagram && !isBelowEditor ? 0.53 : 0.36),
     'terminal.height': clamp(isBelowEditor ? 0.23 * height : favorsTerminal ? 0.48 * height : usual, 140, 480),
   };
 }
@@ -101,12 +105,12 @@ function divide(names, flexible, dimension, total, sizes) {
  * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
- * `space` is {width, height, isTabs, favorsTerminal, diagramNeeds}. With `isTabs`, there is only one column. With `favorsTerminal`, the
+ * `space` is {width, height, isTabs, favorsTerminal, keepsDiagram, diagramNeeds}. With `isTabs`, there is only one column. With `favorsTerminal`, the
  * terminal gets half of the height by default. Otherwise, it grows to a usable size if that leaves `diagramNeeds` pixels.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;
-  const columns = isTabs ? [rowsOf(open, space)] : columnsOf(open, width, height);
+  const columns = isTabs ? [rowsOf(open, space)] : columnsOf(open, width, height, space.keepsDiagram);
   const wanted = { ...defaultSizes(columns, space), ...sizes };
   const heads = columns.map(([name]) => name);
   const center = heads.findIndex((name) => name !== 'lesson');

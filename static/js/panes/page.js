@@ -48,7 +48,8 @@ function render() {
   const [width, height] = [grid.clientWidth / scale(), grid.clientHeight / scale()];
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
-  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, diagramNeeds: step.diagramNeeds });
+  const keepsDiagram = page.dataset.level === 'application';
+  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, keepsDiagram, diagramNeeds: step.diagramNeeds });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;
@@ -172,7 +173,7 @@ new ResizeObserver(render).observe(grid);
 new MutationObserver(() => {
   if (['gone', 'shut'].includes(page.dataset.link)) open({ name: 'diagram', passive: true }); // it says what happened
   render();
-}).observe(page, { attributeFilter: ['data-big', 'data-link'] });
+}).observe(page, { attributeFilter: ['data-big', 'data-link', 'data-level'] });
 if (element('editor')) new MutationObserver(render).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
 new MutationObserver(render).observe(element('inspector'), { attributeFilter: ['data-open'] });
 render();

@@ -7,7 +7,7 @@
  * @typedef {{at: number, caption: import('../outlook.js').Outlook, health: Health, answers: Record<string, Answer>}} Explanation
  */
 
-/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>}[]}} */
+/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>, application: import('../application/types.js').Document}[]}} */
 export const recording = Reflect.get(globalThis, 'recording');
 
 /** @param {number} seconds on the cluster's clock */

@@ -129,7 +129,7 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
     first, last = min(indexes), max(indexes)
     page.goto(start(empty_machine, lab, skipped=first))
     expect(page.locator("body")).to_have_attribute("data-link", "live")
-    expect(page.locator("#stage svg [data-inspect], #matrix td").first).to_be_attached()
+    expect(page.locator("#stage svg [data-inspect], #matrix td, #application-notes:not(:empty)").first).to_be_attached()
     for index, step in enumerate(lab.steps[first : last + 1], first):
         if index > first:
             page.locator("#lab-on").click()
@@ -141,6 +141,8 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
             expect(page.locator("body")).to_have_attribute("data-level", step.presentation.level)
             if step.presentation.level in MATRICES:
                 expect(page.locator("#matrix td").first).to_be_attached()
+            if step.presentation.level == "application" and page.locator("#application").is_visible():
+                expect(page.locator(".app-card, #application-notes:not(:empty)").first).to_be_attached()
             problems += [
                 f"{step.title}: {problem}" for viewport in VIEWPORTS for problem in problems_at(page, viewport)
             ]

@@ -124,6 +124,8 @@ class Player:
         if self.page.locator("#side[data-open]").is_visible():
             self.hand.close_panel()
         self.hand.show("diagram")
+        if self.page.locator("#show-cluster").is_visible():
+            self.hand.press(self.page.locator("#show-cluster"))
         if (
             self.page.locator("body").get_attribute("data-level") != "internals"
             or self.page.locator("#part").is_visible()

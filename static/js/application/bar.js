@@ -1,0 +1,49 @@
+// @ts-check
+// The line above the Application view: what is shown, and the links that change it.
+/** @import {Card, Document} from './types.js' */
+import { setText } from '../dom.js';
+import { soleGroup } from './layout.js';
+import { takesQueries } from './source.js';
+
+/** @typedef {{focus?: string[], namespace?: string, request?: string}} Scope The part of the cluster to show. */
+
+export class Bar {
+  root = /** @type {HTMLElement} */ (document.getElementById('application-bar'));
+  select = /** @type {HTMLSelectElement} */ (this.root.querySelector('select'));
+
+  /** @param {(scope: Scope | null) => void} choose Null returns to the focus of the lab step or demo scene. */
+  constructor(choose) {
+    this.choose = choose;
+    this.select.addEventListener('change', () => choose({ namespace: this.select.value }));
+  }
+
+  /** @param {string} text */
+  setNotes(text) {
+    setText(this.root.querySelector('#application-notes'), text);
+  }
+
+  /** @type {(content: Document, scope: Scope, selected: Card | undefined, canReturn: boolean) => void} */
+  draw(content, { focus = [], namespace = '', request }, selected, canReturn) {
+    this.setNotes([soleGroup(content)?.label, ...content.notes].filter(Boolean).join(' · '));
+    const subject = selected?.subject ?? '';
+    this.offer('all', request || (focus.length && content.omitted), {});
+    this.offer('focus', subject && String(focus) !== subject, { focus: [subject] });
+    this.offer('request', selected?.request && selected.request !== request, { request: selected?.request });
+    this.offer('step', canReturn, null);
+    const names = [...new Set([...content.namespaces, namespace])].filter(Boolean);
+    const [all, ...listed] = this.select.options;
+    if (String(names) !== String(listed.map(({ value }) => value))) {
+      this.select.replaceChildren(all, ...names.map((name) => new Option(name)));
+    }
+    if (this.select.value !== namespace) this.select.value = namespace;
+    this.select.hidden = !takesQueries || Boolean(focus.length || request) || (names.length < 2 && !namespace);
+  }
+
+  /** @type {(name: string, isOffered: unknown, scope: Scope | null) => void} */
+  offer(name, isOffered, scope) {
+    const button = /** @type {HTMLElement} */ (this.root.querySelector(`[data-scope="${name}"]`));
+    if (!isOffered && button === document.activeElement) this.root.focus();
+    button.hidden = !(isOffered && takesQueries);
+    button.onclick = () => this.choose(scope);
+  }
+}

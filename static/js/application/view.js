@@ -1,0 +1,163 @@
+// @ts-check
+// The level `application`. The server decides what the cards and lines say. stage-page.js loads this on first use.
+/** @import {Card, Document, Row} from './types.js' */
+import { SMALLEST } from '../draw/letters.js';
+import { listenInPicture, rove } from '../keys.js';
+import { tr } from '../language.js';
+import { typeFor } from '../layout/scale.js';
+import { presented } from '../presentation.js';
+import { follow } from '../spotlight.js';
+import { Bar } from './bar.js';
+import { draw } from './draw.js';
+import { rowsAt } from './fields.js';
+import { firstProblem, layOut } from './layout.js';
+import { Schedule } from './schedule.js';
+import { loadDocument } from './source.js';
+
+/** @type {(type: string, handler: (detail: any) => unknown) => void} */
+const on = (type, handler) =>
+  document.addEventListener(type, (event) => handler(/** @type {CustomEvent} */ (event).detail));
+
+export class ApplicationView {
+  root = /** @type {HTMLElement} */ (document.getElementById('application'));
+  svg = /** @type {SVGElement} */ (this.root.querySelector('svg'));
+  scroller = /** @type {HTMLElement} */ (this.svg.parentElement);
+  schedule = new Schedule();
+  bar = new Bar((scope) => (this.chosen = scope));
+  /** @type {import('./bar.js').Scope | null} What the user has chosen. It outlasts steps and scenes. */
+  chosen = null;
+  /** @type {Set<string>} The ids of the cards that the user has opened. */
+  opened = new Set();
+  /** @type {Document | null} */
+  content = null;
+  /** @type {ReturnType<typeof layOut> | null} */
+  layout = null;
+  /** @type {import('./fields.js').Cursor | null} */
+  cursor = null;
+  scale = 1;
+  problem = '';
+  isShown = false;
+
+  /** @param {{at: string | null, subject: string, open: (subject: string, opener: any) => void}} inspector */
+  constructor(inspector) {
+    this.inspector = inspector;
+    listenInPicture(this.svg, (/** @type {string} */ _, /** @type {SVGElement} */ hit) => this.activate(hit));
+    this.scroller.addEventListener('scroll', () => follow());
+    on('feed:batch', (batch) => inspector.at === null && this.schedule.onBatch(batch));
+    for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
+      on(type, () => this.schedule.invalidate('change'));
+    on('diagram:select', () => this.draw());
+    on('editor:cursor', (cursor) => this.setCursor(cursor));
+    on('pane:closed', ({ name }) => name === 'editor' && this.setCursor(null));
+    new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.scroller, { box: 'border-box' });
+  }
+
+  /** @returns {import('./bar.js').Scope} */
+  get scope() {
+    return this.chosen ?? { focus: presented.focus };
+  }
+
+  get query() {
+    const fields = Object.entries({ ...this.scope, open: [...this.opened], at: this.inspector.at });
+    const pairs = fields.flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
+    return new URLSearchParams(pairs.filter(([, value]) => value));
+  }
+
+  /** Requests the document if it is out of date. The page calls this while it is visible and connected. */
+  async tick() {
+    const began = performance.now();
+    if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
+    const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
+    this.schedule.end(began, performance.now());
+    if (!content) {
+      this.schedule.invalidate('failure');
+      this.bar.setNotes(tr('The server is not responding. Retrying…'));
+    } else if (content === this.content) this.drawBar();
+    else {
+      this.content = content;
+      this.fit();
+    }
+  }
+
+  fit() {
+    this.drawBar(); // first, because it can wrap
+    this.isShown = this.scroller.offsetWidth > 0;
+    if (!this.content || !this.isShown) return;
+    const zoom = typeFor(innerHeight, document.body.dataset.big === 'true') / SMALLEST;
+    const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
+    const cards = this.content.cards.map((card) => ({
+      ...card,
+      is_open: this.opened.has(card.id),
+      isEdited: this.rowsAtCursor(card).length > 0,
+    }));
+    this.layout = layOut({ ...this.content, cards }, { width: width / zoom, height: height / zoom });
+    this.scale = this.layout.scale * zoom;
+    this.draw();
+    const problem = this.layout.fits ? undefined : firstProblem(this.layout);
+    if (problem && problem.id !== this.problem) {
+      this.scroller.scrollTo(problem.x * this.scale - width / 2, problem.y * this.scale - height / 2);
+    }
+    this.problem = problem?.id ?? '';
+    this.revealCursor();
+  }
+
+  draw() {
+    if (!this.layout || !this.isShown) return;
+    const tabStop = this.svg.querySelector('[tabindex="0"]');
+    const hadFocus = this.svg.contains(document.activeElement);
+    const selected = this.selectedCard?.id;
+    draw(this.svg, this.layout, this.scale, (card, row) =>
+      row ? this.rowsAtCursor(card).includes(row) : card.id === selected,
+    );
+    tabStop?.setAttribute('tabindex', '0');
+    rove(this.svg);
+    if (hadFocus && !this.svg.contains(document.activeElement)) this.bar.root.focus();
+    this.drawBar();
+    follow();
+  }
+
+  drawBar() {
+    if (this.content)
+      this.bar.draw(this.content, this.scope, this.selectedCard, Boolean(this.chosen && presented.focus.length));
+  }
+
+  get selectedCard() {
+    const { subject } = this.inspector;
+    const cards = subject ? this.content?.cards : [];
+    return cards?.find((card) => card.subject === subject) ?? cards?.find((card) => card.subjects.includes(subject));
+  }
+
+  /** @type {(card: Card) => Row[]} */
+  rowsAtCursor(card) {
+    return this.cursor ? rowsAt(this.cursor, card) : [];
+  }
+
+  /** @param {import('./fields.js').Cursor | null} cursor */
+  setCursor(cursor) {
+    if (JSON.stringify(cursor) === JSON.stringify(this.cursor)) return;
+    this.cursor = cursor;
+    requestAnimationFrame(() => this.fit());
+  }
+
+  revealCursor() {
+    if (!document.activeElement?.closest('#editor')) return;
+    this.svg.querySelector('.app-row.is-selected')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }
+
+  /** @param {SVGElement} hit A card's title, its toggle, a row or a line. */
+  activate(hit) {
+    if (hit.dataset.request) this.chosen = { request: hit.dataset.request };
+    const card = this.content?.cards.find(({ id }) => id === hit.parentElement?.dataset.card);
+    if (!card) return;
+    const path = card.rows.find(({ id }) => id === hit.dataset.row)?.path;
+    const editor = this.inspector.at === null && document.getElementById('manifest-editor');
+    if (hit.matches('.app-toggle')) {
+      if (!this.opened.delete(card.id)) this.opened.add(card.id);
+      this.fit();
+    } else if (editor && card.object && path?.length) {
+      editor.dataset.field = JSON.stringify({ object: card.object, path });
+      if (editor.checkVisibility()) document.dispatchEvent(new Event('diagram:field'));
+      this.inspector.open(`edit/${card.object}`, hit);
+    } else if (card.subject) this.inspector.open(card.subject, hit);
+  }
+}

@@ -1,0 +1,162 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { rowsAt } from '../../../../static/js/application/fields.js';
+import { firstProblem, layOut } from '../../../../static/js/application/layout.js';
+import { portOffset } from '../../../../static/js/application/measure.js';
+import { Schedule } from '../../../../static/js/application/schedule.js';
+import { fieldAt, lineOf } from '../../../../static/js/editor/paths.js';
+import { columnsOf } from '../../../../static/js/panes/layout.js';
+
+const [LAB, HUGE] = [
+  { width: 930, height: 250 },
+  { width: 9000, height: 9000 },
+];
+const times = (length, make) => Array.from({ length }, (_, index) => make(index));
+const row = (index) => ({ id: `r${index}`, key: 'port:', value: '80', note: '', tone: '', path: [] });
+const card = (id, rows = 0, more = {}) => ({
+  id,
+  kind: 'Service',
+  name: id,
+  group: '',
+  status: '',
+  tone: '',
+  count: 1,
+  rows: times(rows, row),
+  ...more,
+});
+const edge = (source, target, more = {}) => ({
+  source,
+  target,
+  source_row: 'r0',
+  target_row: 'r0',
+  state: 'met',
+  label: '',
+  message: '',
+  ...more,
+});
+const graph = (cards, edges = [], groups = []) => ({ cards, edges, groups });
+const overlaps = (a, b) =>
+  a.x + 0.1 < b.x + b.width && b.x + 0.1 < a.x + a.width && a.y + 0.1 < b.y + b.height && b.y + 0.1 < a.y + a.height;
+const places = ({ cards }) => cards.map(({ card, x, y }) => [card.id, x, y]);
+
+/** Includes cycles, parallel lines, lines within a card, and lines between groups. */
+function randomGraph(seed) {
+  let state = seed * 7919;
+  const below = (limit) => (state = (state * 48271) % 2147483647) % limit;
+  const groups = times(seed % 4, (index) => ({ id: `g${index}`, label: `g${index}` }));
+  const cards = times(2 + below(12), (index) =>
+    card(`${index}${'x'.repeat(below(30))}`, below(6), { group: `g${below(3)}` }),
+  );
+  const anyCard = () => cards[below(cards.length)].id;
+  const edges = times(below(18), () =>
+    edge(anyCard(), anyCard(), {
+      source_row: `r${below(5)}`,
+      target_row: `r${below(5)}`,
+      state: ['met', 'met', 'stale', 'broken'][below(4)],
+      label: 'some words '.repeat(below(4)),
+      message: 'It fails. '.repeat(below(12)),
+    }),
+  );
+  return graph(cards, edges, groups);
+}
+
+test('lines join their rows and cross nothing, and a frame has only its own cards', () => {
+  for (let seed = 1; seed <= 120; seed += 1) {
+    const given = randomGraph(seed);
+    const { cards, labels, lines, frames, width, height } = layOut(given, seed % 3 ? HUGE : LAB);
+    const boxes = [...cards, ...labels];
+    const check = (holds, problem) => assert.ok(holds, `seed ${seed}: ${problem}`);
+    check(cards.length === given.cards.length, 'a card is missing');
+    for (const box of boxes) {
+      check(!boxes.some((other) => other !== box && overlaps(box, other)), 'boxes overlap');
+      check(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height, 'a box is outside');
+    }
+    for (const frame of frames)
+      check(
+        cards.every((box) => !overlaps(box, frame) || box.card.group === frame.label),
+        'a foreign card',
+      );
+    for (const { edge, points } of lines) {
+      for (const [index, to] of points.slice(1).entries()) {
+        const from = points[index];
+        const curve = { x: from.x, y: Math.min(from.y, to.y), width: to.x - from.x, height: Math.abs(to.y - from.y) };
+        check(!boxes.some((box) => overlaps(box, curve)), 'a line crosses a box');
+      }
+      for (const end of ['source', 'target']) {
+        const box = cards.find(({ card }) => card.id === edge[end]);
+        const y = box.y + portOffset(box.card, edge[`${end}_row`]);
+        const touches = (point) => [box.x, box.x + box.width].some((x) => Math.hypot(point.x - x, point.y - y) < 0.1);
+        check([points[0], points.at(-1)].some(touches), 'a line misses its row');
+      }
+    }
+  }
+});
+
+test('neither the order in the document nor a changing figure moves a card', () => {
+  for (let seed = 1; seed <= 20; seed += 1) {
+    const { cards, edges, groups } = randomGraph(seed);
+    const at = (status) => cards.map((each) => ({ ...each, status }));
+    const before = layOut(graph(at('1 requests a second'), edges, groups), HUGE);
+    const after = layOut(graph(at('840 requests a second').reverse(), edges.toReversed(), groups), HUGE);
+    assert.deepEqual(places(after), places(before));
+  }
+});
+
+test('unconnected cards take the shape of the pane, and a small graph grows', () => {
+  const loose = graph(times(12, (index) => card(`c${index}`)));
+  for (const pane of [LAB, { width: 300, height: 800 }]) {
+    const { width, height, scale } = layOut(loose, pane);
+    assert.ok(scale > 1 && width * scale <= pane.width && height * scale <= pane.height);
+  }
+  assert.ok(layOut(graph([]), LAB).fits);
+});
+
+test('healthy rows fold before the pane scrolls, except on a card that the user opened', () => {
+  const broken = edge('a', 'b', { source_row: 'r7', target_row: 'r9', state: 'broken' });
+  const folded = layOut(graph([card('a', 12), card('b', 12)], [broken]), LAB);
+  assert.ok(folded.fits);
+  assert.deepEqual(
+    folded.cards.flatMap(({ card }) => card.rows.map(({ id }) => id)),
+    ['r7', 'r9'],
+  );
+  const opened = layOut(graph([card('a', 12, { is_open: true }), card('b', 12)], [broken]), LAB);
+  assert.deepEqual([opened.fits, opened.scale, opened.cards[0].card.rows.length], [false, 1, 12]);
+  assert.equal(firstProblem(opened).y, opened.lines[0].mark.y);
+});
+
+test('the view sends one request at a time, and none without a change', () => {
+  const schedule = new Schedule();
+  assert.ok(schedule.begin('', 0));
+  assert.ok(!schedule.begin('focus=a', 5000));
+  schedule.end(0, 10);
+  schedule.onBatch({ now: 9, journal: [{ k: 'request' }, { k: 'raft.commit' }] });
+  assert.ok(!schedule.begin('', 1e9));
+  schedule.onBatch({ now: 10, journal: [{ k: 'reconcile', loop: 'pod-workers' }] });
+  assert.ok(!schedule.begin('', 100));
+  assert.ok(schedule.begin('', 1000));
+});
+
+test('a field and its line in the editor find each other', () => {
+  const lines = [
+    'kind: Service',
+    'metadata: {name: web}',
+    'spec:',
+    '  ports:',
+    '  - port: 80',
+    '  - port: 81',
+    '    targetPort: 8080',
+  ];
+  const path = ['spec', 'ports', 1, 'targetPort'];
+  assert.equal(lineOf(lines, path), 6);
+  assert.equal(lineOf(lines, path.with(2, 0)), 4);
+  const cursor = fieldAt(['kind: Pod', 'metadata:', '  name: other', '---', ...lines], 10);
+  const rows = [{ path: [] }, { path: path.slice(0, 2) }, { path }];
+  assert.deepEqual(rowsAt(cursor, { kind: 'Service', object: 'services/default/web', rows }), [{ path }]);
+  assert.deepEqual(rowsAt(cursor, { kind: 'Service', object: 'services/default/other', rows }), []);
+});
+
+test('in a low window, the editor takes turns with the terminal below the view', () => {
+  const center = (...open) => columnsOf(['lesson', 'diagram', ...open], 1366, 602, true)[1];
+  assert.deepEqual(center('terminal', 'editor'), ['diagram', 'editor']);
+  assert.deepEqual(center('editor', 'terminal'), ['diagram', 'terminal']);
+});
