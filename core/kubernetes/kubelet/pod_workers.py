@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import ClassVar
 
-from core.journal.events import RuntimeCalled
+from core.journal.events import Reconciled, RuntimeCalled
 from core.kubernetes.client import Phase, Reconciler, Result, again
 from core.kubernetes.client.calls import delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
@@ -39,7 +39,7 @@ from core.kubernetes.kubelet.node import (
     pod_cidr_changed,
     pressures_of,
 )
-from core.kubernetes.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait
+from core.kubernetes.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait, WriteVolume
 from core.kubernetes.kubelet.pod.allocation import as_allocated
 from core.kubernetes.kubelet.pod.context import SyncContext, sync_context
 from core.kubernetes.kubelet.pod.executor import Executor
@@ -309,6 +309,8 @@ class PodWorkers(Reconciler):
                 self.executor.execute(sync, action)
                 if isinstance(action, StartContainer | UpdateContainer):
                     self._on_usage()
+                if isinstance(action, WriteVolume) and sync.sandbox is not None:  # no object shows this change
+                    self.context.record(Reconciled(f"kubelet/{self.node}", self.name, key, note=action.what))
             self.runtime.tasks.run_briefly(self.now, key)
         raise AssertionError(f"there is always something to do for {key}: {actions}")
 
