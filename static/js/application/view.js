@@ -82,6 +82,7 @@ export class ApplicationView {
   fit() {
     this.drawBar(); // first, because it can wrap
     this.isShown = this.scroller.offsetWidth > 0;
+    if (!this.isShown) this.schedule.invalidate('change');
     if (!this.content || !this.isShown) return;
     const zoom = typeFor(innerHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
