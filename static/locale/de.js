@@ -91,8 +91,15 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Namespace {name}": "Namespace {name}",
 "Budget spent": "Verbraucht",
 "Copy": "Kopieren",
-"quorum lost": "Quorum verloren",
+"not found": "nicht gefunden",
+"{count} Pod": [
+"{count} Pod",
+"{count} Pods"
+],
+"and {count} more": "und {count} weitere",
+"scaled to 0": "auf 0 skaliert",
 "{ready} of {total} ready": "{ready} von {total} bereit",
+"quorum lost": "Quorum verloren",
 "API server": "API-Server",
 "Pods": "Pods",
 "machine {state}": "Maschine {state}",
@@ -118,10 +125,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "blocked": "gesperrt",
 "all verbs": "alle Verben",
 "no access": "kein Zugriff",
-"{count} Pod": [
-"{count} Pod",
-"{count} Pods"
-],
 "cut off from {peer}": "von {peer} getrennt",
 "heartbeat {time} ago": "Heartbeat vor {time}",
 "restarted {count}×": [
@@ -133,6 +136,9 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "bound to {node}": "an {node} gebunden",
 "no Pods": "keine Pods",
 "During a drill, this list does not name failing objects. Use kubectl to find them.": "Während eines Drills nennt diese Liste keine fehlerhaften Objekte. Suche sie mit kubectl.",
+"Details of {name}": "Details zu {name}",
+"Follow a request": "Einer Anfrage folgen",
+"The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
 "The action failed because of a server error. See the server log for details.": "Die Aktion ist an einem Serverfehler gescheitert. Einzelheiten stehen im Server-Log.",
 "The server is not responding. The action may or may not have run.": "Der Server antwortet nicht. Ob die Aktion ausgeführt wurde, ist unbekannt.",
@@ -315,7 +321,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "A matrix cannot be saved as an image. Select another level first.": "Eine Matrix lässt sich nicht als Bild speichern. Wähle zuerst eine andere Detailstufe.",
 "Diagram of cluster {name}": "Diagramm des Clusters {name}",
 "The diagram could not be saved. Check the connection to the server and try again.": "Das Diagramm konnte nicht gespeichert werden. Bitte die Verbindung zum Server prüfen und erneut versuchen.",
-"The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
 "{name}: hidden": "{name}: verborgen",
 "{name}: state hidden": "{name}: Zustand verborgen",
 "Pause previews": "Vorschauen anhalten",
@@ -339,7 +344,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "a button\u0004Resume": "Fortsetzen",
 "Show the impact report": "Auswirkungsbericht zeigen",
 "These objects are still starting. If they take too long, they become incidents.": "Diese Objekte starten noch. Wenn das zu lange dauert, werden sie zu Vorfällen.",
-"and {count} more": "und {count} weitere",
 "failed on {key}: {error}": "an {key} gescheitert: {error}",
 "CPU (simulated)": "CPU (simuliert)",
 "Mean latency": "Mittlere Latenz",
@@ -453,7 +457,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "a group\u0004Expand": "Aufklappen",
 "default backend": "Standard-Backend",
 "revision {revision}": "Revision {revision}",
-"scaled to 0": "auf 0 skaliert",
 "{count} key": [
 "{count} Schlüssel",
 "{count} Schlüssel"
@@ -476,7 +479,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "No endpoints": "Keine Endpoints",
 "No volume": "Kein Volume",
 "no selector": "kein Selektor",
-"not found": "nicht gefunden",
 "selector {labels}": "Selektor {labels}",
 "the claim is not bound": "Claim nicht gebunden",
 "No workloads yet.": "Noch keine Workloads.",
@@ -513,6 +515,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Nothing was saved: {why}.": "Es wurde nichts gespeichert: {why}.",
 "Saved {name} ({size} MB).": "{name} wurde gespeichert ({size} MB).",
 "The server did not send the recording. Reload the page and try again.": "Der Server hat die Aufzeichnung nicht gesendet. Lade die Seite neu und versuche es noch einmal.",
+"This view is from {time}.": "Diese Ansicht stammt von {time}.",
 "The recording has no explanation for this item at this time.": "Für dieses Element enthält die Aufzeichnung zu diesem Zeitpunkt keine Erklärung.",
 "This explanation is from {time}.": "Diese Erklärung gilt für {time}.",
 "This is a recording of a simulated Kubernetes cluster. Press Space to play or pause it.": "Dies ist die Aufzeichnung eines simulierten Kubernetes-Clusters. Mit der Leertaste spielst du sie ab oder hältst sie an.",
