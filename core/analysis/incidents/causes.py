@@ -17,7 +17,7 @@ from core.analysis.incidents.onsets import Outages, outages
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.references import used_by
+from core.analysis.references.names import used_by
 from core.analysis.why.answer import Answer
 from core.analysis.why.request_paths import calls_of, pods_of
 from core.analysis.why.slow_service import AUTOSCALERS

@@ -20,7 +20,7 @@ from core.analysis.incidents.inputs import (
 )
 from core.analysis.incidents.objects import JOBS, template_of, workload_of
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.references import used_by
+from core.analysis.references.names import used_by
 from core.analysis.why import image, preemption, slow_start
 from core.analysis.why.answer import Answer, Verdict
 from core.analysis.why.containers import reported

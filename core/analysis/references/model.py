@@ -22,7 +22,7 @@ class State(StrEnum):
 
 
 class Kind(StrEnum):
-    """The kinds of reference. Each comment names the source and the target."""
+    """The kinds of reference. Each comment names source and target. A template can take the place of a Pod."""
 
     SELECTOR = "selector"  # Service → labels of Pods
     WORKLOAD_SELECTOR = "workload-selector"  # workload → labels of Pods
@@ -47,13 +47,13 @@ class Kind(StrEnum):
     NODE_AFFINITY = "node-affinity"  # Pod → labels or names of nodes
     POD_AFFINITY = "pod-affinity"  # Pod → labels of Pods
     TOLERATION = "toleration"  # Pod → taints of nodes
-    QUOTA = "quota"  # workload or Pod → ResourceQuota
-    SERVICE_ACCOUNT = "service-account"  # Pod, or workload that lacks it → ServiceAccount
+    QUOTA = "quota"  # workload → ResourceQuota
+    SERVICE_ACCOUNT = "service-account"  # Pod → ServiceAccount
     SUBJECT = "subject"  # binding → ServiceAccount
     ROLE = "role"  # binding → rules of a role
     OWNER = "owner"  # dependent → owner, which can be a custom resource
     SCALE_TARGET = "scale-target"  # autoscaler → workload
-    METRIC = "metric"  # autoscaler → requests in the workload's template
+    METRIC = "metric"  # autoscaler → requests of the workload's Pods
     RELEASE = "release"  # object → newest Secret of its Helm release, whose name is the desired value
     DEFINITION = "definition"  # custom resource → CustomResourceDefinition
     CALL = "call"  # caller → its target, or what refused it
@@ -110,3 +110,7 @@ class Reference(NamedTuple):
     def is_problem(self) -> bool:
         """Whether it is broken and not optional."""
         return self.state == State.BROKEN and not self.is_optional
+
+    def unmet(self, reason: Phrase, state: State = State.BROKEN) -> "Reference":
+        """Return a copy that is broken, or in another state, for this reason."""
+        return self._replace(state=state, reason=reason)

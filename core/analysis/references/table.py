@@ -1,14 +1,114 @@
-"""Lists the references of a cluster."""
+"""The table that lists the kinds of reference, and the cache of its results."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.references.model import Kind, Reference
+from core.analysis.references import (
+    access,
+    configuration,
+    owners,
+    ports,
+    quotas,
+    routes,
+    scheduling,
+    selectors,
+    storage,
+)
+from core.analysis.references.inputs import PODS, UNTRACKED, Inputs
+from core.analysis.references.model import Address, Kind, Reference, State
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_finished
+
+
+class Row(NamedTuple):
+    """Finds the references of a kind. `is_volatile`: it reads nodes or Events, which change without another object."""
+
+    find: Callable[[Inputs], Iterable[Reference]]
+    is_volatile: bool = False
+
+
+TABLE = {
+    Kind.SELECTOR: Row(selectors.services),
+    Kind.WORKLOAD_SELECTOR: Row(selectors.workloads),
+    Kind.POLICY_SELECTOR: Row(selectors.policies),
+    Kind.POLICY_PEER: Row(selectors.peers),
+    Kind.BUDGET_SELECTOR: Row(selectors.budgets),
+    Kind.BACKEND: Row(routes.backends),
+    Kind.PARENT: Row(routes.parents),
+    Kind.CLASS: Row(routes.classes),
+    Kind.TLS: Row(routes.certificates),
+    Kind.TARGET_PORT: Row(ports.target_ports, is_volatile=True),
+    Kind.PROBE: Row(ports.probes, is_volatile=True),
+    Kind.VARIABLE: Row(configuration.variables, is_volatile=True),
+    Kind.MOUNT: Row(configuration.mounts, is_volatile=True),
+    Kind.PULL_SECRET: Row(configuration.pull_secrets),
+    Kind.CLAIM: Row(storage.claims),
+    Kind.VOLUME: Row(storage.volumes),
+    Kind.CLAIM_REF: Row(storage.claim_refs),
+    Kind.STORAGE_CLASS: Row(storage.classes),
+    Kind.VOLUME_NODE: Row(storage.nodes),
+    Kind.REQUEST: Row(scheduling.constraints),
+    Kind.NODE_AFFINITY: Row(scheduling.constraints),
+    Kind.POD_AFFINITY: Row(scheduling.constraints),
+    Kind.TOLERATION: Row(scheduling.constraints),
+    Kind.QUOTA: Row(quotas.quotas, is_volatile=True),
+    Kind.SERVICE_ACCOUNT: Row(access.service_accounts),
+    Kind.SUBJECT: Row(access.subjects),
+    Kind.ROLE: Row(access.roles),
+    Kind.OWNER: Row(owners.owners),
+    Kind.SCALE_TARGET: Row(owners.scale_targets),
+    Kind.METRIC: Row(owners.metrics),
+    Kind.RELEASE: Row(owners.releases),
+    Kind.DEFINITION: Row(owners.definitions),
+}
 
 OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {}
 """The kinds that come from the journal. They depend on the time, so they are not cached."""
 
 
-def references_of(view: ClusterView, *, reads_nodes: bool = True) -> tuple[Reference, ...]:
-    """Return all references. Without `reads_nodes`, whatever only a node knows is unknown."""
-    return tuple(reference for find in OBSERVED.values() for reference in find(view))
+Results = dict[Row, tuple[object, tuple[Reference, ...]]]
+_results: WeakKeyDictionary[WatchCache, Results] = WeakKeyDictionary()
+"""The newest result of each row, with the version of its inputs. It is freed with the cluster's watch cache."""
+
+
+def references_of(
+    view: ClusterView, *kinds: Kind, sources: Collection[Address] | None = None, reads_nodes: bool = True
+) -> tuple[Reference, ...]:
+    """Return the references of these kinds that start at these objects. The default for both is all.
+
+    Without `reads_nodes`, whatever only a node knows is unknown.
+    """
+    kinds = kinds or tuple(Kind)
+    inputs = Inputs(view, sources, reads_nodes=reads_nodes)
+    results, stored = _cache_of(view) if sources is None else ({}, None)
+    volatile = (stored, view.cluster.journal_seq, int(view.now), view.is_past, reads_nodes, tuple(view.hidden))
+    found: list[Reference] = []
+    for row in dict.fromkeys(TABLE[kind] for kind in kinds if kind in TABLE):
+        version, result = volatile if row.is_volatile else stored, results.get(row)
+        if result is None or result[0] != version:
+            result = results[row] = version, tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
+        found += result[1]
+    for kind in OBSERVED.keys() & kinds:
+        found += (each for each in OBSERVED[kind](view) if sources is None or each.source.address in sources)
+    selected = frozenset(kinds)
+    return tuple(each for each in found if each.kind in selected)
+
+
+def _cache_of(view: ClusterView) -> tuple[Results, object]:
+    """Return a cluster's cached results, and a value that changes with its objects."""
+    if not isinstance(objects := view.objects, WatchCache):
+        return {}, None
+    with objects.lock:
+        versions = {resource: version for resource, version in objects.versions.items() if resource not in UNTRACKED}
+        return _results.setdefault(objects, {}), versions
+
+
+def _optional_if_ended(inputs: Inputs, reference: Reference) -> Reference:
+    """A Pod that has finished or is terminating needs nothing any more."""
+    if reference.state == State.MET or reference.source.resource != PODS or reference.kind == Kind.OWNER:
+        return reference
+    pod = inputs.get(*reference.source.address)
+    return reference._replace(is_optional=True) if pod and (is_finished(pod) or is_deleting(pod)) else reference

@@ -47,7 +47,7 @@ def own_variables(
     for source in container.get("envFrom") or ():
         for kind, resource in (("configMapRef", "configmaps"), ("secretRef", "secrets")):
             if kind in source:
-                values = _values(resource, source[kind], find) or {}
+                values = source_values(resource, source[kind], find) or {}
                 result |= {source.get("prefix", "") + name: value for name, value in values.items()}
     for variable in container.get("env") or ():
         if "valueFrom" in variable:
@@ -95,7 +95,7 @@ def _value_from(
     for kind, resource, noun in (("configMapKeyRef", "configmaps", "ConfigMap"), ("secretKeyRef", "secrets", "Secret")):
         if kind in source:
             reference = source[kind]
-            values = _values(resource, reference, find)
+            values = source_values(resource, reference, find)
             if values is None:
                 return None
             if reference["key"] in values:
@@ -146,7 +146,7 @@ def resource_value(pod: Obj, container: Obj, reference: Obj, settings: Settings 
     return str(-(-amount // divisor))
 
 
-def _values(resource: str, reference: dict[str, Any], find: Find) -> dict[str, str] | None:
+def source_values(resource: str, reference: dict[str, Any], find: Find) -> dict[str, str] | None:
     """The data of a ConfigMap or Secret as text; None when it is missing and optional."""
     found = find(resource, reference.get("name", ""))
     if found is None:

@@ -105,7 +105,7 @@ def projected_paths(container: Container, volumes: Volumes) -> Iterator[str]:
     """Yield the paths of the files that the kubelet has written into a container's volumes."""
     for index, mount in enumerate(container.config.volume_mounts):
         if mount.kind in PROJECTIONS:
-            yield from (normpath(f"{mount.path}/{to_text(name)}") for name in _files_of(container, index, volumes))
+            yield from (normpath(f"{mount.path}/{to_text(name)}") for name in mounted_files(container, index, volumes))
 
 
 def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterator[MountedVolume]:
@@ -116,13 +116,13 @@ def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterato
             tokens = {f"{mount.name}/{source.asked.get('path')}": "" for source in sources_of(volume)}
             files = files_of(pod, volume, find, tokens) or {}
         else:
-            files = _files_of(made, index, volumes)
+            files = mounted_files(made, index, volumes)
         sizes = {to_text(name) or basename(mount.path): len(each.data) + each.zeros for name, each in files.items()}
         known = {name: None if volume and not size else size for name, size in sizes.items()}
         yield MountedVolume(mount.path, mount.name, known)
 
 
-def _files_of(container: Container, index: int, volumes: Volumes) -> Files:
+def mounted_files(container: Container, index: int, volumes: Volumes) -> Files:
     """Return the files in the container's volume mount at `index`, by relative path. A single file has an empty path."""
     mount = container.config.volume_mounts[index]
     key, folder = mount.key, mount.folder

@@ -16,7 +16,7 @@ STAR = "*"
 
 def redacted(config: Config, container: Obj, find: Find) -> Config:
     """Return the configuration with stars for secret values. `container` is its entry in the Pod's spec."""
-    hidden = _secret_names(config, container, find)
+    hidden = secret_variables(config, container, find)
     env = {name: STAR * len(value.encode()) if name in hidden else value for name, value in config.env.items()}
     variables = {**default_variables(config.hostname, config.services), **env}
 
@@ -34,7 +34,8 @@ def redacted(config: Config, container: Obj, find: Find) -> Config:
     return replace(config, env=env, command=words("command"), args=words("args"), volume_mounts=volume_mounts)
 
 
-def _secret_names(config: Config, container: Obj, find: Find) -> set[str]:
+def secret_variables(config: Config, container: Obj, find: Find) -> set[str]:
+    """Return the names of the variables whose values can have come from a Secret."""
     sources = container.get("envFrom") or ()
     prefixes = tuple(source.get("prefix", "") for source in sources if "secretRef" in source)
     hidden = {name for name in config.env if name.startswith(prefixes)}

@@ -58,11 +58,25 @@ def controller_warnings(
 
 def service_backends(ingress: Obj) -> list[tuple[str, Obj]]:
     """Return the host and path of each route, or `*` for the default backend, with its reference to a Service."""
+    return [(route, service) for _, route, service in backend_fields(ingress)]
+
+
+def backend_fields(ingress: Obj) -> list[tuple[tuple[str | int, ...], str, Obj]]:
+    """Return each entry of `service_backends`, preceded by the path of its field."""
     spec = ingress.get("spec") or {}
-    backends = [
-        (rule.get("host", "") + (path.get("path") or "/"), path.get("backend") or {})
-        for rule in spec.get("rules") or ()
-        for path in (rule.get("http") or {}).get("paths") or ()
+    backends: list[tuple[tuple[str | int, ...], str, Obj]] = [
+        (
+            ("spec", "rules", number, "http", "paths", index, "backend"),
+            rule.get("host", "") + (path.get("path") or "/"),
+            path.get("backend") or {},
+        )
+        for number, rule in enumerate(spec.get("rules") or ())
+        for index, path in enumerate((rule.get("http") or {}).get("paths") or ())
     ]
-    backends.append(("*", spec.get("defaultBackend") or {}))
-    return [(route, backend["service"]) for route, backend in backends if backend.get("service")]
+    backends.append((("spec", "defaultBackend"), "*", spec.get("defaultBackend") or {}))
+    return [(field, route, backend["service"]) for field, route, backend in backends if backend.get("service")]
+
+
+def is_backend_port(service_port: Obj, port: int | str) -> bool:
+    """Return whether a backend's port, which is a name or a number, means this port of a Service."""
+    return port in (service_port.get("name"), service_port["port"])

@@ -15,7 +15,7 @@ from urllib.parse import quote
 from core.lib.kube import ingress_nginx
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.ingress_annotations import FALSE, TRUE, is_canary
-from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, USE_REGEX, is_served
+from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, USE_REGEX, is_backend_port, is_served
 from core.lib.kube.objects import Obj, annotations_of, key_of
 from core.linux.kernel.encoding import from_text
 from core.linux.network import ingress_rules
@@ -114,7 +114,7 @@ class Proxy:
         """Return the addresses and ports of a backend's ready endpoints. The proxy does not use the cluster IP."""
         service = self.objects.get("services", *backend.service.split("/"))
         ports = (service["spec"].get("ports") or ()) if service is not None else ()
-        names = [each.get("name", "") for each in ports if backend.port in (each.get("name"), each["port"])][:1]
+        names = [each.get("name", "") for each in ports if is_backend_port(each, backend.port)][:1]
         return sorted(
             (endpoint["addresses"][0], port["port"])
             for piece in self.objects.find(SLICES, slices_by_service, backend.service)

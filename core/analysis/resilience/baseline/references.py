@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from core.analysis.readmodel.references import FIELDS, SECRETS
+from core.analysis.references.names import FIELDS, SECRETS
 from core.analysis.resilience.baseline.plan import Plan, Template
 from core.analysis.resilience.manifests.model import Document
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA

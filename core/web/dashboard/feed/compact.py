@@ -18,7 +18,7 @@ from core.analysis.incidents.deadlines import (
     workload_deadline,
 )
 from core.analysis.readmodel.pod_states import dots_of, queue_of, tone_of
-from core.analysis.readmodel.references import routes_of, used_by
+from core.analysis.references.names import routes_of, used_by
 from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION

@@ -1,11 +1,11 @@
 """Decides what a page or a recording may show of the table of references."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
-from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.web.dashboard.inspect.veil import Veiled
 
@@ -13,10 +13,13 @@ BY_NAME = frozenset({Kind.OWNER, Kind.SCALE_TARGET, Kind.BACKEND, Kind.VARIABLE,
 """The kinds that a drill shows, because their source spells out the name of their target."""
 
 
-def disclosed_references(view: ClusterView, *, is_recording: bool = False) -> tuple[Reference, ...]:
+def disclosed_references(
+    view: ClusterView, *, is_recording: bool = False, sources: Collection[Address] | None = None
+) -> tuple[Reference, ...]:
     """Return the references that the reader may see. For a visitor, `view` must come from `as_seen`.
 
-    - An exercise that hides its cause shows only which objects are linked, with no state and no found value.
+    - A drill shows only which existing objects are linked by name, with no state and no found value.
+    - A step that hides its cause shows no state, and nothing that an unmet reference has found.
     - A recording has no value of a ConfigMap.
     - A read-only visitor does not get the contents of a container's files.
     """
@@ -24,11 +27,12 @@ def disclosed_references(view: ClusterView, *, is_recording: bool = False) -> tu
     if isinstance(objects, Veiled):
         view = replace(view, objects=objects.objects)  # a masked Secret would always look stale
     if EXPLANATIONS in view.hidden:
-        return _links(view, BY_NAME)
-    if CAUSES in view.hidden:
-        return _links(view, BY_NAME | {Kind.SELECTOR})
+        named = references_of(view, *sorted(BY_NAME), sources=sources, reads_nodes=False)
+        return tuple(link for link in map(_link, named) if link.found)
     is_blind = "" in view.hidden.values()  # a disk could reveal which node a blind drill has stopped
-    references = references_of(view, reads_nodes=not is_blind)
+    references = references_of(view, sources=sources, reads_nodes=not is_blind)
+    if CAUSES in view.hidden:
+        references = tuple(_without_state(each) for each in references if each.kind != Kind.CALL)
     if is_recording:
         return tuple(_without_values(each) if each.is_confidential else each for each in references)
     if isinstance(objects, Veiled):
@@ -36,22 +40,18 @@ def disclosed_references(view: ClusterView, *, is_recording: bool = False) -> tu
     return references
 
 
-def _links(view: ClusterView, kinds: frozenset[Kind]) -> tuple[Reference, ...]:
-    references = (each for each in references_of(view, reads_nodes=False) if each.kind in kinds)
-    return tuple(
-        Reference(each.kind, each.source, each.desired, _objects(each.found), State.UNKNOWN, each.is_optional)
-        for each in references
-        if each.found and not _has_only_candidates(each)
-    )
+def _link(reference: Reference) -> Reference:
+    """Return only what the source says, and the object that it names if that exists."""
+    is_search = reference.kind == Kind.VOLUME and "volumeName" not in reference.source.path
+    is_named = reference.kind in BY_NAME | {Kind.PARENT, Kind.TLS} and not (is_search or reference.missing)
+    found = tuple(Field(*field.address) for field in reference.found[:1]) if is_named else ()
+    return Reference(reference.kind, reference.source, reference.desired, found, State.UNKNOWN, reference.is_optional)
 
 
-def _has_only_candidates(reference: Reference) -> bool:
-    is_search = reference.kind in (Kind.SELECTOR, Kind.VOLUME)
-    return reference.missing is not None or (is_search and reference.state != State.MET)
-
-
-def _objects(fields: Iterable[Field]) -> tuple[Field, ...]:
-    return tuple(dict.fromkeys(Field(*field.address) for field in fields))
+def _without_state(reference: Reference) -> Reference:
+    if reference.state in (State.BROKEN, State.STALE):
+        return _link(reference)
+    return reference._replace(state=State.UNKNOWN, reason=None)
 
 
 def _without_values(reference: Reference) -> Reference:

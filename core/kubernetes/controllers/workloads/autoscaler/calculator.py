@@ -78,7 +78,9 @@ def calculate_replicas(
     ready, unready, missing = _group_pods(target, pods, measured, now)
     if not ready:
         raise CalculationError(NO_METRICS)
-    requests = dict(_calculate_requests(target, pods)) if target.utilization is not None else {}
+    requests = (
+        dict(calculate_requests(pods, target.resource, target.container)) if target.utilization is not None else {}
+    )
     known = {name: measured[name].value for name in ready}
     usage = _usage(target, known, requests)
     counted = _with_assumed_usage(target, usage.ratio, known, unready, missing, requests)
@@ -162,19 +164,18 @@ def _is_warming_up(pod: Obj, metric: PodMetric, now: float) -> bool:
     return is_unready and began + INITIAL_READINESS > transitioned
 
 
-def _calculate_requests(target: Target, pods: Iterable[Obj]) -> Iterator[tuple[str, int]]:
-    """Yield each Pod's name and its request for the target's resource. Raises CalculationError if a request is missing."""
-    resource = target.resource
+def calculate_requests(pods: Iterable[Obj], resource: str, only: str) -> Iterator[tuple[str, int]]:
+    """Yield each Pod's name and its request, or that of the container `only`. Raises CalculationError if it has none."""
     for pod in pods:
         name, of_pod = pod["metadata"]["name"], (pod["spec"].get("resources") or {}).get("requests")
-        if of_pod and not target.container:
+        if of_pod and not only:
             if resource not in of_pod:
                 raise CalculationError(NO_POD_REQUEST.format(resource=resource, pod=name))
             yield name, milli(resources_of(pod["spec"])[resource])
             continue
-        chosen = [each for each, _ in lasting_containers(pod) if target.container in ("", each["name"])]
+        chosen = [each for each, _ in lasting_containers(pod) if only in ("", each["name"])]
         if not chosen:
-            raise CalculationError(NO_CONTAINER.format(container=target.container, pod=name))
+            raise CalculationError(NO_CONTAINER.format(container=only, pod=name))
         asked = [(each["name"], ((each.get("resources") or {}).get("requests") or {}).get(resource)) for each in chosen]
         for container, amount in asked:
             if amount is None:

@@ -1,4 +1,4 @@
-"""The objects that a Pod or an Ingress names, for the lines of the object view."""
+"""The objects that a Pod or an Ingress names, for readers that have one object and no view, such as the feed."""
 
 from collections.abc import Iterator
 

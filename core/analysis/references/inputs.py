@@ -1,0 +1,152 @@
+"""What the rows of the table read: a view's objects, indexed once, and the containers on its nodes."""
+
+from collections.abc import Collection, Iterator
+from functools import cache, cached_property
+from typing import NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Address, Field, Kind, Path, Reference, State
+from core.kubernetes.runtime.records import Container
+from core.kubernetes.scheduler.affinity import AffinityTerm
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.pods import container_statuses, node_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.selectors import object_selector
+from core.lib.language import phrase
+from core.linux.network.objects import ListedObjects, by_namespace
+
+PODS, LABELS = "pods", ("metadata", "labels")
+UNTRACKED = frozenset({"events", "events.events.k8s.io", "leases.coordination.k8s.io"})
+"""Resources that change all the time, and that do not invalidate the cache."""
+
+
+class PodSource(NamedTuple):
+    """A Pod, or a workload's Pod template in the form of a Pod. `root` is where it lies in its object."""
+
+    root: Field
+    pod: Obj
+
+    def field(self, path: Path, value: str = "") -> Field:
+        """Return the field at a path in the Pod."""
+        return Field(*self.root.address, (*self.root.path, *path), value)
+
+    def containers(self) -> Iterator[tuple[Path, Obj]]:
+        """Yield each container with its path, in the order of their start."""
+        for group in ("initContainers", "containers"):
+            for index, container in enumerate(self.pod["spec"].get(group) or ()):
+                yield ("spec", group, index), container
+
+
+class Inputs:
+    """The reads of one computation. With `only`, just these objects are sources."""
+
+    def __init__(self, view: ClusterView, only: Collection[Address] | None, *, reads_nodes: bool) -> None:
+        self.view, self.only, self.reads_nodes = view, only, reads_nodes
+        self.get, self.all = view.objects.get, cache(view.objects.all)
+        self.index = ListedObjects(self.all)
+        self.versions = cache(view.versions)
+        self.domains: dict[AffinityTerm, dict[str, list[Obj]]] = {}  # the matching Pods, by topology domain
+        self.decoded: dict[tuple[Kind, Address], dict[str, str]] = {}  # the data of ConfigMaps and Secrets
+        disk = self.disk = cache(view.disk)
+        self.volumes = cache(lambda node: view.volumes(disk(node)))
+
+    def sources(self, resource: str) -> list[Obj]:
+        """Return the objects of a resource whose references are needed."""
+        if self.only is None:
+            return [] if resource in UNTRACKED else self.all(resource)
+        return [obj for address in self.only if address[0] == resource and (obj := self.get(*address))]
+
+    def selected(self, namespace: str, selector: Obj | None) -> list[Obj]:
+        """Return the Pods that a LabelSelector matches."""
+        pairs = ((selector or {}).get("matchLabels") or {}).items()
+        groups = [self.index.find(PODS, _by_label, f"{namespace}/{key}={value}") for key, value in pairs]
+        candidates = min(groups, key=len) if groups else self.index.find(PODS, by_namespace, namespace)
+        matches = object_selector(selector)
+        return [pod for pod in candidates if matches(labels_of(pod))]
+
+    @cached_property
+    def pods(self) -> list[PodSource]:
+        """The Pods among the sources."""
+        return [PodSource(Field.of(PODS, pod), pod) for pod in self.sources(PODS)]
+
+    @cached_property
+    def workloads(self) -> list[tuple[str, Obj]]:
+        """The workloads among the sources that no other workload manages, each with its resource."""
+        found = ((resource, obj) for resource in WORKLOADS for obj in self.sources(resource))
+        return [each for each in found if (controller_of(each[1]) or {}).get("kind") not in ("Deployment", "CronJob")]
+
+    @cached_property
+    def pods_and_templates(self) -> list[PodSource]:
+        """The Pods, and the templates of the workloads that select none."""
+        return self.pods + [
+            template_of(resource, obj)
+            for resource, obj in self.workloads
+            if not self.selected(key_of(obj).namespace, workload_selector(resource, obj))
+        ]
+
+    def running(self, pod: Obj, name: str) -> Container | None:
+        """Return a running container's record, or None if it does not run or its node cannot be read."""
+        node, status = node_of(pod), container_statuses(pod).get(name, {})
+        if not self.reads_nodes or self.view.is_past or f"node/{node}" in self.view.hidden or not started_at(pod, name):
+            return None
+        return self.disk(node).containers.get(status.get("containerID", "").rpartition("/")[2])
+
+    def by_name(self, kind: Kind, source: Field, target: Address, *, is_optional: bool = False) -> Reference:
+        """Return a reference that is met if its target exists. Otherwise, it finds that name in other namespaces."""
+        resource, _, name = target
+        if self.get(*target) is not None:
+            return Reference(kind, source, name, (Field(*target),), State.MET, is_optional)
+        row = self.view.registry.find(resource)
+        found = tuple(
+            Field.of(resource, obj, (), str(key_of(obj))) for obj in self.index.find(resource, _by_name, name)
+        )
+        reason = phrase("{kind} {name} does not exist.", kind=row.kind if row else resource, name=name)
+        return Reference(kind, source, name, found, State.BROKEN, is_optional, Field(*target), reason=reason)
+
+    def address_of(self, reference: Obj, namespace: str) -> Address:
+        """Resolve `apiVersion`, `kind` and `name`. A kind that the cluster lacks stands in for its resource."""
+        row = self.view.registry.find_by_group_kind(
+            reference.get("apiVersion", "").rpartition("/")[0], reference["kind"]
+        )
+        return (
+            row.name if row else reference["kind"],
+            "" if row and not row.namespaced else namespace,
+            reference["name"],
+        )
+
+
+def template_of(resource: str, workload: Obj) -> PodSource:
+    """Return a workload's Pod template."""
+    path = ("spec", "jobTemplate", "spec", "template") if resource == "cronjobs.batch" else ("spec", "template")
+    template = workload
+    for key in path:
+        template = template.get(key) or {}
+    metadata = (template.get("metadata") or {}) | key_of(workload)._asdict()
+    pod = {"kind": "Pod", "metadata": metadata, "spec": template.get("spec") or {}}
+    return PodSource(Field.of(resource, workload, path), pod)
+
+
+def workload_selector(resource: str, workload: Obj) -> Obj | None:
+    """Return a workload's LabelSelector. A CronJob has none."""
+    selector: Obj | None = workload["spec"].get("selector")
+    return {"matchLabels": selector} if resource == "replicationcontrollers" else selector
+
+
+def started_at(pod: Obj, name: str) -> str:
+    """Return the timestamp of a running container's start, or else an empty string."""
+    state = container_statuses(pod).get(name, {}).get("state") or {}
+    return (state.get("running") or {}).get("startedAt") or ""
+
+
+def labels_field(resource: str, obj: Obj, keys: Collection[str]) -> Field:
+    """Return those of an object's labels that have one of these keys."""
+    text = ",".join(f"{key}={value}" for key, value in sorted(labels_of(obj).items()) if key in keys)
+    return Field.of(resource, obj, LABELS, text)
+
+
+def _by_label(pod: Obj) -> list[str]:
+    return [f"{pod['metadata']['namespace']}/{key}={value}" for key, value in labels_of(pod).items()]
+
+
+def _by_name(obj: Obj) -> list[str]:
+    return [obj["metadata"]["name"]]

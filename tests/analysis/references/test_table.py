@@ -1,0 +1,175 @@
+"""The table of references finds each mistake, finds none in a healthy application, and agrees with the components."""
+
+from contextlib import closing
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references import inputs
+from core.analysis.references.model import Kind, State
+from core.analysis.references.table import TABLE, references_of
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import node_of
+from core.lib.language import speaking
+from core.linux.network.objects import SLICES
+from core.terminal.workstation.virtual_shell import VirtualShell
+from core.web.dashboard import gallery
+from tests.support.analysis.references.generator import MISTAKES, application, edited, references
+from tests.support.builders import make_node, make_pod, make_service
+from tests.support.hostile.generators import stored_objects
+from tests.support.hostile.lives import batches, create_all, delete_all, start
+from tests.support.hostile.samples import STORED
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.web.dashboard.scene import scene
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db
+NEVER_BROKEN = {Kind.WORKLOAD_SELECTOR, Kind.CLAIM_REF, Kind.OWNER, Kind.DEFINITION}
+
+
+def values(view):
+    return {each.source.value: (each.state, each.actual) for each in references_of(view, Kind.VARIABLE, Kind.MOUNT)}
+
+
+def test_the_generator_covers_every_kind():
+    found = references(application())
+    assert [each for each in found if each.state != State.MET] == []
+    assert {each.kind for each in found} == TABLE.keys() - {Kind.CLAIM_REF}
+    assert {mark["kind"] for mark in MISTAKES.values()} == TABLE.keys() - NEVER_BROKEN
+
+
+@pytest.mark.parametrize("mistake", MISTAKES)
+def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
+    kind, wrong = mistake.split()
+    broken = [each for each in references(application(mistake)) if each.state == State.BROKEN]
+    assert {each.kind for each in broken} == {kind} | ({Kind.VOLUME} if kind == Kind.STORAGE_CLASS else set())
+    for each in broken:
+        assert wrong in f"{each.desired} {each.message}"
+        assert each.missing or each.found
+        with speaking("de"):
+            assert each.message != each.reason
+
+
+@pytest.mark.parametrize(
+    ("name", "layout"), [*((each.slug, "managed") for each in gallery.all_starts()), ("guestbook", "kubeadm")]
+)
+def test_a_shipped_application_has_no_unmet_reference(name, layout):
+    world = World(members=1, layout=layout)
+    for obj in gallery.start_named(name).objects:
+        row = world.host.server.cache.registry.find_by_kind(obj["apiVersion"], obj["kind"])
+        world.api("create", row.name, "default" if row.namespaced else "", body=obj)
+    world.run(40)
+    assert [each for each in references(world, *TABLE) if each.state not in (State.MET, State.UNKNOWN)] == []
+
+
+@pytest.mark.parametrize(
+    ("image", "state", "value"), [("nginx:1.27", State.BROKEN, "80"), ("example.com/team/own:1", State.UNKNOWN, "")]
+)
+def test_a_closed_port_is_broken_only_for_a_known_image(image, state, value):
+    reference, _ = references(application("target-port 8080", image), Kind.TARGET_PORT)
+    assert (reference.state, [field.value for field in reference.found]) == (state, [value, value])
+
+
+def test_values_are_those_of_printenv_and_cat():
+    world = edited()
+    found = values(view_of(world))
+    assert found["GREETING"] == found["A_GREETING"] == found["/greeting"] == (State.STALE, "hello")
+    assert found["/config/GREETING"] == found["/both/text/greeting"] == (State.MET, "<b>bonjour")
+    assert (found["A_COLOR"], found["A_NEW"]) == ((State.STALE, "blue"), (State.STALE, None))
+    assert "B_COLOR" not in found
+    with closing(VirtualShell(world.driver, world.clock)) as shell:
+        for name, (_, actual) in found.items():
+            if actual is not None:
+                command = "cat" if name.startswith("/") else "printenv"
+                assert shell.run(f"kubectl exec deploy/web -- {command} {name}").output.strip() == actual
+
+
+def test_a_secret_is_stale_without_its_value_even_under_the_name_of_a_public_key():
+    view = view_of(edited())
+    assert values(view)["B_tls.key"] == values(view)["B_SHARED"] == (State.STALE, None)
+    for each in (view, ClusterView.at(view.cluster, view.now - 1)):
+        assert "hunter" not in repr(references_of(each))
+        assert "aHVudGVy" not in repr(references_of(each))
+
+
+def test_the_past_has_values_from_history_and_unknown_ports():
+    view = view_of(edited())
+    before, during, after = (ClusterView.at(view.cluster, view.now - age) for age in (101, 95, 1))
+    assert values(before)["GREETING"] == (State.MET, "hello")
+    assert values(during)["/config/GREETING"] == (State.UNKNOWN, None)
+    assert all(values(after)[name] == values(view)[name] for name in ("GREETING", "/greeting", "/config/GREETING"))
+    assert {each.state for each in references_of(after, Kind.TARGET_PORT, Kind.PROBE)} == {State.UNKNOWN}
+
+
+def test_a_released_volume_names_its_deleted_claim():
+    world = application("claim dtaa")
+    kubectl(world, "delete pvc data --wait=false")
+    world.run(20)
+    (reference,) = references(world, Kind.CLAIM_REF)
+    assert (reference.state, reference.source.name, reference.missing.name) == (State.STALE, "disk", "data")
+
+
+def test_an_owner_with_another_uid_is_gone():
+    child = make_pod("child").owned_by(make_pod("owner").uid("old").obj()).obj()
+    (reference,) = references_of(scene(child, make_pod("owner").uid("new").obj()), Kind.OWNER)
+    assert (reference.state, reference.found) == (State.STALE, ())
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_random_pods_agree_with_the_scheduler_and_endpoint_slices(seed):
+    world, random, host = World(members=1), Random(seed), "kubernetes.io/hostname"
+    kubectl(world, "taint node worker-1 team=a:NoSchedule")
+    for number in range(16):
+        app = random.choice("abc")
+        pod = make_pod(f"pod-{number}").image("nginx:1.27").label("app", app).asks(cpu=random.choice(["10m", "1", "3"]))
+        if random.random() < 0.4:
+            pod.selects(**{host: f"worker-{random.randint(1, 4)}"})
+        if random.random() < 0.4:
+            pod.tolerates("team")
+        if app != "c":
+            (pod.apart if app == "a" else pod.near)(host, app="a")
+        world.create("pods", pod.obj())
+    for app in "abcd":
+        world.create("services", make_service(app).selects(app=app).port(80).obj())
+    world.run(20)
+    pending = {key_of(pod).name for pod in world.all("pods") if not node_of(pod)}
+    assert 0 < len(pending) < 16
+    assert {each.source.name for each in references(world) if each.is_problem} == pending | {"d"}
+    met = [each for each in references(world, Kind.SELECTOR) if each.state == State.MET]
+    assert {(each.source.name, field.name) for each in met for field in each.found} == {
+        (key_of(each).name[0], endpoint["targetRef"]["name"])
+        for each in world.all(SLICES)
+        for endpoint in each.get("endpoints") or ()
+        if "targetRef" in endpoint
+    }
+
+
+def test_results_are_cached_until_something_changes():
+    world = application()
+    first = references(world, *TABLE)
+    assert references_of(replace(view_of(world), disk=lambda node: pytest.fail("read a disk")), *TABLE) == first
+    world.patch("services", "default", "web", {"spec": {"selector": {"app": "wbe"}}})
+    (broken,) = [each for each in references(world) if each.is_problem]
+    assert (broken.desired, {field.value for field in broken.found}) == ("app=wbe", {"app=web"})
+
+
+def test_selectors_do_not_compare_each_service_with_each_of_1000_pods(monkeypatch):
+    pods = [make_pod(f"pod-{each}").label("app", f"a{each % 200}").on("node-1").ip("10.0.0.1") for each in range(1000)]
+    services = [make_service(f"a{each}").selects(app=f"a{each}").port(80) for each in range(200)]
+    reads, labels_of = [], inputs.labels_of
+    monkeypatch.setattr(inputs, "labels_of", lambda obj: reads.append(obj) or labels_of(obj))
+    found = references_of(scene(*(each.obj() for each in (make_node(), *pods, *services))), *TABLE)
+    assert sum(len(each.found) for each in found if each.kind == Kind.SELECTOR) == 1000
+    assert len(reads) < 10_000
+
+
+@pytest.mark.long
+def test_any_stored_object_has_references_with_a_reason():
+    world = start("any")
+    for resource in STORED:
+        for batch in batches(resource, stored_objects(resource, 60 if resource == "pods" else 12, ("", "status"))):
+            places = create_all(world, resource, batch)
+            assert all(each.message for each in references(world) if each.state != State.MET)
+            delete_all(world, places, 0)
