@@ -41,6 +41,7 @@ BUDGETS = {
     "load_generator_cpu_percent": Budget(high=20),
     "incidents_healthy_ms": Budget(high=8),
     "incidents_shop_ms": Budget(high=20),
+    "references_shop_ms": Budget(high=10),
     "shop_cpu_percent": Budget(high=3),
     "shop_60x_cpu_percent": Budget(high=25),
     "shop_200_to_20_ratio": Budget(high=1.5),

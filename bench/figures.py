@@ -80,7 +80,12 @@ INCIDENTS = {"incidents_healthy_ms", "incidents_shop_ms"}
 ROLLOUTS = {name for name in BUDGETS if name.startswith("rollout_")}
 RESILIENCE = {name for name in BUDGETS if name.startswith("resilience_")}
 # These modules need no instance.
-INLINE = {"bench.incidents": INCIDENTS, "bench.rollouts": ROLLOUTS, "bench.resilience": RESILIENCE}
+INLINE = {
+    "bench.references": {"references_shop_ms"},
+    "bench.incidents": INCIDENTS,
+    "bench.rollouts": ROLLOUTS,
+    "bench.resilience": RESILIENCE,
+}
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
 SERVED = set(BUDGETS).difference(*INLINE.values())
 PLAIN = (SERVED - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - EXAMS - REAL_SERVER - MATRICES).difference(
