@@ -3,8 +3,9 @@
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.kin import made_by
-from core.lib.kube.objects import Key, Obj, controller_of, key_of
+from core.analysis.references.model import Field, Kind
+from core.analysis.references.table import references_of
+from core.lib.kube.objects import Key, Obj
 
 MADE = ("jobs.batch", "replicasets.apps", "pods")
 """What controllers make of other objects."""
@@ -20,20 +21,27 @@ class Owner(NamedTuple):
 
 
 def owners(view: ClusterView, obj: Obj) -> tuple[Owner, ...]:
-    """The nearest first: of a pod its ReplicaSet, then the Deployment."""
+    """Return the chain of controllers, nearest first: for a Pod, its ReplicaSet and then the Deployment."""
     chain: list[Owner] = []
-    namespace = key_of(obj).namespace
-    current: Obj | None = obj
-    while current is not None and (reference := controller_of(current)) and len(chain) < GENERATIONS_MAX:
-        kind, name = reference["kind"], reference["name"]
-        row = view.registry.find_by_group_kind(reference["apiVersion"].rpartition("/")[0], kind)
-        resource = row.name if row else ""
-        namespace = namespace if row is None or row.namespaced else ""
-        chain.append(Owner(kind, name, f"object/{resource}/{Key(namespace, name)}"))
-        current = view.objects.get(resource, namespace, name)
+    current = _field_of(view, obj)
+    while len(chain) < GENERATIONS_MAX:
+        references = references_of(view, Kind.OWNER, sources=[current.address])
+        if (controller := next((each for each in references if not each.is_optional), None)) is None:
+            break
+        current = controller.missing or controller.found[0]
+        subject = f"object/{current.resource}/{Key(current.namespace, current.name)}"
+        chain.append(Owner(controller.source.value, current.name, subject))
     return tuple(chain)
 
 
 def children(view: ClusterView, obj: Obj) -> list[tuple[str, Obj]]:
-    """What was made of it directly, each with its resource."""
-    return [(resource, child) for resource in MADE for child in made_by(view, resource, obj)]
+    """Return the objects that it controls directly, each with its resource."""
+    found = (_field_of(view, obj),)
+    sources = [each.source for each in references_of(view, Kind.OWNER) if each.found == found and not each.is_optional]
+    ordered = (source for resource in MADE for source in sources if source.resource == resource)
+    return [(source.resource, child) for source in ordered if (child := view.objects.get(*source.address))]
+
+
+def _field_of(view: ClusterView, obj: Obj) -> Field:
+    row = view.registry.find_by_group_kind(obj["apiVersion"].rpartition("/")[0], obj["kind"])
+    return Field.of(row.name if row else "", obj)

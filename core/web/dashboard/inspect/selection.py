@@ -1,9 +1,12 @@
 """Selects the panel about a subject: the usual one, that of a drill, or none while an exercise hides it."""
 
+from dataclasses import replace
+
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, INTERNALS
 from core.lib.language import retold, tr
-from core.web.dashboard.inspect.drill_panels import COMPONENTS, EDITORS, drill_panel
+from core.web.dashboard.inspect import unmet_references
+from core.web.dashboard.inspect.drill_panels import COMPONENTS, EDITORS, OBJECTS, drill_panel
 from core.web.dashboard.inspect.explaining import explained
 from core.web.dashboard.inspect.hidden_components import hidden_reason
 from core.web.dashboard.inspect.panel import Panel
@@ -22,4 +25,8 @@ def select_panel(view: ClusterView, kind: str, subject: str) -> tuple[str, Panel
         return tr("this component is {hidden}", hidden=retold(view.hidden[INTERNALS]))
     if why := hidden_reason(view, kind, subject):
         return tr("this component is {hidden}", hidden=retold(why))
-    return kind, explained(view, f"{kind}/{subject}", PANELS[kind](view, subject))
+    panel = explained(view, f"{kind}/{subject}", PANELS[kind](view, subject))
+    if kind in OBJECTS:
+        unmet = unmet_references.of_object(view, OBJECTS[kind] + subject)
+        panel = replace(panel, rows={**panel.rows, "unmet_references": unmet})
+    return kind, panel

@@ -15,6 +15,7 @@ from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.inspect.text_view import log
 from core.web.dashboard.views.inspector import requested_view
 
@@ -33,7 +34,7 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
     try:
         view = requested_view(request, cluster)
     except Forgotten as gone:
-        view = ClusterView.at(cluster, gone.earliest)
+        view = as_seen(ClusterView.at(cluster, gone.earliest), visitor_of(request).rights(name))
     return render(request, "dashboard/text.html", told(request, cluster, view) | parts_in(request, view))
 
 
@@ -48,7 +49,8 @@ def parts_in(request: HttpRequest, view: ClusterView) -> dict[str, Any]:
 
 def text_tables(request: HttpRequest, cluster: Cluster) -> HttpResponse:
     """Render the current tables for htmx. A page that shows the past does not reload them."""
-    return render(request, "dashboard/text_tables.html", told(request, cluster, ClusterView.of(cluster)))
+    view = as_seen(ClusterView.of(cluster), visitor_of(request).rights(cluster.name))
+    return render(request, "dashboard/text_tables.html", told(request, cluster, view))
 
 
 def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str, Any]:

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from math import ceil
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Field, Kind, State
+from core.analysis.references.table import references_of
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
-from core.lib.kube.objects import Key, Obj, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.quantities import milli
-from core.lib.kube.selectors import set_selector
 from core.web.dashboard.inspect.events import Event, events_of
 from core.web.dashboard.inspect.load import load_of
 
@@ -53,34 +54,28 @@ def read(view: ClusterView, subject: str) -> Autoscaler:
     namespace, _, name = subject.partition("/")
     obj = view.find(AUTOSCALERS, namespace, name)
     spec, status = obj["spec"], obj.get("status") or {}
-    reference, resource = spec["scaleTargetRef"], resource_of(view, obj)
+    (reference,) = references_of(view, Kind.SCALE_TARGET, sources=[(AUTOSCALERS, namespace, name)])
+    target = reference.missing or reference.found[0]
     return Autoscaler(
         key=key_of(obj),
-        target=f"{reference['kind']} {reference['name']}",
-        subject=f"object/{resource}/{Key(namespace, reference['name'])}",
+        target=reference.source.value,
+        subject=f"object/{target.resource}/{Key(target.namespace, target.name)}",
         least=spec.get("minReplicas", 1),
         most=spec["maxReplicas"],
         current=status.get("currentReplicas", 0),
         desired=status.get("desiredReplicas", 0),
         metrics=tuple(metrics(obj)),
         age=view.age(status.get("lastScaleTime")),
-        services=tuple(services(view, view.objects.get(resource, namespace, reference["name"]))),
+        services=tuple(services(view, target)),
         events=events_of(view, "HorizontalPodAutoscaler", namespace, name),
     )
 
 
-def resource_of(view: ClusterView, autoscaler: Obj) -> str:
-    """What it scales, as the registry names it; empty for a kind that nobody knows."""
-    reference = autoscaler["spec"]["scaleTargetRef"]
-    row = view.registry.find_by_group_kind(reference.get("apiVersion", "").rpartition("/")[0], reference["kind"])
-    return row.name if row else ""
-
-
 def scalers_of(view: ClusterView, resource: str, obj: Obj) -> tuple[str, ...]:
     """The keys of the autoscalers that set the replicas of a workload."""
-    key = key_of(obj)
-    found = (one for one in view.objects.all(AUTOSCALERS, key.namespace) if resource_of(view, one) == resource)
-    return tuple(str(key_of(one)) for one in found if one["spec"]["scaleTargetRef"]["name"] == key.name)
+    met = (each for each in references_of(view, Kind.SCALE_TARGET) if each.state == State.MET)
+    sources = (each.source for each in met if Field.of(resource, obj) in each.found)
+    return tuple(str(Key(source.namespace, source.name)) for source in sources)
 
 
 def metrics(obj: Obj) -> Iterator[Metric]:
@@ -102,12 +97,11 @@ def metrics(obj: Obj) -> Iterator[Metric]:
             yield Metric(name, seen or "", value, milli(seen) / milli(value) if seen else None)
 
 
-def services(view: ClusterView, workload: Obj | None) -> Iterator[tuple[Key, int]]:
-    """Those whose selector finds the pods of the workload's template."""
-    template = ((workload or {}).get("spec") or {}).get("template")
-    if workload is None or template is None:
-        return
-    for service in view.objects.all("services", key_of(workload).namespace):
-        selector = (service.get("spec") or {}).get("selector")
-        if selector and set_selector(selector)(labels_of(template)):
-            yield key_of(service), load_of(view, key_of(service))
+def services(view: ClusterView, workload: Field) -> Iterator[tuple[Key, int]]:
+    """Yield the Services that select the workload's Pods or its template, each with its load."""
+    selectors = references_of(view, Kind.WORKLOAD_SELECTOR, sources=[workload.address])
+    targets = {workload.address, *(pod.address for each in selectors for pod in each.found)}
+    for each in references_of(view, Kind.SELECTOR):
+        if each.state != State.BROKEN and any(field.address in targets for field in each.found):
+            key = Key(each.source.namespace, each.source.name)
+            yield key, load_of(view, key)

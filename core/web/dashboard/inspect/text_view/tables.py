@@ -12,7 +12,7 @@ from core.lib.kube.objects import key_of
 from core.lib.language import marked, tr
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.status import failure_text
-from core.web.dashboard.inspect import traffic
+from core.web.dashboard.inspect import traffic, unmet_references
 from core.web.dashboard.inspect.controller import facts as controllers
 from core.web.dashboard.inspect.controller.words import did
 from core.web.dashboard.inspect.impairments import active_faults
@@ -71,6 +71,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
         ],
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
+        "unmet_references": unmet_references.of_cluster(view, only),
         "simulated": tr(SIMULATED),
         "services": [one for one in services.every(view) if is_shown(f"service/{one.key}")],
         "counted": counted,

@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.why.claim import holder
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of
 from core.lib.kube.storage import (
@@ -10,7 +12,6 @@ from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
     VOLUMES,
-    by_claim,
     claimed_by,
     class_of,
     driver_of,
@@ -77,7 +78,7 @@ class Storage:
 def of_claim(view: ClusterView, namespace: str, name: str) -> Storage:
     """Raises NothingThere."""
     claim = view.find(CLAIMS, namespace, name)
-    return _read(view, claim, view.objects.get(VOLUMES, "", claim["spec"].get("volumeName", "")))
+    return _read(view, claim, _volume_of(view, claim), _users(view))
 
 
 def of_volume(view: ClusterView, name: str) -> Storage:
@@ -85,23 +86,28 @@ def of_volume(view: ClusterView, name: str) -> Storage:
     volume = view.find(VOLUMES, "", name)
     namespace, _, claim = claimed_by(volume).partition("/")
     found = view.objects.get(CLAIMS, namespace, claim) if claim else None
-    return _read(view, found if found is not None and found["spec"].get("volumeName") == name else None, volume)
+    return _read(
+        view, found if found is not None and found["spec"].get("volumeName") == name else None, volume, _users(view)
+    )
 
 
 def every(view: ClusterView) -> list[Storage]:
     """All claims, then the volumes that no claim has."""
     claims = view.objects.all(CLAIMS)
     had = {claim["spec"].get("volumeName") for claim in claims}
-    found = [of_claim(view, *key_of(claim)) for claim in claims]
-    return found + [_read(view, None, volume) for volume in view.objects.all(VOLUMES) if key_of(volume).name not in had]
+    users = _users(view)
+    found = [_read(view, claim, _volume_of(view, claim), users) for claim in claims]
+    return found + [
+        _read(view, None, each, users) for each in view.objects.all(VOLUMES) if key_of(each).name not in had
+    ]
 
 
-def _read(view: ClusterView, claim: Obj | None, volume: Obj | None) -> Storage:
+def _read(view: ClusterView, claim: Obj | None, volume: Obj | None, users: dict[Key, dict[str, Obj]]) -> Storage:
     one = claim if claim is not None else volume
     assert one is not None
     key = key_of(claim) if claim is not None else None
     unheard = unheard_nodes(view)
-    pods = [pod for pod in view.objects.all("pods", key.namespace) if str(key) in by_claim(pod)] if key else []
+    pods = list(users.get(key, {}).values()) if key else []
     asked = claim["spec"]["resources"]["requests"]["storage"] if claim is not None else ""
     has = ((claim or {}).get("status") or {}).get("capacity") or (volume["spec"]["capacity"] if volume else {})
     size, driver = has.get("storage", asked), driver_of(volume) if volume is not None else _provisioner(view, one)
@@ -142,6 +148,19 @@ def places(view: ClusterView, volume: Obj) -> tuple[Place, ...]:
             )
         )
     return tuple(found)
+
+
+def _volume_of(view: ClusterView, claim: Obj) -> Obj | None:
+    return view.objects.get(VOLUMES, "", claim["spec"].get("volumeName", ""))
+
+
+def _users(view: ClusterView) -> dict[Key, dict[str, Obj]]:
+    """Return the Pods of each claim, by name."""
+    users: dict[Key, dict[str, Obj]] = {}
+    for each in references_of(view, Kind.CLAIM):
+        if each.source.resource == "pods" and (pod := view.objects.get(*each.source.address)):
+            users.setdefault(Key(each.source.namespace, each.desired), {})[each.source.name] = pod
+    return users
 
 
 def _provisioner(view: ClusterView, obj: Obj) -> str:
