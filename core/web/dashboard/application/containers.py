@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.references.model import Path
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import container_statuses, is_sidecar
 from core.lib.language import marked, tr, trn
 from core.web.dashboard.application.fields import field_row, shortened, text_of, values_at
@@ -23,7 +23,8 @@ TOKEN_VOLUME = "kube-api-access-"  # every Pod mounts it
 
 def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
     """Yield the images, and for an open Pod the other fields too. `with_headings` sorts them into containers."""
-    for pattern in ("metadata.labels", "spec.nodeName", "status.podIP") if is_open else ():
+    labels = ["metadata.labels"] if is_open or not controller_of(pod) else []
+    for pattern in [*labels, "spec.nodeName", "status.podIP"] if is_open else labels:
         yield from (field_row(*found) for found in values_at(pod, pattern.split(".")))
     for path, container in _containers(pod):
         yield field_row((*path, "image"), container.get("image", ""))

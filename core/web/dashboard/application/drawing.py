@@ -2,9 +2,10 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 
+from core.analysis.references.model import Kind
 from core.lib.language import tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import pod_rows, with_headings
@@ -14,6 +15,7 @@ from core.web.dashboard.application.model import Card, Document, Edge, Group, Ro
 
 ROWS_MAX, OPEN_ROWS_MAX = 6, 60
 FIELDS_MAX = 1000  # that are read from one object
+OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values say more than the fields do
 SEVERITY = {"waiting": 1, "stale": 1, "broken": 2}
 
 
@@ -25,19 +27,20 @@ class Graph:
     links: Sequence[Link]
     source: Cards
     has_fields: bool
+    _rows: dict[tuple[str, bool], dict[str, Row]] = field(default_factory=dict)
 
     def draw(self, shown: Collection[str], subjects: Collection[str] = ()) -> Document:
         """Return these cards. Subjects and open cards list their fields, and the others only what joins them to those."""
         detailed = {each for each in shown if self.has_fields and (each in subjects or self.cards[each].is_open)}
-        rows = {each: self._fields(each) if each in detailed else {} for each in shown}
+        rows = {each: dict(self._fields(each)) if each in detailed else {} for each in shown}
         links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
         edges: list[Edge] = []
         linked: dict[str, set[str]] = defaultdict(set)
         for link in sorted(links, key=lambda link: SEVERITY.get(link.edge.state, 0)):
             edge = replace(link.edge)
             if link.is_unmet or detailed.intersection(link.ends):
-                edge.source_row = self._attach(edge.source, rows[edge.source], link.left) or edge.source_row
-                edge.target_row = self._attach(edge.target, rows[edge.target], link.right) or edge.target_row
+                edge.source_row = self._attach(edge.source, rows[edge.source], link.left, link.kind) or edge.source_row
+                edge.target_row = self._attach(edge.target, rows[edge.target], link.right, link.kind) or edge.target_row
             linked[edge.source].add(edge.source_row)
             linked[edge.target].add(edge.target_row)
             edges.append(edge)
@@ -49,16 +52,19 @@ class Graph:
         if address is None or not self.has_fields or (obj := self.source.objects.get(address)) is None:
             return {}
         is_open = self.cards[card_id].is_open
-        rows = pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj)
-        return {row.id: row for row in islice(rows, FIELDS_MAX)}
+        if (card_id, is_open) not in self._rows:
+            rows = pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj)
+            self._rows[card_id, is_open] = {row.id: row for row in islice(rows, FIELDS_MAX)}
+        return self._rows[card_id, is_open]
 
-    def _attach(self, card_id: str, rows: dict[str, Row], row: Row | None) -> str:
-        """Add a link's row, and return its id. If the kind lists the field, or one that contains it, use that row."""
+    def _attach(self, card_id: str, rows: dict[str, Row], row: Row | None, kind: str) -> str:
+        """Add a link's row, and return its id. If the kind lists the field, or a part or parent of it, use that row."""
         if row is None:
             return ""
-        if not self.cards[card_id].object.startswith("pods/"):
-            listed = (each for each in self._fields(card_id).values() if row.path[: len(each.path)] == each.path)
-            row = replace(next(listed, row), tone=row.tone)
+        if kind not in OWN_ROWS and not self.cards[card_id].object.startswith("pods/"):
+            fields, path = self._fields(card_id), row.path
+            listed = (each for each in fields.values() if path[: len(each.path)] == each.path[: len(path)])
+            row = replace(fields.get(row.id) or next(listed, row), tone=row.tone)
         rows[row.id] = row
         return row.id
 

@@ -89,7 +89,7 @@ def field_row(path: Path, value: Any) -> Row:
         len(names) > 1 and names[0] != "data" and names[-2] != "spec" and names[-1] in ("name", "key", "value")
     )
     name = names[-2] if is_qualified else names[-1]
-    key, note = f"{SHORT_KEYS.get(name, name)}:", ""
+    key, note = f"{name if names[0] == 'data' else SHORT_KEYS.get(name, name)}:", ""
     match value:
         case {"backend": {"service": {"name": service, "port": dict(port)}}, "pathType": str(note)}:
             key, value = f"{value.get('path', '/')} →", f"{service}:{port.get('number') or port.get('name')}"

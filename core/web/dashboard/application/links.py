@@ -50,14 +50,15 @@ class Link:
 def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
     """Yield each link once, however many Pods of a stack have it. One without a target starts and ends at its card."""
     seen = set()
-    for original in references:
-        is_excused = original.state == State.BROKEN and original.is_optional
-        reference = original._replace(state=State.UNKNOWN, missing=None) if is_excused else original
+    for reference in references:
+        if reference.state == State.BROKEN and reference.is_optional:
+            continue
         is_unmet = reference.state in TONES
         if reference.kind == Kind.CALL or (reference.kind in ONLY_IF_UNMET and not is_unmet):
             continue
         source = cards.of(reference.source.address).id
-        for field in (*filter(None, [reference.missing]), *reference.found) or (Field(*reference.source.address),):
+        targets = (reference.missing,) if reference.missing else reference.found
+        for field in targets or (Field(*reference.source.address),):
             target = cards.of(field.address).id
             key = (source, target, reference.kind, reference.state, reference.source[3:], field.path)
             if key not in seen and (source != target or is_unmet):
@@ -75,7 +76,7 @@ def _link(cards: Cards, reference: Reference, field: Field) -> Link:
         own = found = None
     if own:
         own.tone = tone
-    if found and tone == "bad":
+    if found and tone == "bad" and not target.is_missing:
         found.tone = tone
     edge = Edge(source.id, target.id, state=reference.state, message=shortened(reference.message, MESSAGE_MAX))
     if reference.state == State.STALE:
@@ -99,7 +100,9 @@ def _source_row(reference: Reference) -> Row | None:
 
 
 def _target_row(reference: Reference, field: Field) -> Row | None:
-    if not field.path or field == reference.missing or field.path == ("metadata", "name"):
+    if reference.missing and reference.found:
+        return named_row((), tr("available:"), ", ".join(each.value for each in reference.found))
+    if not field.path:
         return None
     if reference.kind in (Kind.TARGET_PORT, Kind.PROBE):
         unknown = "?" if reference.state == State.UNKNOWN else "–"
