@@ -140,6 +140,21 @@ function placeVertically(slots) {
     }
     separate(blocks);
   }
+  for (const column of columns.filter(([slot]) => slot.column % 2)) {
+    for (const slot of column) slot.y = labelPosition(slot);
+    spread(column.sort((one, other) => middleOf(one) - middleOf(other)));
+  }
+  separate(blocks);
+}
+
+/**
+ * A label is level with the end of its line that fewer lines share, so that you see which line it belongs to.
+ * @type {(slot: Slot) => number}
+ */
+function labelPosition({ links }) {
+  const linesAt = (/** @type {Port} */ { slot, offset }) => slot.links.filter(([own]) => own.offset === offset).length;
+  const [own, other] = links[linesAt(links[0][1]) < linesAt(links[1][1]) ? 0 : 1];
+  return yOf(other) - own.offset;
 }
 
 /** @type {(slot: Slot) => number} */
@@ -183,13 +198,21 @@ function separate(blocks) {
   /** @type {(one: Slot[], other: Slot[]) => boolean} */
   const isLeftOf = (one, other) => one[one.length - 1].column < other[0].column;
   blocks.sort((one, other) => mean(one.map(middleOf)) - mean(other.map(middleOf)));
-  for (const [index, block] of blocks.entries()) {
-    const above = blocks.slice(0, index).filter((other) => !isLeftOf(block, other) && !isLeftOf(other, block));
+  const rivalsOf = (/** @type {Slot[]} */ block) =>
+    blocks.filter((other) => !isLeftOf(block, other) && !isLeftOf(other, block));
+  const stacked = blocks.filter((block) => rivalsOf(block).length > 1);
+  if (!stacked.length) return;
+  const [[anchor]] = stacked.toSorted((one, other) => other.length - one.length); // the largest group stays
+  const before = anchor.y;
+  for (const [index, block] of stacked.entries()) {
+    const above = rivalsOf(block).filter((other) => stacked.indexOf(other) < index);
     if (!above.length) continue;
     const { y, height } = boundsOf(above.map(boxOf));
     const shift = y + height + GAP.cards - boxOf(block).y;
     for (const slot of block) slot.y += shift;
   }
+  const drift = anchor.y - before;
+  for (const slot of stacked.flat()) slot.y -= drift;
 }
 
 /**

@@ -90,8 +90,11 @@ function componentsOf(graph) {
 function withMessages(layout) {
   const broken = layout.lines.filter(({ edge }) => edge.state === 'broken' && edge.message);
   const result = { ...layout, labels: [...layout.labels] };
-  for (const [{ edge, mark }] of groupBy(broken, (line) => line.edge.message).slice(0, MESSAGE.count)) {
-    const text = wrap(edge.message, Math.min(MESSAGE.width, Math.max(MESSAGE.widthMin, layout.width)));
+  const distinct = groupBy(broken, (line) => line.edge.message);
+  for (const [{ edge, mark }] of distinct.slice(0, MESSAGE.count)) {
+    const source = layout.cards.find(({ card }) => card.id === edge.source)?.card.name;
+    const message = distinct.length > 1 ? `${source}: ${edge.message}` : edge.message;
+    const text = wrap(message, Math.min(MESSAGE.width, Math.max(MESSAGE.widthMin, layout.width)));
     const x = Math.max(0, Math.min(mark.x - text.width / 2, layout.width - text.width));
     const y = Math.max(result.height, layout.height + MESSAGE.gap) + MESSAGE.gap;
     result.labels.push({ ...text, x, y, state: edge.state });
@@ -120,8 +123,12 @@ function pack(layouts, space) {
     for (const layout of layouts) {
       const starts = [0, ...placed.map(({ x, width }) => x + width + GAP)].filter((x) => x + layout.width <= limit);
       const places = [...new Set(starts)].map((x) => {
-        const above = placed.filter((box) => box.x < x + layout.width + GAP && x < box.x + box.width + GAP);
-        return { x, y: Math.max(0, ...above.map(({ y, height }) => y + height + GAP)) };
+        const inTheWay = placed.filter((box) => box.x < x + layout.width + GAP && x < box.x + box.width + GAP);
+        let y = 0;
+        for (const box of inTheWay.sort((one, other) => one.y - other.y)) {
+          if (box.y < y + layout.height + GAP) y = Math.max(y, box.y + box.height + GAP);
+        }
+        return { x, y };
       });
       placed.push({ ...layout, ...places.sort((one, other) => one.y - other.y || one.x - other.x)[0] });
     }
