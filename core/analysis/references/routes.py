@@ -41,6 +41,8 @@ def parents(inputs: Inputs) -> Iterator[Reference]:
             source = Field.of(HTTP_ROUTES, route, ("spec", "parentRefs", index), parent["name"])
             namespace, name = target_of(route, parent)
             reference = inputs.by_name(Kind.PARENT, source, (GATEWAYS, namespace, name))
+            desired = ":".join(str(part) for part in (name, parent["sectionName"], parent["port"]) if part)
+            reference = reference._replace(desired=desired)
             if gateway := inputs.get(GATEWAYS, namespace, name):
                 listeners = listeners_of(gateway)
                 result = attach(_lookup(inputs), route, parent, gateway, listeners)

@@ -101,8 +101,9 @@ def _peer(inputs: Inputs, source: Field, entry: Obj) -> Reference:
     reference = Reference(Kind.POLICY_PEER, source._replace(value=text), text, found, State.MET, is_optional=True)
     if pods or any(admits(inputs.index, [entry], source.namespace, server.peer) for server in (DNS, INGRESS)):
         return reference
-    nearest = nearest_labels(inputs, source.namespace, selector) if namespaces is None else ()
-    return reference._replace(found=nearest).unmet(NO_MATCH.format(selector=text))
+    if namespaces is None:
+        return _reference(inputs, Kind.POLICY_PEER, source, selector, pods)._replace(is_optional=True)
+    return reference._replace(found=pod_labels(candidates, selector)).unmet(NO_MATCH.format(selector=text))
 
 
 def _reference(inputs: Inputs, kind: Kind, source: Field, selector: Obj, pods: list[Obj]) -> Reference:

@@ -61,5 +61,5 @@ def test_a_read_only_visitor_gets_the_same_states_without_files(client, monkeypa
     assert [each.state for each in full] == [each.state for each in limited]
     before = listed(client, world, "text/", HX_Request="true")
     assert "&lt;b&gt;bonjour" in before
-    monkeypatch.setattr(Visitor, "rights", lambda self, name: READ_ONLY)
+    monkeypatch.setattr(Visitor, "rights", lambda self, name="": READ_ONLY)
     assert listed(client, world, "text/", HX_Request="true").count("hello") == before.count("hello") - 1
