@@ -6,14 +6,17 @@ from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address, Field, Kind, Path, Reference, State
+from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.scheduler.affinity import AffinityTerm
-from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import container_statuses, node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import object_selector
 from core.lib.language import phrase
+from core.linux.kernel.state import Listener
 from core.linux.network.objects import ListedObjects, by_namespace
+from core.models.fields import load_json
 
 PODS, LABELS = "pods", ("metadata", "labels")
 UNTRACKED = frozenset({"events", "events.events.k8s.io", "leases.coordination.k8s.io"})
@@ -47,8 +50,10 @@ class Inputs:
         self.versions = cache(view.versions)
         self.domains: dict[AffinityTerm, dict[str, list[Obj]]] = {}  # the matching Pods, by topology domain
         self.decoded: dict[tuple[Kind, Address], dict[str, str]] = {}  # the data of ConfigMaps and Secrets
-        disk = self.disk = cache(view.disk)
-        self.volumes = cache(lambda node: view.volumes(disk(node)))
+        self.volumes = cache(lambda node: view.volumes(Disk(node)))
+        self._rows = cache(view.container_rows)
+        self._listeners: dict[tuple[Key, str], list[Listener] | None] = {}
+        self._selected: dict[str, list[Obj]] = {}
 
     def sources(self, resource: str) -> list[Obj]:
         """Return the objects of a resource whose references are needed."""
@@ -58,11 +63,21 @@ class Inputs:
 
     def selected(self, namespace: str, selector: Obj | None) -> list[Obj]:
         """Return the Pods that a LabelSelector matches."""
+        if (query := f"{namespace} {selector}") not in self._selected:
+            self._selected[query] = self._select(namespace, selector)
+        return self._selected[query]
+
+    def _select(self, namespace: str, selector: Obj | None) -> list[Obj]:
         pairs = ((selector or {}).get("matchLabels") or {}).items()
         groups = [self.index.find(PODS, _by_label, f"{namespace}/{key}={value}") for key, value in pairs]
         candidates = min(groups, key=len) if groups else self.index.find(PODS, by_namespace, namespace)
         matches = object_selector(selector)
         return [pod for pod in candidates if matches(labels_of(pod))]
+
+    @cached_property
+    def objects(self) -> list[tuple[str, Obj]]:
+        """All sources, each with its resource."""
+        return [(resource, obj) for resource in self.view.registry.by_name for obj in self.sources(resource)]
 
     @cached_property
     def pods(self) -> list[PodSource]:
@@ -85,11 +100,24 @@ class Inputs:
         ]
 
     def running(self, pod: Obj, name: str) -> Container | None:
-        """Return a running container's record, or None if it does not run or its node cannot be read."""
+        """Return a container's record without its processes, or None if it does not run or its node cannot be read."""
+        row = self._row(pod, name)
+        return Container.from_row(row | {"task": None}) if row else None
+
+    def listeners(self, pod: Obj, name: str) -> list[Listener] | None:
+        """Return a running container's sockets, or None as `running` does."""
+        if (key := (key_of(pod), name)) not in self._listeners:
+            task = self._row(pod, name).get("task")
+            self._listeners[key] = [Listener(**each) for each in task.get("listeners", ())] if task else None
+        return self._listeners[key]
+
+    def _row(self, pod: Obj, name: str) -> Obj:
         node, status = node_of(pod), container_statuses(pod).get(name, {})
         if not self.reads_nodes or self.view.is_past or f"node/{node}" in self.view.hidden or not started_at(pod, name):
-            return None
-        return self.disk(node).containers.get(status.get("containerID", "").rpartition("/")[2])
+            return {}
+        text = self._rows(node).get(status.get("containerID", "").rpartition("/")[2])
+        row: Obj = load_json(text) if text else {}
+        return row
 
     def by_name(self, kind: Kind, source: Field, target: Address, *, is_optional: bool = False) -> Reference:
         """Return a reference that is met if its target exists. Otherwise, it finds that name in other namespaces."""

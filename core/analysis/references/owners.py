@@ -17,7 +17,7 @@ RELEASE_NAME, RELEASE_NAMESPACE = "meta.helm.sh/release-name", "meta.helm.sh/rel
 
 def owners(inputs: Inputs) -> Iterator[Reference]:
     """Yield each owner reference, with the owner's kind as the source's value. Only the controller's is required."""
-    for resource, obj in _objects(inputs):
+    for resource, obj in inputs.objects:
         for index, entry in enumerate(obj["metadata"].get("ownerReferences") or ()):
             source = Field.of(resource, obj, ("metadata", "ownerReferences", index), entry["kind"])
             target = inputs.address_of(entry, source.namespace)
@@ -55,7 +55,7 @@ def metrics(inputs: Inputs) -> Iterator[Reference]:
 
 def releases(inputs: Inputs) -> Iterator[Reference]:
     """Yield the Helm release of each object. It is optional, because Helm can keep an object when it uninstalls."""
-    for resource, obj in _objects(inputs):
+    for resource, obj in inputs.objects:
         if (name := annotations_of(obj).get(RELEASE_NAME)) and not controller_of(obj):
             source = Field.of(resource, obj, ("metadata", "annotations", RELEASE_NAME), name)
             namespace = annotations_of(obj).get(RELEASE_NAMESPACE, source.namespace)
@@ -95,10 +95,6 @@ def _has_request(pod: Obj, resource: str, container: str) -> bool:
 
 def _request(container: Obj, resource: str) -> str:
     return str(((container.get("resources") or {}).get("requests") or {}).get(resource, ""))
-
-
-def _objects(inputs: Inputs) -> Iterator[tuple[str, Obj]]:
-    return ((resource, obj) for resource in inputs.view.registry.by_name for obj in inputs.sources(resource))
 
 
 def _by_release(secret: Obj) -> list[str]:

@@ -80,8 +80,7 @@ def _listeners(inputs: Inputs, pod: Obj, name: str) -> list[Listener] | None:
     """Return None if they are unknown. A stand-in's are assumed, and the simulator serves the control plane's ports."""
     if name in unknown_containers(pod) or (is_mirror(pod) and pod["spec"].get("hostNetwork")):
         return None
-    record = inputs.running(pod, name)
-    return record.task.listeners if record and record.task else None
+    return inputs.listeners(pod, name)
 
 
 def _doubts(

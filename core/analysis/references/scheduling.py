@@ -6,7 +6,7 @@ have left, so constraints that only conflict with each other are broken too.
 
 from collections.abc import Callable, Iterator
 from decimal import Decimal
-from functools import partial
+from functools import lru_cache, partial
 from typing import NamedTuple
 
 from core.analysis.references.inputs import PODS, Inputs, PodSource, labels_field
@@ -84,13 +84,15 @@ def _nodes(inputs: Inputs, *, counts_pods: bool) -> dict[str, NodeInfo]:
 
 
 def _evaluate(inputs: Inputs, source: PodSource, pod: PodInfo, nodes: list[NodeInfo]) -> Iterator[Reference]:
-    for each in (*_node_affinity(pod), _tolerations(pod), *_pod_affinity(inputs, pod), *_requests(source, pod)):
+    tolerations = [_tolerations(pod)] if any(node.hard_taints for node in nodes) else []
+    for each in (*_node_affinity(pod), *tolerations, *_pod_affinity(inputs, pod), *_requests(source, pod)):
         is_scheduled = bool(node_of(pod.pod))
         passed = nodes if is_scheduled and each.kind != Kind.NODE_AFFINITY else list(filter(each.accepts, nodes))
         nodes = passed or nodes
         found = tuple(dict.fromkeys(field for node in nodes[:FOUND_MAX] for field in each.fields(node)))
         reference = Reference(each.kind, source.field(each.path, each.desired), each.desired, found, State.MET)
         if passed:
+            # Tolerations without a taint and the Pod slot matter only if they fail.
             if (found or each.kind != Kind.TOLERATION) and each.path != ("spec",):
                 yield reference
         elif is_scheduled:
@@ -205,6 +207,7 @@ def _requests(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
         yield Constraint(Kind.REQUEST, path, text, partial(fits, name), partial(capacity, name), reason)
 
 
+@lru_cache(maxsize=1024)
 def _quantity(resource: str, amount: int) -> str:
     return write(Decimal(amount) / 1000) if resource == "cpu" else write_size(amount)
 

@@ -149,7 +149,9 @@ def test_random_pods_agree_with_the_scheduler_and_endpoint_slices(seed):
 def test_results_are_cached_until_something_changes():
     world = application()
     first = references(world, *TABLE)
-    assert references_of(replace(view_of(world), disk=lambda node: pytest.fail("read a disk")), *TABLE) == first
+    assert (
+        references_of(replace(view_of(world), container_rows=lambda node: pytest.fail("read a disk")), *TABLE) == first
+    )
     world.patch("services", "default", "web", {"spec": {"selector": {"app": "wbe"}}})
     (broken,) = [each for each in references(world) if each.is_problem]
     assert (broken.desired, {field.value for field in broken.found}) == ("app=wbe", {"app=web"})

@@ -105,6 +105,16 @@ def load_disk(cluster_id: int, node: str, *shelves: str) -> Disk:
     return disk
 
 
+def load_container_rows(cluster_id: int, node: str) -> dict[str, str]:
+    """Return the JSON of a node's containers by ID, for a reader that needs little of each."""
+    table = TABLES["containers"]
+    with prepared_cursor() as cursor:
+        cursor.execute(
+            f"SELECT {table.key}, data FROM {table.name} WHERE cluster_id = %s AND node = %s", [cluster_id, node]
+        )
+        return dict(cursor.fetchall())
+
+
 def load_container(cluster_id: int, node: str, container_id: str) -> Disk:
     """Return the part of a node's disk that holds a container's sandbox, which is enough to read its log and files."""
     disk = _empty_disk(cluster_id, node)
