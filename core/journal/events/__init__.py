@@ -53,6 +53,7 @@ from core.journal.events.objects import Bound, Reported, Written
 from core.journal.events.traffic import (
     EdgeCount,
     Example,
+    FailuresCounted,
     Outcome,
     PathCount,
     RequestCount,
@@ -93,6 +94,7 @@ __all__ = [
     "EventLost",
     "Example",
     "ExperimentChanged",
+    "FailuresCounted",
     "Intervened",
     "LeaseLost",
     "Line",
@@ -130,7 +132,7 @@ JOURNALED: tuple[type[JournalEvent], ...] = (
     RequestAnswered, WatchDelivered, Relisted, EventLost, CacheRepaired,
     Reconciled, QueuesChanged, LoopChanged, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentChanged, ExperimentChanged, DrainChanged, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
-    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled,
+    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled, FailuresCounted,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 
@@ -139,7 +141,7 @@ DERIVED: tuple[type[JournalEvent], ...] = (Bound, Written, Reported)
 
 KINDS = {event.kind: event for event in JOURNALED}
 
-SAMPLES = (UsageSampled.kind, RequestSampled.kind)
+SAMPLES = (UsageSampled.kind, RequestSampled.kind, FailuresCounted.kind)
 """The kinds that hold measurements. Each has its own size limit."""
 
 UNTOLD = [event.kind for event in JOURNALED if event.untold]

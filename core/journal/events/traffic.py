@@ -5,6 +5,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from core.journal.events.base import JournalEvent, each
+from core.lib.kube.failed_calls import FailedCall
 
 FIRST_ERROR = 400  # HTTP status
 
@@ -76,6 +77,22 @@ class RequestsCounted(JournalEvent):
     counts: tuple[RequestCount, ...] = each(RequestCount._make)
     paths: tuple[PathCount, ...] = each(PathCount._make)
     edges: tuple[EdgeCount, ...] = each(lambda row: EdgeCount(*row))
+
+
+@dataclass(frozen=True, slots=True)
+class FailuresCounted(JournalEvent):
+    """Calls failed between the virtual times `start` and `end`. `failures` has up to 60 rows, and 12 for one client:
+    client Pod, cause, target, server Pod, port, NetworkPolicies, user, verb, namespace and number. The target is a name
+    for `no-such-name`, `no-internet`, `dns-error` and `dns-timeout`, an API resource for `forbidden`, a Service for
+    `refused` and `dropped`, and a host and path for `no-rule`, the 404 of an Ingress controller or a Gateway. Direct
+    queries, as with `dig`, are not counted. Under steady load, lookups and API calls are only sampled. A target can
+    come from a Secret, so these entries stay on the server."""
+
+    kind = "traffic.failures"
+    untold = True
+    start: float
+    end: float
+    failures: tuple[FailedCall, ...] = each(FailedCall._make)
 
 
 class Example(StrEnum):

@@ -4,6 +4,7 @@ import random
 from collections.abc import Callable, Hashable, Sequence
 from typing import NamedTuple, Protocol
 
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.linux.kernel.errors import Errno
 from core.linux.kernel.state import Connection, Json, Process
 from core.linux.kernel.task import Pod, Task
@@ -79,6 +80,14 @@ class Route(NamedTuple):
     via: str = ""
     policy: str = ""
     is_duplicated: bool = False
+
+
+def failed_connection(client: str, route: Route, outcome: str) -> FailedCall | None:
+    """Return the failed call if a connection was refused or dropped at a Service, a Pod or a NetworkPolicy."""
+    if outcome not in (REFUSED, TIMED_OUT) or not route.port or not (route.service or route.pod_name or route.policy):
+        return None
+    cause = Cause.REFUSED if outcome == REFUSED else Cause.DROPPED
+    return FailedCall(client, cause, route.service, route.pod_name, route.port, route.policy)
 
 
 class Transit(NamedTuple):
@@ -186,6 +195,9 @@ class Network(Protocol):
     def count(self, exchange: Exchange) -> None:
         """Record a finished connection to a Service or to another Pod."""
 
+    def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
+        """Record calls that have failed in the last `seconds`."""
+
     def version(self) -> tuple[Hashable, int]:
         """Return a value that changes when the routes of steady load may, and one that changes when names may."""
 
@@ -236,6 +248,9 @@ class NoNetwork:
         return None
 
     def count(self, exchange: Exchange) -> None:
+        """Nothing is recorded."""
+
+    def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
         """Nothing is recorded."""
 
     def version(self) -> tuple[Hashable, int]:

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 from core.linux.kernel import capacity, processes, streams
 from core.linux.kernel.errors import Errno, SystemCallError
-from core.linux.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route
+from core.linux.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route, failed_connection, outcome_of
 from core.linux.kernel.limits import CONNECTION_BURST_UNITS, CONNECTIONS_MAX
-from core.linux.kernel.load_state import PROFILE, Trace
+from core.linux.kernel.load_state import EXAMPLE, PROFILE, Trace
 from core.linux.kernel.state import SOCKET, Connection, Listener, OpenFile, Process
 from core.linux.kernel.system_servers import UNQUEUED_HANDLERS
 from core.linux.kernel.tables import KernelTables
@@ -105,6 +105,13 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
         kernel.schedule(server, thread, opens)
 
 
+def count_failure(kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int) -> None:
+    """Report a connection that could not be established, unless the rates of steady load include it."""
+    is_steady = client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP
+    if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno))):
+        kernel.network.count_failure(call, client.weight)
+
+
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:
     """Connect a client to a built-in server, if the listener at the end of a route names one. Return whether it does."""
     pod = kernel.pods.get(route.pod)
@@ -181,7 +188,8 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
         try:
             establish(kernel, task, key, reply.route)
             streams.send(kernel, task, key, reply.data)
-        except SystemCallError:
+        except SystemCallError as error:
+            count_failure(kernel, task, connection, reply.route, error.errno)
             file.eof = True
             connection.arrives = max(connection.arrives, kernel.now + reply.route.handshake)
             streams.deliver(kernel, task, key, reply.fallback)

@@ -4,11 +4,14 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import NO_INTERNET, UDP
 from core.linux.kernel.spec import BUSYBOX
 from core.linux.programs.dns_messages import (
+    NOERROR,
+    NXDOMAIN,
     PORT,
     Response,
     decode_response,
@@ -74,13 +77,38 @@ def find_host(system: System, name: str) -> Host | None:
     config = read_config(system)
     if STUB_SERVER in config.servers and (address := embedded_address(wanted)):
         return Host(wanted, (), [address])
-    responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])
+    return _search(system, config, name)
+
+
+def _search(system: System, config: Config, name: str) -> Host | None:
+    """Ask for a name in each search domain. A failure counts once, and only if no domain has the name."""
+    recorded = len(system.process.results)
+
+    def count(cause: Cause) -> None:
+        # `once` would add a call that the stored processes of earlier releases have not recorded.
+        is_replayed = len(system.process.results) == recorded
+        if not is_replayed:
+            call = FailedCall(system.task.pod.name, cause, name.lower().removesuffix("."))
+            system.kernel.network.count_failure(call, system.process.weight)
+
+    try:
+        responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])
+    except SystemCallError:
+        count(Cause.DNS_TIMEOUT)
+        raise
     for response in responses:
         if addresses := response.data("A"):
             aliases = [record.name for record in response.answers if record.type == "CNAME"]
             return Host(response.answers[-1].name, aliases, addresses)
+    count(_cause_of(responses))
     explain_failure(system, responses)
     return None
+
+
+def _cause_of(responses: Sequence[Response]) -> Cause:
+    if any(response.needs_internet for response in responses):
+        return Cause.NO_INTERNET
+    return Cause.NO_SUCH_NAME if all(each.code in (NOERROR, NXDOMAIN) for each in responses) else Cause.DNS_ERROR
 
 
 def find_name(system: System, address: str) -> Host | None:

@@ -20,6 +20,7 @@ from core.journal.events import (
     EtcdChanged,
     EventLost,
     ExperimentChanged,
+    FailuresCounted,
     Intervened,
     LeaseLost,
     Line,
@@ -45,6 +46,7 @@ from core.journal.events import (
     Waited,
     WatchDelivered,
 )
+from core.lib.kube.failed_calls import FailedCall
 
 EXAMPLES = [
     RaftMessage("MsgApp", "etcd-0", "etcd-1", 3, index=40, log_term=3, entries=2, commit=40),
@@ -94,4 +96,5 @@ EXAMPLES = [
     ),
     UsageSampled("worker-1", 40, 700, (PodUsage("default/web", "Pod/default/web", 5, 0, 8, 100, 200, 16, 64),)),
     RequestSampled("default/web", "typical", 5200, "", (Span(0, "call", 0, 1500, "default/web"), Span(1, "cpu", 0, 900))),
+    FailuresCounted(5.0, 5.9, (FailedCall("default/client", "no-such-name", "wbe", calls=2),)),
 ]  # fmt: skip

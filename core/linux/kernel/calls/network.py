@@ -195,6 +195,7 @@ class NetworkCalls(DescriptorCalls):
             if error.errno == Errno.ECONNREFUSED and opened == self.kernel.now and self._is_about_to_run(route.pod):
                 self._block(wake=opened + 1)
             self._add_delay(connection.delay)
+            sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
             streams.count(self.kernel, self.task, connection, outcome_of(error.errno))
             raise
         return self._install(key, fd), route

@@ -2,12 +2,16 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from http import HTTPStatus
 from math import floor
 
-from core.linux.kernel.interfaces import Exchange
-from core.linux.kernel.load.model import Graph
+from core.lib.kube.failed_calls import FailedCall, unrouted_call
+from core.linux.kernel.interfaces import REFUSED, Exchange, failed_connection, outcome_of
+from core.linux.kernel.load.model import Destination, Graph
 from core.linux.kernel.load.outcomes import latency_class
 from core.linux.kernel.load.system_rates import query_rates
+from core.linux.kernel.sockets import is_accepting
+from core.linux.kernel.tables import KernelTables
 from core.linux.kernel.traces import is_failure
 
 ROUNDING = 0.503  # round rates often give exactly half a request, which a microsecond must not decide
@@ -74,3 +78,23 @@ def _rates_of(graph: Graph) -> Iterator[tuple[Exchange, float, float]]:
                             0.0, *names, outcome, status, 0.0, 0, route.via, route.policy, attempt=attempt
                         )
                         yield exchange, rate * share, seconds
+
+
+def failure_rates(kernel: KernelTables, graph: Graph) -> Iterator[tuple[FailedCall, float]]:
+    """Yield the calls that are refused or dropped, or that match no rule of a proxy, each with its rate."""
+    for handler in graph.handlers:
+        for step in handler.steps:
+            rate = handler.served * step.reach * step.attempts * step.resolved
+            for share, destination, callee in step.edges if rate else ():
+                if callee is None and (call := _failure_at(kernel, destination, handler.task.pod.name, step.call.data)):
+                    yield call, rate * share
+
+
+def _failure_at(kernel: KernelTables, destination: Destination, client: str, request: str) -> FailedCall | None:
+    route = destination.route
+    if route.is_proxy and destination.status == HTTPStatus.NOT_FOUND:
+        return unrouted_call(client, request)
+    if route.error is not None:
+        return failed_connection(client, route, outcome_of(route.error))
+    is_refused = not is_accepting(kernel, route) if route.via else destination.outcome == REFUSED
+    return failed_connection(client, route, REFUSED) if is_refused else None

@@ -6,6 +6,7 @@ hold, and only the counts are reported. A fast clock makes only the reports and 
 
 from collections.abc import Hashable, Iterator
 
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.rates import constant_for
 from core.linux.kernel import sockets
 from core.linux.kernel.capacity import can_fail_probe
@@ -13,7 +14,7 @@ from core.linux.kernel.clock import SECOND
 from core.linux.kernel.interfaces import Route
 from core.linux.kernel.limits import SAMPLE_PERIOD
 from core.linux.kernel.load import records
-from core.linux.kernel.load.counts import Counts
+from core.linux.kernel.load.counts import Counts, failure_rates
 from core.linux.kernel.load.examples import Examples
 from core.linux.kernel.load.graph import Builder, Routes
 from core.linux.kernel.load.model import Graph, Server
@@ -45,6 +46,7 @@ class SteadyLoad:
         self.graph = Graph()
         self.profiles, self.counts, self.examples = Profiles(kernel), Counts(), Examples(kernel)
         self._api_rates: list[ApiRate] = []
+        self._failure_rates: list[tuple[FailedCall, float]] = []
         self._routes: Routes = {}
         self._accepting: dict[Route, bool] = {}
         self._version: tuple[Hashable, int] | None = None
@@ -134,6 +136,8 @@ class SteadyLoad:
             records.add_totals(self.kernel, source, (now - start) / SECOND)
         for _, data, status, rate in self._api_rates:
             self.kernel.network.count_api(data, status, rate * (now - start) / SECOND)
+        for call, rate in self._failure_rates:
+            self.kernel.network.count_failure(call, rate * (now - start) / SECOND, (now - start) / SECOND)
         while self.graph.sources and start < now:
             end = min((start // SECOND + 1) * SECOND, now)
             for exchange in self.counts.during(start / SECOND, (end - start) / SECOND):
@@ -148,7 +152,7 @@ class SteadyLoad:
             kernel.supervisor.usage_changed(task)
             kernel.warn(task, FAILED)
         self.graph, self._pods, self._nodes = Graph(), set(), set()
-        self._api_rates = []
+        self._api_rates, self._failure_rates = [], []
         self.profiles.keep_only(set())
         self._is_building = self.is_overloaded = False
         self._solve_at, self._report_at = kernel.now + SOLVE_EVERY, None
@@ -167,6 +171,7 @@ class SteadyLoad:
         solve(graph, kernel.now)
         self.counts.set_rates(graph)
         self._api_rates = list(api_rates(graph))
+        self._failure_rates = list(failure_rates(kernel, graph))
         warn_of_unlimited_servers(kernel, graph, self._api_rates)
         changes = [records.store_load(kernel, server) for server in graph.servers.values()]
         self._remember(builder)

@@ -93,6 +93,7 @@ class NodeHost(ApiHost):
     def _create_network(self) -> ClusterNetwork:
         network = ClusterNetwork(self.informers, self.disks, self._kernel_time, self.api.call, self.requests.count)
         network.servers.call_kubelet = lambda node, data: self.api.call_kubelet(node, data, self._kernel_time())
+        network.on_failure = self.requests.count_failure
         network.api_costs = lambda: self.api.costs
         network.sources.has_dns_pods = self.cluster.is_kubeadm
         network.sources.without = self.cluster.missing_addons

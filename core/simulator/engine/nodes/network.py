@@ -7,6 +7,7 @@ while the API server is down.
 import random
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
+from http import HTTPStatus
 from math import ceil
 from operator import is_
 
@@ -17,6 +18,7 @@ from core.kubernetes.runtime.records import Balancing, Rules
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
 from core.lib.kube import gateways
+from core.lib.kube.failed_calls import FailedCall, denied_call, unrouted_call
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.services import has_virtual_ip
@@ -26,9 +28,10 @@ from core.linux.kernel.errors import Errno
 from core.linux.kernel.interfaces import NO_INTERNET, TCP, Certificate, Cost, Exchange, Forward, Reply, Route, Transit
 from core.linux.kernel.limits import EDGES_MAX, ENDPOINTS_MAX
 from core.linux.kernel.load.branches import Decisions
-from core.linux.kernel.load_state import PROFILE
+from core.linux.kernel.load_state import EXAMPLE, PROFILE
 from core.linux.kernel.state import OUTSIDE, Connection, Process
 from core.linux.kernel.task import Pod, Task
+from core.linux.kernel.traces import status_of
 from core.linux.network import dns
 from core.linux.network.addresses import OUTSIDE_CLIENT, is_in_cluster, is_loopback
 from core.linux.network.ingress import Proxy
@@ -96,6 +99,7 @@ class ClusterNetwork:
     call_api     responds to a request that a Pod sends to the API server;  count  receives each finished connection
 
     The host sets `api_costs` and `api_tasks`, which return the estimates for the API server and its containers.
+    It also sets `on_failure`, which receives failed calls, their number, and the start and end of their period.
     """
 
     api_costs: Callable[[], ApiCosts]
@@ -117,6 +121,7 @@ class ClusterNetwork:
         self._changes = NetworkChanges(informers, disks)
         self.now = now
         self.on_exchange = count
+        self.on_failure: Callable[[FailedCall, float, float, float], None] = lambda call, calls, start, end: None
         self.api_tasks: Callable[[], list[Task]] = list
         self._dns_costs: dict[tuple[str, bool], tuple[object, Cost]] = {}
         self._running: list[str] = []
@@ -210,7 +215,11 @@ class ClusterNetwork:
         """Act as a built-in server."""
         if connection.builtin == API.name and connection.mode != PROFILE and (wait := self.api_wait(self.now())):
             connection.arrives = max(connection.arrives, microseconds(self.now())) + microseconds(wait)
-        return self.servers.respond(connection, draw)
+        reply = self.servers.respond(connection, draw)
+        is_sent = connection.mode != PROFILE and not isinstance(draw, Decisions)
+        if is_sent and isinstance(reply, Reply) and (call := _rejected_call(origin, connection, reply)):
+            self.count_failure(call, connection.weight)
+        return reply
 
     def certificate(self, connection: Connection) -> Certificate | None:
         """Return the certificate of a built-in server, or None if it does not speak TLS on that port."""
@@ -219,6 +228,10 @@ class ClusterNetwork:
     def count(self, exchange: Exchange) -> None:
         """Record a finished connection."""
         self.on_exchange(exchange)
+
+    def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
+        """Record calls that have failed in the last `seconds`."""
+        self.on_failure(call, calls, self.now() - seconds, self.now())
 
     def version(self) -> tuple[Hashable, int]:
         """Return a value that changes when the routes of steady load may, and one that changes when names may."""
@@ -341,6 +354,15 @@ class ClusterNetwork:
                 turns = {port: turn for port, turn in node.turns.items() if int(port) in node.portals}
                 disk = self.sources.disk(node.name)
                 disk.notes.put(Balancing(recent, turns, disk.boot))
+
+
+def _rejected_call(origin: Pod | None, connection: Connection, reply: Reply) -> FailedCall | None:
+    client, status = origin.name if origin else "", status_of(reply.data)
+    if connection.builtin == API.name and status == HTTPStatus.FORBIDDEN:
+        return denied_call(client, reply.data)
+    if connection.builtin in PROXIES and status == HTTPStatus.NOT_FOUND and connection.mode != EXAMPLE:
+        return unrouted_call(client, connection.sent)
+    return None
 
 
 def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str) -> Route:

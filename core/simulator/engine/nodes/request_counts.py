@@ -15,8 +15,10 @@ from core.journal.events.traffic import FIRST_ERROR
 from core.journal.traffic import is_refusal, merged_edges
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Transaction
+from core.lib.kube.failed_calls import FailedCall
 from core.linux.kernel.interfaces import ANSWERED, Exchange
 from core.linux.network.objects import ListedObjects, Objects
+from core.simulator.engine.nodes.failure_counts import FailureCounts
 from core.simulator.engine.nodes.pod_groups import PodGroups
 from core.simulator.engine.nodes.request_examples import RequestExamples
 
@@ -31,6 +33,7 @@ class RequestCounts:
     def __init__(self, agenda: Agenda[Reconciler], speed: Callable[[], float], objects: Objects | None = None) -> None:
         self._groups = PodGroups(objects or ListedObjects(lambda resource: ()))
         self._examples = RequestExamples()
+        self._failures = FailureCounts()
         self._agenda = agenda
         self.speed = speed
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
@@ -64,6 +67,12 @@ class RequestCounts:
             self._requests[key] += weight
             self._millis[key] = self._millis.get(key, 0.0) + millis * weight
 
+    def count_failure(self, call: FailedCall, calls: float, start: float, end: float) -> None:
+        """Add calls that failed between two virtual times."""
+        if not (self._paths or self._failures) and end < self._next_write:
+            self._agenda.at(self._next_write, lambda: None)
+        self._failures.add(call, calls, start, end)
+
     def _grouped_edges(self, now: float) -> Iterator[EdgeCount]:
         for service in {key[2] for key in self._edges}:
             self._groups.note_call(service)
@@ -76,12 +85,21 @@ class RequestCounts:
 
     def is_due(self, now: float) -> bool:
         """Return whether there are counts to write at the virtual time `now`."""
-        return bool(self._paths) and (now >= self._next_write or not self.speed())
+        return bool(self._paths or self._failures) and (now >= self._next_write or not self.speed())
 
     def save(self, transaction: Transaction, now: float) -> None:
         """Write the counts if they are due."""
         if not self.is_due(now):
             return
+        speed = self.speed()
+        if self._paths:
+            self._save_requests(transaction, now)
+            self._examples.save(transaction, now, speed)
+        self._failures.save(transaction)
+        pause = max(1.0, speed / ENTRIES_PER_SECOND)
+        self._next_write = max(self._next_write, now - (BURST - 1) * pause) + pause if speed else -inf
+
+    def _save_requests(self, transaction: Transaction, now: float) -> None:
         counts = (
             RequestCount(*key[:3], round(self._millis[key] / n, 2), n) for key, n in sorted(self._requests.items())
         )
@@ -91,10 +109,6 @@ class RequestCounts:
         for pending in (self._requests, self._millis, self._paths, self._edges):
             pending.clear()
         self._start, self._end = inf, -inf
-        speed = self.speed()
-        self._examples.save(transaction, now, speed)
-        pause = max(1.0, speed / ENTRIES_PER_SECOND)
-        self._next_write = max(self._next_write, now - (BURST - 1) * pause) + pause if speed else -inf
 
 
 def outcome_of(exchange: Exchange) -> str:

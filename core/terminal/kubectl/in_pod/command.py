@@ -9,6 +9,7 @@ from core.kubernetes.apiserver.http.directory import Entry
 from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.kubernetes.apiserver.processing.in_flight import Awaited
 from core.lib.kube.errors import ApiError
+from core.lib.kube.failed_calls import denied_call
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ANONYMOUS, Request
 from core.linux.kernel.calls.processes import NOT_SIMULATED
@@ -41,9 +42,10 @@ NO_WAITING = (
 class PodBackend(builtin.Backend):
     """Connects a verb to the engine's API server, and stands for its `Batcher`."""
 
-    def __init__(self, pod: PodProcess, engine: Engine) -> None:
+    def __init__(self, pod: PodProcess, engine: Engine, pod_name: str = "") -> None:
         super().__init__(cast("Process", pod))  # the verbs that need the rest of the protocol are refused
         self.pod, self._engine, self._server = pod, engine, ""
+        self._pod_name = pod_name
 
     async def run(self) -> int:
         """Return the exit status."""
@@ -65,6 +67,7 @@ class PodBackend(builtin.Backend):
         response = self._engine.server.read(request)
         listed = response.get("items") or response.get("rows") if isinstance(response, dict) else None
         self.pod.units += REQUEST_UNITS + (len(listed) if isinstance(listed, list) else 0)
+        self._count_denial(response)
         return response
 
     def submit(self, request: Request) -> Obj | ApiError:
@@ -72,7 +75,12 @@ class PodBackend(builtin.Backend):
         self.pod.units += REQUEST_UNITS
         if isinstance(response := self._engine.api.write(request), Awaited):
             raise Failed(NO_WAITING, NOT_SIMULATED)
+        self._count_denial(response)
         return response
+
+    def _count_denial(self, response: Obj | ApiError) -> None:
+        if isinstance(response, ApiError) and (call := denied_call(self._pod_name, response.message)):
+            self._engine.network.count_failure(call, 1)
 
     async def call(self, function: Callable[[], T]) -> T:
         """Run a function, after other processes have had their turn."""
