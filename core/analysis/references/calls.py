@@ -1,0 +1,155 @@
+"""The references of calls and lookups that happened: from the caller to its target, or to what refused it.
+
+A name that a Pod has used can come from a Secret. A reference has it only if a manifest or a ConfigMap has it too.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Field, Kind, Path, Reference, State
+from core.journal.events import FailuresCounted
+from core.journal.traffic import WINDOW, failed_percent, is_failing
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.users import users_of
+from core.lib.language import Phrase, phrase
+from core.linux.network.objects import POLICIES
+
+ENTRIES_MAX, FAILURES_MAX = 40, 100
+OUTSIDE = Field("", "", "")
+"""The source of calls from outside the cluster."""
+LOOKUP_REASONS: dict[str, Phrase] = {
+    Cause.NO_SUCH_NAME: phrase("DNS has no address for this name."),
+    Cause.NO_INTERNET: phrase("The simulated cluster has no internet access."),
+    Cause.DNS_ERROR: phrase("The DNS server responds with an error."),
+    Cause.DNS_TIMEOUT: phrase("No DNS server responds."),
+}
+
+
+def call_references(view: ClusterView) -> Iterator[Reference]:
+    """Yield the recent calls. One Pod stands for its replicas, unless the cause of a failure is known."""
+    for edge in view.recent_traffic.edges:
+        callers = [Field.of("pods", pod) for pod in pods_in(view, edge.source)] if edge.source else [OUTSIDE]
+        kind, _, key = edge.target.partition("/")
+        pods = (Field.of("pods", pod) for pod in ([] if kind == "Service" else pods_in(view, edge.target)))
+        found = _existing(view, "services", key) if kind == "Service" else tuple(pods)
+        if callers and found:
+            met = Reference(Kind.CALL, callers[0], key.partition("/")[2], found, State.MET)
+            reason = phrase("{percent} % of the requests fail.", percent=failed_percent(edge))
+            yield met._replace(state=State.BROKEN, reason=reason) if is_failing(edge) else met
+    yield from (reference for _, reference in failure_references(view))
+
+
+def pods_in(view: ClusterView, group: str) -> list[Obj]:
+    """Return the Pods whose calls the journal counts under `Kind/namespace/name`."""
+    kind, _, key = group.partition("/")
+    namespace, _, name = key.partition("/")
+    pods = view.objects.all("pods", namespace)
+    if kind != "Service":
+        return [pod for pod in pods if group in (workload_of(pod), f"Pod/{key_of(pod)}")]
+    service = view.objects.get("services", namespace, name)
+    selector = service["spec"].get("selector") if service else None
+    return [pod for pod in pods if selector and selector.items() <= labels_of(pod).items() and not is_finished(pod)]
+
+
+def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCall]:
+    """Return the failed calls of the last virtual seconds, the most frequent first. A drill or a recording has none."""
+    if not any(past.age < seconds for past in view.journal(FailuresCounted, most=1)):
+        return []
+    counts: Counter[FailedCall] = Counter()
+    for past in view.journal(FailuresCounted, most=ENTRIES_MAX):
+        for call in past.event.failures if past.age < seconds else ():
+            counts[call._replace(calls=0)] += call.calls
+    return [call._replace(calls=calls) for call, calls in counts.most_common(FAILURES_MAX)]
+
+
+def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[tuple[FailedCall, Reference]]:
+    """Yield each failed call whose caller still exists, with its reference. Never show the call's own `target`."""
+    for call in sorted(recent_failures(view, seconds)):
+        callers = _existing(view, "pods", call.client) if call.client else (OUTSIDE,)
+        if callers and (describe := DESCRIBERS.get(call.cause)):
+            yield call, describe(view, call, Reference(Kind.CALL, callers[0], "", (), State.BROKEN))
+
+
+def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
+    state = State.UNKNOWN if call.cause == Cause.NO_INTERNET else State.BROKEN
+    unnamed = broken._replace(state=state, reason=LOOKUP_REASONS[call.cause])
+    name = re.compile(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", re.IGNORECASE)
+    pod = view.objects.get(*broken.source.address) if call.client else None
+    if pod is None:
+        return unnamed
+    if path := next((path for path, text in _settings_of(pod) if name.search(text)), None):
+        source = broken.source._replace(path=path, value=call.target)
+        return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
+    data = (each.get("data") or {} for each in view.objects.all("configmaps", broken.source.namespace))
+    if any(name.search(text) for each in data for text in each.values()):
+        return unnamed._replace(actual=call.target, is_confidential=True)
+    return unnamed
+
+
+def _settings_of(pod: Obj) -> Iterator[tuple[Path, str]]:
+    for field in ("initContainers", "containers"):
+        for index, container in enumerate(pod["spec"].get(field) or ()):
+            for position, variable in enumerate(container.get("env") or ()):
+                yield ("spec", field, index, "env", position), variable.get("value") or ""
+            for part in ("command", "args"):
+                yield ("spec", field, index, part), " ".join(container.get(part) or ())
+    for key, text in (pod["metadata"].get("annotations") or {}).items():
+        yield ("metadata", "annotations", key), text
+
+
+def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:
+    """Return the Services that a name would have found with the right namespace, or with ready endpoints."""
+    services = view.objects.all("services") if call.cause == Cause.NO_SUCH_NAME else []
+    named = (each for each in services if key_of(each).name == call.target.partition(".")[0])
+    return tuple(Field.of("services", each, value=".".join(reversed(key_of(each)))) for each in named)
+
+
+def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
+    is_resource = view.registry.find(call.target.partition("/")[0]) is not None
+    desired = f"{call.verb} {call.target}" if is_resource else call.verb
+    account = call.user.removeprefix("system:serviceaccount:").replace(":", "/")
+    reason = phrase("No role grants {user} the permission “{permission}” here.", user=call.user, permission=desired)
+    return broken._replace(desired=desired, found=_existing(view, "serviceaccounts", account), reason=reason)
+
+
+def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
+    found = _existing(view, "services", call.target) or _existing(view, "pods", call.pod)
+    if call.policy:
+        found = tuple(field for key in call.policy.split(",") for field in _existing(view, POLICIES, key))
+        reason = phrase("No NetworkPolicy allows this connection to port {port}.", port=call.port)
+    elif call.cause == Cause.DROPPED:
+        reason = phrase("Connections to port {port} time out.", port=call.port)
+    else:
+        reason = phrase("Connections to port {port} are refused.", port=call.port)
+    return broken._replace(desired=str(call.port), found=found, reason=reason)
+
+
+def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
+    host, slash, rest = call.target.partition("/")
+    unnamed = broken._replace(reason=phrase("The controller has no rule for this request, so it responds with 404."))
+    for ingress in view.objects.all(INGRESSES):
+        for index, rule in enumerate(ingress["spec"].get("rules") or ()):
+            if rule.get("host") == host:
+                is_declared = any(path == slash + rest for _, path in users_of(ingress))
+                found = Field.of(INGRESSES, ingress, ("spec", "rules", index, "host"), host)
+                return unnamed._replace(desired=call.target if is_declared else f"{host}/…", found=(found,))
+    return unnamed
+
+
+def _existing(view: ClusterView, resource: str, key: str) -> tuple[Field, ...]:
+    namespace, _, name = key.partition("/")
+    return (Field(resource, namespace, name),) if view.objects.get(resource, namespace, name) else ()
+
+
+DESCRIBERS: dict[str, Callable[[ClusterView, FailedCall, Reference], Reference]] = {
+    **dict.fromkeys(LOOKUP_REASONS, _lookup),
+    Cause.FORBIDDEN: _denial,
+    Cause.REFUSED: _connection,
+    Cause.DROPPED: _connection,
+    Cause.NO_RULE: _unrouted,
+}
