@@ -33,6 +33,7 @@ export const DROPPED = 'dropped';
 export const TRAFFIC = 'traffic';
 export const USAGE = 'usage';
 export const TRAFFIC_EXAMPLE = 'traffic.example';
+export const TRAFFIC_FAILURES = 'traffic.failures';
 export const BOUND = 'bound';
 export const WRITE = 'write';
 export const EVENT = 'event';

@@ -11,7 +11,10 @@ from core.analysis.readmodel.packet_ends import End
 from core.lib.kube.numbers import is_number
 from core.lib.kube.objects import Obj, key_of
 from core.lib.language import noted, tr
+from core.linux.kernel.interfaces import UDP
+from core.linux.kernel.traces import DNS_PORT
 from core.linux.network import injected_errors
+from core.linux.network.addresses import CLUSTER_DNS
 from core.linux.network.dns import NDOTS, answer, search_domains
 from core.linux.network.objects import ListedObjects
 from core.linux.network.packet import send
@@ -95,6 +98,14 @@ def read(view: ClusterView, sender: str, receiver: str, port: str, number: str) 
         tables=home.tables if (home := wired.node(of.node)) else {},
         wires={tuple(sorted(wire)): frozenset(f"node/{end}" for end in wire) in view.cuts for wire in walk.wires},
     )
+
+
+def dns_query(view: ClusterView, pod: End) -> Walk | None:
+    """Send a packet from a Pod to the cluster's DNS. Return None if the Pod can have another name server."""
+    if pod.obj["spec"].get("dnsPolicy") in ("Default", "None") or pod.obj["spec"].get("hostNetwork"):
+        return None
+    query = Packet(pod.address, CLUSTER_DNS, UDP, FIRST_PORT, DNS_PORT)
+    return send(network(view), query, random.Random(view.cluster.seed), start=pod.node)
 
 
 def lookup(sender: Obj, service: Obj, *, has_dns_pods: bool = False) -> Hop | None:

@@ -56,9 +56,14 @@ def pods_in(view: ClusterView, group: str) -> list[Obj]:
     return [pod for pod in pods if selector and selector.items() <= labels_of(pod).items() and not is_finished(pod)]
 
 
+def has_recent_failures(view: ClusterView, seconds: float = WINDOW) -> bool:
+    """Return whether the journal has counted a failed call in the last virtual seconds."""
+    return any(past.age < seconds for past in view.journal(FailuresCounted, most=1))
+
+
 def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCall]:
     """Return the failed calls of the last virtual seconds, the most frequent first. A drill or a recording has none."""
-    if not any(past.age < seconds for past in view.journal(FailuresCounted, most=1)):
+    if not has_recent_failures(view, seconds):
         return []
     counts: Counter[FailedCall] = Counter()
     for past in view.journal(FailuresCounted, most=ENTRIES_MAX):
@@ -113,7 +118,9 @@ def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
     is_resource = view.registry.find(call.target.partition("/")[0]) is not None
     desired = f"{call.verb} {call.target}" if is_resource else call.verb
     account = call.user.removeprefix("system:serviceaccount:").replace(":", "/")
-    reason = phrase("No role grants {user} the permission “{permission}” here.", user=call.user, permission=desired)
+    reason = phrase(
+        "No role grants {user} the permission “{permission}” here.", user=account.rpartition("/")[2], permission=desired
+    )
     return broken._replace(desired=desired, found=_existing(view, "serviceaccounts", account), reason=reason)
 
 

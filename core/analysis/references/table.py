@@ -16,6 +16,7 @@ from core.analysis.references import (
     selectors,
     storage,
 )
+from core.analysis.references.calls import call_references
 from core.analysis.references.inputs import PODS, UNTRACKED, Inputs
 from core.analysis.references.model import Address, Kind, Reference, State
 from core.kubernetes.apiserver.store.watchcache import WatchCache
@@ -65,7 +66,7 @@ TABLE = {
     Kind.DEFINITION: Row(owners.definitions),
 }
 
-OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {}
+OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {Kind.CALL: call_references}
 """The kinds that come from the journal. They depend on the time, so they are not cached."""
 
 

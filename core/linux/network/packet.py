@@ -266,6 +266,7 @@ class _Walker(Places):
             self.result.hops += second.hops
             self.result.wires += second.wires
             self.result.faults += second.faults
+            self.result.decisions = second.decisions
             if second.verdict is WalkResult.ANSWERED:
                 self.result.receiver, self.result.seen = second.receiver, second.seen
                 self.hop(

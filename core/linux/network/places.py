@@ -112,6 +112,7 @@ class Places:
         ends = network.peer(packet.source), network.peer(packet.destination)
         decision = decide(network.objects, direction, *ends, packet.protocol, packet.port)
         if decision.policies:
+            self.result.decisions[direction] = decision
             text = POLICY_DECISIONS[direction, decision.is_allowed].format(verbatim=", ".join(decision.policies))
             self.hop(node.name, "NetworkPolicy", text, packet)
         if decision.is_allowed:

@@ -9,7 +9,7 @@ from core.lib.impairments.links import Active
 from core.lib.kube.objects import key_of
 from core.linux.network.addresses import gateway, is_loopback, is_within
 from core.linux.network.objects import ListedObjects, Objects, services_by_address
-from core.linux.network.policy import Peer
+from core.linux.network.policy import Decision, Peer
 from core.linux.network.rules import Die, Packet, Table
 
 
@@ -162,7 +162,8 @@ class Walk:
     between nodes that it took, or would have, by their ends. `aimed` is the packet after its last address
     translation, and `policies` are the NetworkPolicies that dropped it. `dice` are all its random choices, and `is_sticky`
     says that a rule for session affinity has noted the client. `portal` is the node and port of the userspace
-    kube-proxy that took the connection. `faults` are the injected ones that it met, once for each direction."""
+    kube-proxy that took the connection. `faults` are the injected ones that it met, once for each direction.
+    `decisions` are those of the NetworkPolicies that applied to it, by direction."""
 
     verdict: WalkResult = WalkResult.TIMEOUT
     hops: list[Hop] = field(default_factory=list)
@@ -175,6 +176,7 @@ class Walk:
     is_sticky: bool = False
     portal: tuple[Node, int] | None = None
     faults: list[Active] = field(default_factory=list)
+    decisions: dict[str, Decision] = field(default_factory=dict)
 
     def matched(self) -> list[str]:
         """The lines of all rules that matched, in the order in which the packet met them."""

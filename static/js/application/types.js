@@ -10,7 +10,7 @@
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
  *   message: string, request?: string}} Edge
  * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph
- * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[]}} Document
+ * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean}} Document
  *
  * @typedef {{x: number, y: number}} Point
  * @typedef {{width: number, height: number}} Size

@@ -69,6 +69,7 @@ export class ApplicationView {
     if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
     this.schedule.end(began, performance.now());
+    if (content?.is_changing) this.schedule.invalidate('traffic');
     if (!content) {
       this.schedule.invalidate('failure');
       this.bar.setNotes(tr('The server is not responding. Retrying…'));

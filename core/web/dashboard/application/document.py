@@ -13,6 +13,8 @@ from core.web.dashboard.application.focus import focused
 from core.web.dashboard.application.links import Link, links_of
 from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
+from core.web.dashboard.application.request_path import request_document
+from core.web.dashboard.application.traffic import add_traffic, is_changing
 from core.web.dashboard.feed.compact import COMPACT
 from core.web.dashboard.feed.custom import is_custom
 from core.web.dashboard.inspect.disclosure import disclosed_references
@@ -34,8 +36,11 @@ class Query:
 
 def document_of(view: ClusterView, query: Query) -> Document:
     """Return what the view draws. If the focus names no object, that is the whole application."""
+    if packet := next((each for each in query.focus if each.startswith("packet/")), ""):
+        return request_document(view, packet.removeprefix("packet/"))
     objects = objects_of(view)
-    references = disclosed_references(view, is_recording=query.is_recording)
+    disclosed = disclosed_references(view, is_recording=query.is_recording)
+    references = [each for each in disclosed if each.kind != Kind.CALL]  # `add_traffic` draws those
     patterns = list(path_patterns(query.focus))
     subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
     own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
@@ -53,6 +58,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
 
     shown = {card.id for card in document.cards}
     document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0
+    document.is_changing = is_changing(view)
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
     if rest := len(wanted - shown):
         document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))
@@ -79,6 +85,7 @@ def _graph(cards: Cards, addresses: Sequence[Address], references: Sequence[Refe
             link if link.kind in RECORDED_VALUES else Link(replace(link.edge, message=""), link.kind) for link in links
         ]
     whole = Document([cards[each] for each in sorted(sources.union(*(link.ends for link in links)))])
+    add_traffic(whole, cards, is_recording=query.is_recording)
     links += map(Link, whole.edges)
     has_fields = not query.is_recording and EXPLANATIONS not in view.hidden
     return Graph({card.id: card for card in whole.cards}, links, cards, has_fields)

@@ -34,6 +34,7 @@ class Card:
     object    `resource/namespace/name` or `resource/name` of the object that the paths of the rows refer to
     can_open  whether `?open=ID` shows more
     is_open   whether the card is one that `?open=` asked for; to close it, remove its id
+    request   the value for `?request=` that the card offers
     """
 
     id: str
@@ -50,6 +51,7 @@ class Card:
     rows: list[Row] = field(default_factory=list)
     subjects: list[str] = field(default_factory=list)
     object: str = ""
+    request: str = ""
 
 
 @dataclass(slots=True)
@@ -80,11 +82,15 @@ class Group:
 
 @dataclass(slots=True)
 class Document:
-    """What the view draws. The focus leaves out `omitted` objects, and `namespaces` are the values for `?namespace=`."""
+    """What the view draws. The focus leaves out `omitted` objects, and `namespaces` are the values for `?namespace=`.
+
+    is_changing  whether it can change without a feed message, so that the browser has to ask again
+    """
 
     cards: list[Card] = field(default_factory=list)
     edges: list[Edge] = field(default_factory=list)
     groups: list[Group] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     omitted: int = 0
+    is_changing: bool = False
     namespaces: list[str] = field(default_factory=list)

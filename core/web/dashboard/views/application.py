@@ -21,6 +21,8 @@ def application(request: HttpRequest, name: str) -> HttpResponse:
 
     cluster = cluster_named(name)
     focus, opened = request.GET.getlist("focus"), request.GET.getlist("open")
+    if followed := request.GET.get("request"):
+        focus = [f"packet/{followed}"]
     if len(focus) > VALUES_MAX or any(len(subject) > LENGTH_MAX for subject in focus):
         error = f"`focus` takes at most {VALUES_MAX} subjects of {LENGTH_MAX} characters each"
         return JsonResponse({"error": error}, status=400)

@@ -1,0 +1,211 @@
+"""Adds the recent requests to a document: who calls whom and how often, and what refuses the calls that fail."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from math import floor
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.references.calls import LOOKUP_REASONS, failure_references, has_recent_failures, pods_in
+from core.analysis.references.model import Reference, State
+from core.journal.events import EdgeCount, Outcome, RequestsCounted
+from core.journal.traffic import LATE_MAX, WINDOW, edges_of, failed_percent, is_failing, is_troubled, sum_of_edges
+from core.journal.traffic_text import latency_text
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.gateways import GATEWAYS
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import key_of
+from core.lib.kube.services import has_virtual_ip
+from core.lib.kube.users import users_of
+from core.lib.language import decimal, tr
+from core.web.dashboard.application.cards import Cards
+from core.web.dashboard.application.fields import HIDDEN, shortened
+from core.web.dashboard.application.model import Card, Document, Edge, Row, Tone
+
+RESOURCES = {"Service": "services", "Ingress": INGRESSES, "Gateway": GATEWAYS}
+API_SERVICE = "service/default/kubernetes"
+CALLS_MAX, FAILURES_PER_CARD, COUNTS_LISTED = 100, 3, 5
+RETRIES_SHOWN = 0.05  # of the requests
+
+Flow = tuple[EdgeCount, float]
+"""Some requests, and their rate per second."""
+
+
+def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None:
+    """Add the calls of users and of the Pods in the document. An exercise that hides anything gets only the symptoms."""
+    view, traffic = cards.view, _Traffic(document, cards)
+    traffic.add_flows()
+    for call, reference in () if is_recording else failure_references(view):
+        if not view.hidden or call.cause == Cause.NO_RULE:
+            traffic.add_failure(call, reference)
+    document.cards = list(traffic.shown.values())
+    document.edges += traffic.edges.values()
+    counts = requests_by_pod(view)
+    for card in document.cards:
+        card.rows += _count_rows(card, counts)
+        if card.object.startswith("services/") and not view.is_past and EXPLANATIONS not in view.hidden:
+            card.request = traffic.request_to(card)
+
+
+def is_changing(view: ClusterView) -> bool:
+    """Return whether calls fail, or users can start to get 404s. The feed reports neither."""
+    return not view.is_past and (has_recent_failures(view) or any(map(users_of, view.objects.all(INGRESSES))))
+
+
+class _Traffic:
+    """The cards by their id, and the edges of calls by their source, row and target."""
+
+    def __init__(self, document: Document, cards: Cards) -> None:
+        self.view, self.cards = cards.view, cards
+        self.shown = {card.id: card for card in document.cards}
+        self.edges: dict[tuple[str, str, str], Edge] = {}
+
+    def add_flows(self) -> None:
+        """Join each caller to its first stop, and give each Service its figures. A proxy's rules lead on from there."""
+        between: dict[tuple[str, str], list[Flow]] = defaultdict(list)
+        arriving: dict[str, list[Flow]] = defaultdict(list)
+        for count, rate in _flows(self.view):
+            if count.target.startswith("Service/") and (service := self._card_of(count.target)):
+                arriving[service.id].append((count, rate))
+            source, target = self._caller(count.source), self._card_of(count.via or count.target)
+            if source and target and source.id in self.shown:
+                between[source.id, self._show(target).id].append((count, rate))
+        for (source_id, target_id), flows in between.items():
+            self.edges[source_id, "", target_id] = self._edge(source_id, target_id, *_total(flows))
+        for card_id in arriving.keys() & self.shown.keys():
+            count, rate = _total(arriving[card_id])
+            tone: Tone = "bad" if is_failing(count) else "wait" if is_troubled(count) else ""
+            note = _failure_text(count) or latency_text(count.millis)
+            self.shown[card_id].rows.append(Row("traffic", tr("requests:"), _rate_text(rate), note, tone))
+
+    def _edge(self, source: str, target: str, count: EdgeCount, rate: float) -> Edge:
+        state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
+        words = [_rate_text(rate), tr("slow") if state == State.WAITING else _failure_text(count)]
+        if EXPLANATIONS not in self.view.hidden:
+            if count.retries > RETRIES_SHOWN * count.requests:
+                words.append(tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %"))
+            if count.policy:
+                words.append(tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2])))
+        return Edge(source, target, state=state, label=" · ".join(filter(None, words)))
+
+    def add_failure(self, call: FailedCall, reference: Reference) -> None:
+        """Give the caller a row for what it asked for, and join that row to what refused it."""
+        source = self.cards.of(reference.source.address) if call.client else self._users()
+        if source.id not in self.shown:
+            return
+        found = [self.cards.of(field.address) for field in reference.found]
+        if call.cause in (Cause.REFUSED, Cause.DROPPED) and not call.policy:
+            if found and (edge := self.edges.get((source.id, "", found[0].id))) and edge.state == State.BROKEN:
+                edge.message = reference.message
+            return
+        if call.cause == Cause.FORBIDDEN:  # the connection itself can count as a success
+            self.edges.pop((source.id, "", API_SERVICE), None)
+        row, server = _failure_ends(call, reference)
+        if row.id not in (each.id for each in source.rows):
+            if len(source.rows) >= FAILURES_PER_CARD:
+                return
+            source.rows.append(row)
+        target = self._show(found[0] if found else server)
+        message = "" if self.view.hidden else reference.message
+        target_row = ".".join(map(str, reference.found[0].path)) if found else ""
+        edge = Edge(source.id, target.id, row.id, target_row, reference.state, message=message)
+        self.edges[source.id, row.id, target.id] = edge
+
+    def request_to(self, service: Card) -> str:
+        """Return the request that a Service's card offers: from a caller, and a failing one if there is any."""
+        if not has_virtual_ip(self.cards.objects[self.cards.addresses[service.id]]):
+            return ""
+        calls = [edge for edge in self.edges.values() if edge.target == service.id]
+        callers = (self.shown[edge.source].subject for edge in sorted(calls, key=lambda edge: edge.state == State.MET))
+        return f"{next((each for each in callers if each.startswith('pod/')), '')},{service.subject},,1"
+
+    def _caller(self, group: str) -> Card | None:
+        """A drill does not show which Pods a Service selects, so there the calls of those Pods start at the Service."""
+        if not group:
+            return self._users()
+        return self._card_of(group) if EXPLANATIONS in self.view.hidden else self._pods_card(group)
+
+    def _card_of(self, group: str) -> Card | None:
+        kind, _, key = group.partition("/")
+        namespace, _, name = key.partition("/")
+        return self.cards.of((RESOURCES[kind], namespace, name)) if kind in RESOURCES else self._pods_card(group)
+
+    def _pods_card(self, group: str) -> Card | None:
+        """Calls are counted for a whole group. They go to one of its cards: one with known callers, or a healthy one."""
+        clients = {f"pod/{path.client}" for path in self.view.recent_traffic.paths}
+        cards = (self.cards.of(("pods", *key_of(pod))) for pod in pods_in(self.view, group))
+        distinct = {card.id: card for card in cards}.values()
+        return min(distinct, key=lambda card: (clients.isdisjoint(card.subjects), bool(card.tone)), default=None)
+
+    def _users(self) -> Card:
+        return self._show(Card("users", tr("Outside"), tr("Users")))
+
+    def _show(self, card: Card) -> Card:
+        return self.shown.setdefault(card.id, card)
+
+
+def _failure_ends(call: FailedCall, reference: Reference) -> tuple[Row, Card]:
+    """Return the caller's row, and the card to join it to if no object has refused the call."""
+    if call.cause in LOOKUP_REASONS:
+        key, note, server = tr("looks up"), "", "DNS"
+    elif call.cause == Cause.FORBIDDEN:
+        key, note, server = "API:", "403", tr("API server")
+    elif call.cause == Cause.NO_RULE:
+        key, note, server = "", "404", tr("Ingress controller")
+    else:
+        key, note, server = tr("to port"), "", "NetworkPolicy"
+    value = shortened(reference.desired or reference.actual or HIDDEN)
+    tone: Tone = "bad" if reference.is_problem else ""
+    row = Row(f"call/{key}/{value}", key, value, note, tone, path=reference.source.path)
+    return row, Card(f"server/{server}", tr("Cluster"), server)
+
+
+def requests_by_pod(view: ClusterView) -> Counter[str]:
+    """Return the recent successful requests to each Pod, by its subject.
+
+    There are none if the journal has only some of the paths, or if they could point at the cause in an exercise.
+    """
+    recent = view.recent_traffic
+    counts: Counter[str] = Counter()
+    is_complete = sum(path.requests for path in recent.paths) >= sum(edge.requests for edge in recent.edges)
+    if is_complete and not view.hidden:
+        for path in recent.paths:
+            counts[f"pod/{path.pod}"] += path.requests * (path.outcome == Outcome.SUCCESS)
+    return counts
+
+
+def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
+    own = [counts[subject] for subject in card.subjects if subject.startswith("pod/")]
+    if any(own):
+        value = " · ".join(map(str, own)) if len(own) <= COUNTS_LISTED else f"{min(own)}–{max(own)}"
+        yield Row("traffic", tr("served:"), value, tr("in {seconds} s", seconds=round(WINDOW)))
+
+
+def _flows(view: ClusterView) -> list[Flow]:
+    """Steady load is reported less often than single requests, so each edge has its own period."""
+    recent = view.recent_traffic.edges[:CALLS_MAX]
+    reports: dict[tuple[str, str, str], list[tuple[RequestsCounted, int]]] = defaultdict(list)
+    for entry in view.traffic(view.now - LATE_MAX) if recent else ():
+        for edge in edges_of(entry):
+            reports[edge[:3]].append((entry, edge.requests))
+    return [(edge, _rate(reports[edge[:3]])) for edge in recent if edge[:3] in reports]
+
+
+def _rate(reports: Sequence[tuple[RequestsCounted, int]]) -> float:
+    first, end = reports[0][0], reports[-1][0].end
+    start = max((entry.end for entry, _ in reports if entry.end <= end - WINDOW), default=first.end)
+    if end - start < 1:
+        return sum(requests for _, requests in reports) / (floor(max(end - first.start, 0)) + 1)
+    return sum(requests for entry, requests in reports if entry.end > start) / (end - start)
+
+
+def _total(flows: Sequence[Flow]) -> Flow:
+    return sum_of_edges([count for count, _ in flows]), sum(rate for _, rate in flows)
+
+
+def _rate_text(rate: float) -> str:
+    return decimal(f"{max(rate, 0.1):.2g}/s" if rate < 10 else f"{rate:.0f}/s")
+
+
+def _failure_text(count: EdgeCount) -> str:
+    return tr("{percent} fail", percent=f"{failed_percent(count)} %") if is_failing(count) else ""

@@ -1,0 +1,102 @@
+"""The document has the recent requests, and can follow one of them."""
+
+from dataclasses import replace
+
+import pytest
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.model import Card, Document
+from core.web.dashboard.application.request_path import request_document
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.traffic.failed_calls import CONFIGURED_HOST, SECRET_HOST, failing_clients
+from tests.support.web.dashboard.recorded_site import in_virtual_time
+
+pytestmark = pytest.mark.django_db
+
+
+def lines_of(document: Document, state: str) -> list[tuple[str, str, str]]:
+    """Return the source, the value of its row, and the target of each edge in a state. All their rows must exist."""
+    names = {card.id: card.name for card in document.cards}
+    values = {(card.id, row.id): row.value for card in document.cards for row in card.rows}
+    values |= {(card.id, ""): "" for card in document.cards}
+    assert len(names) == len(document.cards)
+    assert all((edge.target, edge.target_row) in values for edge in document.edges)
+    edges = (edge for edge in document.edges if edge.state == state)
+    return [(names[edge.source], values[edge.source, edge.source_row], names[edge.target]) for edge in edges]
+
+
+def card_of(document: Document, subject: str) -> Card:
+    return next(card for card in document.cards if subject in card.subjects)
+
+
+def test_callers_are_joined_to_their_targets_or_to_what_refuses_them() -> None:
+    document = document_of(view_of(failing_clients()), Query())
+    assert ("good", "", "web") in lines_of(document, "met")
+    assert set(lines_of(document, "broken")) >= {
+        ("Users", "shop.example/api", "site"),
+        ("typo", "wbe", "DNS"),
+        ("dropped", "80", "deny-all"),
+        ("refused", "", "closed"),
+        ("kubectl", "list pods", "default"),
+    }
+    web = card_of(document, "service/default/web")
+    assert (web.rows[-1].value, web.request) == ("21/s", "pod/default/good,service/default/web,,1")
+    counts = next(card for card in document.cards if card.count == 3).rows[-1].value.split(" · ")
+    assert list(map(int, counts)) == pytest.approx([70] * 3, abs=15)
+    assert "traffic" not in [row.id for row in card_of(document, "pod/default/db").rows]
+    assert document.is_changing
+    assert SECRET_HOST not in repr(document)
+
+
+def test_exercises_and_recordings_get_no_causes() -> None:
+    view = view_of(failing_clients())
+    lab = document_of(replace(view, hidden={CAUSES: "hidden"}), Query())
+    assert ("Users", "shop.example/api", "site") in lines_of(lab, "broken")
+    drill = document_of(replace(view, hidden={EXPLANATIONS: "hidden"}), Query())
+    assert "dropped by" not in repr(drill)
+    for document in (lab, drill, document_of(view, Query(is_recording=True))):
+        assert not [text for text in ("wbe", "list pods", CONFIGURED_HOST) if text in repr(document)]
+
+
+def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> None:
+    view, request, picked = view_of(failing_clients()), "pod/default/good,service/default/web,,1", set()
+    for _ in range(6):
+        document = document_of(view, Query([f"packet/{request}"]))
+        lookup, _, (_, endpoint, pod) = lines_of(document, "active")
+        assert lookup == ("good", "web.default", "web.default")
+        assert endpoint == view.find("pods", "default", pod)["status"]["podIP"] + ":80"
+        assert len(lines_of(document, "met")) == 2
+        picked.add(pod)
+        request = document.cards[0].request
+    assert len(picked) > 1
+
+
+def test_a_request_ends_where_it_fails() -> None:
+    world = failing_clients()
+    kubectl(world, "create service clusterip empty --tcp=80")
+    world.run(3)
+    view = view_of(world)
+    for request, end in {
+        "pod/default/good,service/default/db": "deny-all",
+        "pod/default/good,pod/default/db": "deny-all",
+        "pod/default/isolated,service/default/web": "no-egress",
+        "pod/default/good,service/default/closed": "web-",
+        "pod/default/good,service/default/web,81": "web",
+        "node/worker-1,service/default/empty": "empty",
+        "pod/default/good,localhost": "default/good",
+    }.items():
+        ((_, _, target),) = lines_of(request_document(view, request), "broken")
+        assert target.startswith(end), request
+
+
+def test_a_request_that_cannot_be_followed_has_only_a_note() -> None:
+    world = failing_clients()
+    view, web = view_of(world), ",service/default/web"
+    with in_virtual_time(world):
+        past = ClusterView.at(view.cluster, world.now - 2)
+    drill = replace(view, hidden={EXPLANATIONS: "hidden"})
+    for each, request in ((past, web), (drill, web), (view, "<b>"), (view, f"{web},0"), (view, ",service/default/x")):
+        document = request_document(each, request)
+        assert (document.cards, len(document.notes)) == ([], 1)
