@@ -26,7 +26,8 @@ export class Bar {
   draw(content, { focus = [], namespace = '', request }, selected, canReturn) {
     this.setNotes([soleGroup(content)?.label, ...content.notes].filter(Boolean).join(' · '));
     const subject = selected?.subject ?? '';
-    this.offer('all', request || (focus.length && content.omitted), {});
+    const isRequest = request || focus.some((each) => each.startsWith('packet/'));
+    this.offer('all', isRequest || (focus.length && content.omitted), {});
     this.offer('focus', subject && String(focus) !== subject, { focus: [subject] });
     this.offer('request', selected?.request && selected.request !== request, { request: selected?.request });
     this.offer('step', canReturn, null);

@@ -56,3 +56,10 @@ def test_the_default_focus_is_the_highlights_and_the_changed_objects(text: str, 
 
 def test_every_kind_of_subject_has_a_panel() -> None:
     assert set(SUBJECT_KINDS) <= set(PANELS)
+
+
+def test_a_packet_can_be_the_focus_but_not_a_highlight() -> None:
+    packet = "packet/node/a,service/default/web"
+    assert read(f'focus: ["{packet}"]').focus == (packet,)
+    with pytest.raises(BadLab, match="unknown kind 'packet'"):
+        read(f'highlight: ["{packet}"]')

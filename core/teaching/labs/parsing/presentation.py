@@ -66,7 +66,7 @@ def _choice(fields: Fields, name: str, choices: tuple[str, ...]) -> str:
 def _subjects(fields: Fields, name: str) -> tuple[str, ...]:
     subjects = fields.texts(name, [])
     for subject in subjects:
-        if problem := subject_problem(subject):
+        if problem := subject_problem(subject, is_focus=name == "focus"):
             fields.report(f"{name!r}: {problem}", name)
     return subjects
 
@@ -78,10 +78,10 @@ def _parts(fields: Fields) -> tuple[str, ...]:
     return parts
 
 
-def subject_problem(subject: str) -> str:
-    """Return why the diagram cannot highlight `subject`, or an empty string if it can."""
+def subject_problem(subject: str, *, is_focus: bool = False) -> str:
+    """Return why the diagram cannot highlight `subject`, or an empty string if it can. A focus can be a packet."""
     kind, slash, path = subject.partition("/")
-    if kind not in SUBJECT_KINDS:
+    if kind not in SUBJECT_KINDS and not (is_focus and kind == "packet"):
         return f"{subject!r} has the unknown kind {kind!r}; use one of {', '.join(SUBJECT_KINDS)}"
     if not slash or subject.split() != [subject]:
         return f"{subject!r} must have a slash and no spaces, as in 'scheduler/' or 'node/worker-1'"

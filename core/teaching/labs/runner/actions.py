@@ -229,7 +229,7 @@ def _subjects(word: str, subjects: str, given: str) -> Do:
     if not subjects:
         raise ValueError(NO_SUBJECT.format(word=word))
     for subject in subjects.split():
-        if problem := subject_problem(subject):
+        if problem := subject_problem(subject, is_focus=word == "focus"):
             raise ValueError(problem)
     return _left_to_the_page
 
