@@ -108,6 +108,9 @@ class Cards:
             for each in owned[owner]
             if each not in kept and each not in owned and self._is_idle(each)
         }
+        for children in owned.values():
+            if len(active := set(children) - old.keys()) > 1:  # as in a rollout
+                kept |= active
         for resource in FOLDING_ORDER:
             for owner in [each for each in owned if each[0] == resource and each not in kept]:
                 cards = {self.of(each).id for each in owned[owner] if each not in old}

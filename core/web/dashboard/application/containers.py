@@ -18,6 +18,7 @@ HEADINGS = {
 }
 SIDECAR = marked("Sidecar {name}")
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
+ORDER: list[Path] = [(name,) for name in ("image", "envFrom", "env", "volumeMounts", *PROBES)]
 TOKEN_VOLUME = "kube-api-access-"  # every Pod mounts it
 
 
@@ -38,6 +39,7 @@ def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
     result = [row for row in rows if row.path[:3] not in containers]
     for path, container in containers.items():
         if own := [row for row in rows if row.path[:3] == path]:
+            own.sort(key=lambda row: ORDER.index(row.path[3:4]) if row.path[3:4] in ORDER else len(ORDER))
             result += [_heading(path, container, statuses.get(container["name"], {})), *own]
     return result
 

@@ -71,7 +71,7 @@ def _absent(view: ClusterView, pattern: str) -> Iterator[Address]:
     """Yield the object that a pattern names in full, for a step that has yet to create it."""
     resource, _, key = pattern.partition("/")
     namespace, _, name = key.rpartition("/")
-    if name and "*" not in pattern and view.registry.find(resource) and EXPLANATIONS not in view.hidden:
+    if name and "*" not in pattern and view.registry.find(resource) and not view.hidden:
         yield resource, namespace, name
 
 

@@ -32,7 +32,8 @@ class Graph:
     def draw(self, shown: Collection[str], subjects: Collection[str] = ()) -> Document:
         """Return these cards. Subjects and open cards list their fields, and the others only what joins them to those."""
         detailed = {each for each in shown if self.has_fields and (each in subjects or self.cards[each].is_open)}
-        rows = {each: dict(self._fields(each)) if each in detailed else {} for each in shown}
+        revisions = {each for each in shown if self.cards[each].object.startswith("replicasets.apps/")}
+        rows = {each: dict(self._fields(each)) if each in detailed | revisions else {} for each in shown}
         links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
         edges: list[Edge] = []
         linked: dict[str, set[str]] = defaultdict(set)

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from core.analysis.references.model import Kind
+from core.analysis.references.model import Kind, State
 from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document
@@ -37,22 +37,27 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
 
 
 def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:
-    """Yield each neighbor with the link that leads to it: the nearest first, and of those the unmet ones."""
-    reached = set(subjects)
-    ordered = sorted(links, key=lambda link: (not link.is_unmet, link.kind == Kind.CALL))
-    for distance in range(DISTANCE_MAX):
+    """Yield each neighbor with the link that leads to it: the nearest first, and of those the owned and the unmet."""
+    reached, central = set(subjects), set(subjects)
+    ordered = sorted(links, key=lambda link: (link.kind != Kind.OWNER, not link.is_unmet))
+    for _ in range(DISTANCE_MAX):
         before = set(reached)
         for link in ordered:
             for start, end in (link.ends, link.ends[::-1]):
-                if start in before and end not in reached and end in visible and _follows(link, start, distance):
+                if start in before and end not in reached and end in visible and _follows(link, start, central):
                     reached.add(end)
+                    if link.kind == Kind.OWNER and start in central:
+                        central.add(end)
                     yield end, link
 
 
-def _follows(link: Link, start: str, distance: int) -> bool:
-    if (link.is_unmet and start == link.ends[0]) or (link.kind in CHAINS and start == link.edge.source):
+def _follows(link: Link, start: str, central: Collection[str]) -> bool:
+    """`central` has the subjects and what they own."""
+    if (link.edge.state == State.BROKEN and start == link.ends[0]) or (
+        link.kind in CHAINS and start == link.edge.source
+    ):
         return True
-    return distance == 0 and link.kind != Kind.OWNER  # a Pod's card names its owner
+    return start in central and link.kind != Kind.OWNER  # a Pod's card names its owner
 
 
 def size_of(document: Document) -> tuple[float, float]:

@@ -20,7 +20,8 @@ TARGET_FIRST = frozenset(
 """The kinds whose target is drawn on the left, so that values, ownership and requests all flow to the right."""
 WITHOUT_ROWS = frozenset({Kind.OWNER, Kind.RELEASE, Kind.DEFINITION, Kind.SCALE_TARGET, Kind.VOLUME})
 """The kinds that join whole cards, unless something is wrong."""
-ONLY_IF_UNMET = frozenset({Kind.WORKLOAD_SELECTOR, Kind.PROBE, Kind.METRIC})
+ONLY_IF_BROKEN = frozenset({Kind.WORKLOAD_SELECTOR, Kind.PROBE, Kind.METRIC})
+KEYS: dict[str, str] = {Kind.CLAIM: "claimName:", Kind.QUOTA: "Pod:"}
 TONES: dict[str, Tone] = {State.WAITING: "wait", State.STALE: "wait", State.BROKEN: "bad"}
 STALE_LABELS: dict[str, str] = {Kind.VARIABLE: marked("read once, at the start"), Kind.MOUNT: marked("not synced")}
 """A link gets its label only when it is stale, because labs ask students to predict that."""
@@ -51,10 +52,8 @@ def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
     """Yield each link once, however many Pods of a stack have it. One without a target starts and ends at its card."""
     seen = set()
     for reference in references:
-        if reference.state == State.BROKEN and reference.is_optional:
-            continue
         is_unmet = reference.state in TONES
-        if reference.kind == Kind.CALL or (reference.kind in ONLY_IF_UNMET and not is_unmet):
+        if not _is_drawn(cards, reference):
             continue
         source = cards.of(reference.source.address).id
         targets = (reference.missing,) if reference.missing else reference.found
@@ -64,6 +63,16 @@ def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
             if key not in seen and (source != target or is_unmet):
                 seen.add(key)
                 yield _link(cards, reference, field)
+
+
+def _is_drawn(cards: Cards, reference: Reference) -> bool:
+    if reference.kind == Kind.CALL:  # traffic.py draws them
+        return False
+    if reference.state == State.BROKEN or reference.kind in ONLY_IF_BROKEN:
+        return reference.is_problem
+    if reference.kind == Kind.STORAGE_CLASS:  # a bound claim leads to its class through its volume
+        return not cards.objects.get(reference.source.address, {}).get("spec", {}).get("volumeName")
+    return True
 
 
 def _link(cards: Cards, reference: Reference, field: Field) -> Link:
@@ -88,6 +97,10 @@ def _link(cards: Cards, reference: Reference, field: Field) -> Link:
 
 def _source_row(reference: Reference) -> Row | None:
     path, name = reference.source.path, reference.source.value
+    if reference.kind == Kind.PROBE:
+        return replace(field_row(path[:-2], f":{reference.desired}"), path=path)
+    if reference.kind in KEYS:
+        return replace(named_row(path, reference.desired, reference.desired), key=KEYS[reference.kind])
     if reference.kind not in (Kind.VARIABLE, Kind.MOUNT):
         return field_row(path, reference.desired) if path else None
     is_secret = any(field.resource == "secrets" for field in reference.found)

@@ -123,7 +123,7 @@ def test_equal_pods_are_a_stack_until_they_differ(world):
     assert (stack.kind, stack.name) == ("3 Pods of Deployment", "web")
     assert "object/deployments.apps/default/web" in stack.subjects
     world.api("delete", *stack.object.split("/"))
-    run(world, 40)
+    run(world, 100)
     assert sorted(card.count for card in pods_in(drawn(world))) == [1, 2]
 
 
