@@ -92,6 +92,7 @@ export class ApplicationView {
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
     }));
+    const before = this.layout;
     this.layout = layOut({ ...this.content, cards }, { width: width / zoom, height: height / zoom });
     this.scale = this.layout.scale * zoom;
     this.draw();
@@ -100,7 +101,7 @@ export class ApplicationView {
       this.scroller.scrollTo(problem.x * this.scale - width / 2, problem.y * this.scale - height / 2);
     }
     this.problem = problem?.id ?? '';
-    this.revealCursor();
+    this.revealFocus(this.layout.height !== before?.height);
   }
 
   draw() {
@@ -141,9 +142,16 @@ export class ApplicationView {
     requestAnimationFrame(() => this.fit());
   }
 
-  revealCursor() {
-    if (!document.activeElement?.closest('#editor')) return;
-    this.svg.querySelector('.app-row.is-selected')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  /**
+   * Scrolls to the field that the user edits, or to the card that has just opened or closed.
+   * @param {boolean} isResized
+   */
+  revealFocus(isResized) {
+    const isEditing = document.activeElement?.closest('#editor');
+    if (!isEditing && !isResized) return;
+    this.svg
+      .querySelector(isEditing ? '.app-row.is-selected' : '.app-toggle:focus')
+      ?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }
 
   /** @param {SVGElement} hit A card's title, its toggle, a row or a line. */

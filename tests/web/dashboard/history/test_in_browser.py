@@ -77,6 +77,9 @@ def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
         for level in page.locator("#levels button").all():
             level.click()
             expect(page.locator('#stage [data-inspect="service/default/web"]:visible').first).to_be_visible()
+        page.locator("#menu > summary").click()
+        page.get_by_role("button", name="Show the application").click()
+        expect(page.locator('#application [data-inspect="service/default/web"]')).to_be_visible()
         page.locator('#replay [data-speed="60"]').click()
         page.get_by_label("Replay from here").click()
         expect(page.locator("#clock")).to_have_text("00:02:45.0")
