@@ -5,6 +5,7 @@ from itertools import islice
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.secrecy import CAUSES
+from core.analysis.references.model import Field
 from core.analysis.why.saturation import Server
 from core.journal.traffic import WINDOW, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
@@ -44,7 +45,11 @@ def workload(view: ClusterView, path: str) -> Detail:
     for title, members in revisions.items():
         cards = _pod_cards(view, members, servers, has_queue=bool(charts))
         groups.append(Group(title, _folded(cards) if len(pods) > ROWS else cards))
-    summary = [*_services(view, obj), _replicas(view, resource, obj, pods), *_autoscalers(view, resource, obj)]
+    summary = [
+        *_services(view, resource, obj),
+        _replicas(view, resource, obj, pods),
+        *_autoscalers(view, resource, obj),
+    ]
     return Detail(summary, groups, charts, "" if pods else tr("no Pods"))
 
 
@@ -108,8 +113,8 @@ def _folded(cards: Sequence[Card]) -> list[Card]:
     ]
 
 
-def _services(view: ClusterView, obj: Obj) -> Iterator[Card]:
-    for key, _ in islice(autoscalers.services(view, obj), SERVICES_MAX):
+def _services(view: ClusterView, resource: str, obj: Obj) -> Iterator[Card]:
+    for key, _ in islice(autoscalers.services(view, Field.of(resource, obj)), SERVICES_MAX):
         edges = [edge for edge in view.recent_traffic.edges if edge.target == f"Service/{key}" and edge.requests]
         line = tr("no recent requests")
         if edges:
