@@ -3,11 +3,14 @@
 import io
 import re
 from contextlib import closing
+from dataclasses import replace
 from fnmatch import fnmatchcase
+from functools import partial
 from pathlib import Path
 
 import pytest
 
+from core.journal.traffic import counted_between
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.runs.grading import grade
 from core.web.dashboard.application.document import Query, document_of
@@ -80,7 +83,8 @@ def assert_subjects_are_drawn(desk: words.Desk, *, must_exist: bool) -> None:
     step = desk.at.step
     if step.presentation.level != "application":
         return
-    document = document_of(moment_of(desk.on), Query(step.focus))
+    traffic = partial(counted_between, desk.on.cluster.pk, until=desk.on.now)
+    document = document_of(replace(moment_of(desk.on), traffic=traffic), Query(step.focus))
     width, height = size_of(document)
     assert step.focus, step.id
     assert 0 < width <= WIDTH, step.id

@@ -14,6 +14,7 @@ from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 
 ROWS_MAX, OPEN_ROWS_MAX = 6, 60
+NOTES_MAX = 2  # about broken references that lead to no other card
 FIELDS_MAX = 1000  # that are read from one object
 OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values say more than the fields do
 SEVERITY = {"waiting": 1, "stale": 1, "broken": 2}
@@ -46,7 +47,9 @@ class Graph:
             linked[edge.target].add(edge.target_row)
             edges.append(edge)
         cards = [self._card(each, list(rows[each].values()), linked[each]) for each in sorted(shown)]
-        return _grouped(Document(cards, _merged(edges, cards)))
+        inner = (edge for edge in edges if edge.source == edge.target and edge.state == "broken" and edge.message)
+        notes = sorted({f"{self.cards[edge.source].name}: {edge.message}" for edge in inner})[:NOTES_MAX]
+        return _grouped(Document(cards, _merged(edges, cards), notes=notes))
 
     def _fields(self, card_id: str) -> dict[str, Row]:
         address = self.source.addresses.get(card_id)

@@ -39,7 +39,7 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
 def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:
     """Yield each neighbor with the link that leads to it: the nearest first, and of those the owned and the unmet."""
     reached, central = set(subjects), set(subjects)
-    ordered = sorted(links, key=lambda link: (link.kind != Kind.OWNER, not link.is_unmet))
+    ordered = sorted(links, key=lambda link: (link.kind != Kind.OWNER, not link.is_unmet, link.kind == Kind.CALL))
     for _ in range(DISTANCE_MAX):
         before = set(reached)
         for link in ordered:
@@ -57,6 +57,8 @@ def _follows(link: Link, start: str, central: Collection[str]) -> bool:
         link.kind in CHAINS and start == link.edge.source
     ):
         return True
+    if link.kind == Kind.POLICY_SELECTOR:
+        return start in central or start == link.edge.target
     return start in central and link.kind != Kind.OWNER  # a Pod's card names its owner
 
 
@@ -66,6 +68,8 @@ def size_of(document: Document) -> tuple[float, float]:
     for _ in range(2 * DISTANCE_MAX):  # a fixed number, because edges can form a cycle
         for edge in document.edges:
             ranks[edge.target] = max(ranks[edge.target], ranks[edge.source] + 1)
+    for root in ranks.keys() - {edge.target for edge in document.edges}:  # it stands beside its nearest target
+        ranks[root] = min(ranks[edge.target] for edge in document.edges if edge.source == root) - 1
     columns: dict[int | str, list[Card]] = defaultdict(list)
     for card in document.cards:
         columns[ranks.get(card.id, card.id)].append(card)
@@ -73,7 +77,8 @@ def size_of(document: Document) -> tuple[float, float]:
     heights = (
         sum(TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + CARD_GAP for card in cards) for cards in columns.values()
     )
-    return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP
+    messages = {edge.message for edge in document.edges if edge.message and edge.state == State.BROKEN}
+    return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP + ROW_HEIGHT * len(messages)
 
 
 def _width(card: Card) -> float:

@@ -66,8 +66,6 @@ def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
 
 
 def _is_drawn(cards: Cards, reference: Reference) -> bool:
-    if reference.kind == Kind.CALL:  # traffic.py draws them
-        return False
     if reference.state == State.BROKEN or reference.kind in ONLY_IF_BROKEN:
         return reference.is_problem
     if reference.kind == Kind.STORAGE_CLASS:  # a bound claim leads to its class through its volume

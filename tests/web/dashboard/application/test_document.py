@@ -118,6 +118,15 @@ def test_a_broken_reference_shows_both_values_or_its_missing_target(world):
         assert [card.name for card in document.cards if card.is_missing] == ["api"]
 
 
+def test_a_probe_of_the_wrong_port_shows_both_ports_on_one_card(world):
+    container = {"name": "nginx", "image": "nginx:1.27", "readinessProbe": {"tcpSocket": {"port": 81}}}
+    world.create("pods", {"metadata": {"name": "lone", "namespace": "default"}, "spec": {"containers": [container]}})
+    run(world, 10)
+    document = drawn(world, "container/default/lone/nginx")
+    assert [row.value for row in document.cards[0].rows if row.tone == "bad"] == [":81", "80"]
+    assert document.notes == ["lone: The Pod listens on 80, not on 81."]
+
+
 def test_equal_pods_are_a_stack_until_they_differ(world):
     (stack,) = pods_in(drawn(world))
     assert (stack.kind, stack.name) == ("3 Pods of Deployment", "web")
