@@ -100,6 +100,7 @@ class _Traffic:
             return
         if call.cause == Cause.FORBIDDEN:  # the connection itself can count as a success
             self.edges.pop((source.id, "", API_SERVICE), None)
+            found = [card for card in found if card.name != "default"]  # it would bring a line from every Pod
         row, server = _failure_ends(call, reference)
         if row.id not in (each.id for each in source.rows):
             if len(source.rows) >= FAILURES_PER_CARD:

@@ -39,7 +39,7 @@ def test_callers_are_joined_to_their_targets_or_to_what_refuses_them() -> None:
         ("typo", "wbe", "DNS"),
         ("dropped", "80", "deny-all"),
         ("refused", "", "closed"),
-        ("kubectl", "list pods", "default"),
+        ("kubectl", "list pods", "API server"),
     }
     web = card_of(document, "service/default/web")
     assert (web.rows[-1].value, web.request) == ("21/s", "pod/default/good,service/default/web,,1")
@@ -100,3 +100,12 @@ def test_a_request_that_cannot_be_followed_has_only_a_note() -> None:
     for each, request in ((past, web), (drill, web), (view, "<b>"), (view, f"{web},0"), (view, ",service/default/x")):
         document = request_document(each, request)
         assert (document.cards, len(document.notes)) == ([], 1)
+
+
+def test_users_of_an_ingress_that_no_controller_serves_get_404s() -> None:
+    world = failing_clients()
+    kubectl(world, """patch ingress site -p '{"spec": {"ingressClassName": "other"}}'""")
+    world.run(6)
+    view = replace(view_of(world), hidden={CAUSES: "hidden"})
+    document = document_of(view, Query(["object/ingresses.networking.k8s.io/default/site"]))
+    assert ("Users", "shop.example/", "site") in lines_of(document, "broken")
