@@ -12,6 +12,7 @@ from core.models import LabRun
 from core.simulator.engine.nodes.failure_counts import ROWS_MAX, ROWS_PER_CLIENT, FailureCounts
 from core.web.dashboard.feed.replay import replay
 from core.web.dashboard.feed.snapshot import snapshot
+from core.web.dashboard.inspect.unmet_references import of_cluster
 from core.web.dashboard.recording.redacted_view import redacted_view
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.traffic.failed_calls import CONFIGURED_HOST, SECRET_HOST, failing_clients
@@ -79,3 +80,9 @@ def test_a_client_that_scans_leaves_room_for_others() -> None:
     counts.save(SimpleNamespace(record=entries.append))
     assert len(entries[0].failures) == ROWS_MAX
     assert len({call.client for call in entries[0].failures}) == ROWS_MAX // ROWS_PER_CLIENT
+
+
+def test_the_text_view_lists_the_failed_calls_of_pods() -> None:
+    names = {name for _, name, *_ in of_cluster(view_of(failing_clients()), None)}
+    assert "typo" in names
+    assert "" not in names

@@ -42,7 +42,8 @@ def of_object(view: ClusterView, subject: str) -> list[UnmetReference]:
 
 def of_cluster(view: ClusterView, only: Collection[str] | None) -> list[UnmetReference]:
     """Return the rows of all objects, or of those whose panels have these addresses."""
-    return _rows(each for each in disclosed_references(view) if only is None or _subject(each.source) in only)
+    of_objects = (each for each in disclosed_references(view) if each.source.name)  # users outside have no panel
+    return _rows(each for each in of_objects if only is None or _subject(each.source) in only)
 
 
 def _rows(references: Iterable[Reference]) -> list[UnmetReference]:
