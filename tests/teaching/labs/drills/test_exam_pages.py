@@ -47,7 +47,9 @@ def test_flags_are_stored_and_the_review_shows_the_work_so_far(four_tasks, clien
     assert (flag(1, "maybe").status_code, flag(5, "true").status_code) == (400, 404)
     assert "Task 3: Flagged" in client.get(candidate.url).text
     page = client.get(candidate.page)
-    assert [text for text in ("Flagged: #1, #3<", "Not opened: #2, #3, #4<", "1 command") if text not in page.text] == []
+    assert [
+        text for text in ("Flagged: #1, #3<", "Not opened: #2, #3, #4<", "1 command") if text not in page.text
+    ] == []
     assert [candidate.values["namespace"] in row.ticket for row in page.context["review"].rows[:2]] == [True, False]
     finish("failed")
     flag(1, "false")
