@@ -12,6 +12,7 @@ from core.web.dashboard.application.model import Card, Document
 
 WIDTH, HEIGHT = 940, 250  # pixels
 TITLE_HEIGHT, ROW_HEIGHT, CARD_GAP, COLUMN_GAP, CHARACTER, PADDING = 46, 26, 16, 50, 7.5, 24
+MESSAGE_HEIGHT = 36
 CANDIDATES_MAX, DISTANCE_MAX = 16, 3
 CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS, Kind.ROLE, Kind.SUBJECT, Kind.OWNER})
 """The kinds that the focus follows to the right, also beyond the direct neighbors."""
@@ -74,11 +75,13 @@ def size_of(document: Document) -> tuple[float, float]:
     for card in document.cards:
         columns[ranks.get(card.id, card.id)].append(card)
     width = sum(max(map(_width, cards)) + COLUMN_GAP for cards in columns.values())
+    labels = {ranks[edge.source]: len(edge.label) for edge in sorted(document.edges, key=lambda edge: len(edge.label))}
+    width += CHARACTER * sum(labels.values())
     heights = (
         sum(TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + CARD_GAP for card in cards) for cards in columns.values()
     )
     messages = {edge.message for edge in document.edges if edge.message and edge.state == State.BROKEN}
-    return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP + ROW_HEIGHT * len(messages)
+    return width - COLUMN_GAP, max(heights, default=0) - CARD_GAP + MESSAGE_HEIGHT * len(messages)
 
 
 def _width(card: Card) -> float:
