@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import Inputs, template_of
 from core.analysis.references.model import Field, Kind, Reference
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
+from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.objects import Obj, labels_of
 
 ACCOUNTS = "serviceaccounts"
-BUILT_IN = "kubernetes.io/bootstrapping"
 
 
 def service_accounts(inputs: Inputs) -> Iterator[Reference]:
@@ -45,7 +45,9 @@ def roles(inputs: Inputs) -> Iterator[Reference]:
 def _bindings(inputs: Inputs) -> Iterator[tuple[str, Obj]]:
     """Leave out the default bindings, which name the accounts of controllers whether or not those run."""
     for resource in (BINDINGS, CLUSTER_BINDINGS):
-        yield from ((resource, each) for each in inputs.sources(resource) if BUILT_IN not in labels_of(each))
+        yield from (
+            (resource, each) for each in inputs.sources(resource) if BOOTSTRAPPING.keys().isdisjoint(labels_of(each))
+        )
 
 
 def _rule_text(rule: Obj) -> str:

@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import PODS, Inputs, template_of
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.kubernetes.apiserver.admission.resourcequota import QUOTAS
-from core.lib.kube.objects import Obj, condition, key_of, revision_of
+from core.lib.kube.events import about, failed_creation
+from core.lib.kube.objects import Obj, condition, key_of
 from core.lib.kube.quantities import write_like
 from core.lib.kube.quota import in_scope, usage
 from core.lib.kube.resources import REGISTRY
@@ -49,9 +50,8 @@ def _refusal(inputs: Inputs, workload: Obj) -> str:
     if desired is not None and (workload.get("status") or {}).get("replicas", 0) >= desired:
         return ""
     events = inputs.index.find("events", _by_subject, workload["metadata"].get("uid", ""))
-    newest = max(events, key=revision_of, default=None) or {}
-    return str(newest.get("message", "")) if newest.get("reason") == "FailedCreate" else ""
+    return failed_creation(events, workload)
 
 
 def _by_subject(event: Obj) -> list[str]:
-    return [(event.get("involvedObject") or {}).get("uid", "")]
+    return [about(event).get("uid", "")]
