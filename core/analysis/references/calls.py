@@ -6,6 +6,7 @@ A name that a Pod has used can come from a Secret. A reference has it only if a 
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
+from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Field, Kind, Path, Reference, State
@@ -32,10 +33,11 @@ LOOKUP_REASONS: dict[str, Phrase] = {
 
 def call_references(view: ClusterView) -> Iterator[Reference]:
     """Yield the recent calls. One Pod stands for its replicas, unless the cause of a failure is known."""
+    pods_of = cache(lambda group: pods_in(view, group))
     for edge in view.recent_traffic.edges:
-        callers = [Field.of("pods", pod) for pod in pods_in(view, edge.source)] if edge.source else [OUTSIDE]
+        callers = [Field.of("pods", pod) for pod in pods_of(edge.source)[:1]] if edge.source else [OUTSIDE]
         kind, _, key = edge.target.partition("/")
-        pods = (Field.of("pods", pod) for pod in ([] if kind == "Service" else pods_in(view, edge.target)))
+        pods = (Field.of("pods", pod) for pod in ([] if kind == "Service" else pods_of(edge.target)))
         found = _existing(view, "services", key) if kind == "Service" else tuple(pods)
         if callers and found:
             met = Reference(Kind.CALL, callers[0], key.partition("/")[2], found, State.MET)
