@@ -50,7 +50,7 @@ class Link:
 
 def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
     """Yield each link once, however many Pods of a stack have it. One without a target starts and ends at its card."""
-    seen = set()
+    seen = set[object]()
     for reference in references:
         is_unmet = reference.state in TONES
         if not _is_drawn(cards, reference):
