@@ -16,8 +16,24 @@ import { FRAME, STACK, cardSize, portOffset, wrap } from './measure.js';
 const GAP = { cards: 16, lines: 5, columns: 44, label: 14, steep: 36 };
 const [LABEL_MAX, LOOP, SWEEPS, CELL] = [150, 16, 8, 100];
 
+const GRIDS_MAX = 200;
+/** @type {Map<string, Grid>} dagre is slow, and most documents differ from the last one only in their text. */
+const grids = new Map();
+
 /** @type {(graph: Graph) => Grid} */
-export function gridOf({ cards, edges }) {
+function gridOf(graph) {
+  const key = JSON.stringify([
+    graph.cards.map(({ id }) => id),
+    ...new Set(graph.edges.map((edge) => `${edge.source}\n${edge.target}`)),
+  ]);
+  const grid = grids.get(key) ?? computeGrid(graph);
+  if (grids.size > GRIDS_MAX) grids.clear();
+  grids.set(key, grid);
+  return grid;
+}
+
+/** @type {(graph: Graph) => Grid} */
+function computeGrid({ cards, edges }) {
   if (cards.length === 1) return new Map([[cards[0].id, { x: 0, y: 0 }]]);
   /** @type {any} */
   const graph = new DagreGraph().setGraph({ rankdir: 'LR', ranksep: CELL });
@@ -61,8 +77,9 @@ export function frameAround(boxes) {
   return { x: x - side, y: y - top, width: width + 2 * side, height: height + top + side };
 }
 
-/** @type {(graph: Graph, grid: Grid) => Layout & Point} */
-export function layOutConnected({ cards, edges, groups }, grid) {
+/** @type {(graph: Graph) => Layout & Point} */
+export function layOutConnected({ cards, edges, groups }) {
+  const grid = gridOf({ cards, edges, groups });
   const titles = new Map(groups.map(({ id, label }) => [id, label]));
   const cardSlots = cards.map((card) => {
     const { x: column, y } = /** @type {Point} */ (grid.get(card.id));
@@ -165,7 +182,11 @@ function levelPosition(slot, direction) {
   const inGroup = slot.links.filter(([, other]) => slot.group && other.slot.group === slot.group);
   const links = inGroup.length ? inGroup : slot.links;
   const behind = links.filter(([, other]) => direction * (slot.column - other.slot.column) > 0);
-  const positions = (behind.length ? behind : links).map(([own, other]) => yOf(other) - own.offset);
+  // Level lines would turn a chain of pairs into a staircase.
+  const offsetOf = (/** @type {Port} */ port) => (port.slot.card?.below ? port.slot.height / 2 : port.offset);
+  const positions = (behind.length ? behind : links).map(
+    ([own, other]) => other.slot.y + offsetOf(other) - offsetOf(own),
+  );
   return positions.length ? mean(positions) : slot.y;
 }
 
@@ -183,7 +204,7 @@ function spread(column) {
     runs.push(run);
     slot.y = offset;
     const gap = slot.card || column[index + 1]?.card ? GAP.cards : GAP.lines;
-    offset += slot.height + gap + (slot.card && slot.card.count > 1 ? STACK / 2 : 0);
+    offset += slot.height + gap + (slot.card && (slot.card.below ?? slot.card).count > 1 ? STACK / 2 : 0);
   }
   const shifts = runs.flatMap((run) => run.map(() => mean(run)));
   for (const [index, slot] of column.entries()) slot.y += shifts[index];

@@ -7,7 +7,7 @@ import { groupBy } from './columns.js';
 export const FOLD = { nothing: 0, unlinkedRows: 1, labels: 2, rows: 3, statuses: 4 };
 
 /** @type {(edge: Edge) => boolean} */
-const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
+export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 
 /** @type {(graph: Graph, step: number) => Graph} */
 export function fold(graph, step) {

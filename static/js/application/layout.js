@@ -2,9 +2,10 @@
 // Fits a graph into a pane: lays out its connected components, packs them, and folds rows until the text is readable. Pure.
 /** @import {Box, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
-import { boundsOf, frameAround, gridOf, groupBy, layOutConnected } from './columns.js';
+import { boundsOf, frameAround, groupBy, layOutConnected } from './columns.js';
 import { FOLD, fold } from './fold.js';
 import { FRAME, wrap } from './measure.js';
+import { withPairs } from './pairs.js';
 
 const [MARGIN, GAP, SCALE_MAX] = [12, 24, 1.25];
 const MESSAGE = { count: 3, width: 460, widthMin: 240, gap: 6 };
@@ -18,14 +19,17 @@ const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this
 export function layOut(graph, pane) {
   const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
   const components = componentsOf(graph);
-  const grids = components.map(gridOf);
   const groups = soleGroup(graph) ? [] : graph.groups;
   let best = { layout: merged([]), folding: 0, inSight: -Infinity };
   for (const folding of Object.values(FOLD)) {
-    const parts = components.map((component, index) => {
+    const parts = components.map((component) => {
       const group = soleGroup({ ...component, groups });
-      const layout = layOutConnected(fold({ ...component, groups: group ? [] : groups }, folding), grids[index]);
-      return { group, layout: withMessages(moved(layout, -layout.x, -layout.y)) };
+      const layout = layOutWithin(
+        fold({ ...component, groups: group ? [] : groups }, folding),
+
+        space.width,
+      );
+      return { group, layout: withMessages(layout) };
     });
     const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
       const layouts = members.map(({ layout }) => layout);
@@ -39,6 +43,15 @@ export function layOut(graph, pane) {
   const size = { width: best.layout.width + 2 * MARGIN, height: best.layout.height + 2 * MARGIN };
   const scale = Math.max(1, Math.floor(scaleOf(size, pane) * 20) / 20);
   return { ...moved(best.layout, MARGIN, MARGIN), ...size, scale, folding: best.folding, fits: best.inSight === 1 };
+}
+
+/** @type {(graph: Graph, width: number) => Layout} */
+function layOutWithin(graph, width) {
+  const atOrigin = (/** @type {Layout & Point} */ layout) => moved(layout, -layout.x, -layout.y);
+  const plain = atOrigin(layOutConnected(graph));
+  if (plain.width <= width) return plain;
+  const [paired, separate] = withPairs(graph);
+  return paired.cards.length < graph.cards.length ? separate(atOrigin(layOutConnected(paired))) : plain;
 }
 
 /** @param {Graph} graph */

@@ -4,8 +4,9 @@
 import { width } from '../draw/letters.js';
 
 export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, STACK] = [46, 25, 5, 11, 15, 24, 8];
+export const [PAIR_GAP, BELOW] = [12, '\n']; // BELOW starts the row ids of a pair's lower card (pairs.js)
 export const FRAME = { top: 30, side: 12 };
-const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX] = [14, 110, 10, 90];
+const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX] = [14, 80, 10, 90];
 
 /** @type {Record<string, string>} */
 const SIGNS = { bad: '✕', wait: '!' };
@@ -38,7 +39,11 @@ export function valueOffset(card, row) {
 }
 
 /** @type {(card: Card) => Size} */
-export function cardSize(card) {
+export function cardSize({ below, ...card }) {
+  if (below) {
+    const [upper, lower] = [card, below].map(cardSize);
+    return { width: Math.max(upper.width, lower.width), height: upper.height + PAIR_GAP + lower.height };
+  }
   const textWidth = (/** @type {Row} */ row) =>
     row.is_heading
       ? width(`${row.key} ${row.value}`, 'small strong')
@@ -58,7 +63,8 @@ export function cardSize(card) {
  * How far below a card's top a line ends: at its row, or else at the title.
  * @type {(card: Card, rowId: string) => number}
  */
-export function portOffset(card, rowId) {
+export function portOffset({ below, ...card }, rowId) {
+  if (below && rowId.startsWith(BELOW)) return cardSize(card).height + PAIR_GAP + portOffset(below, rowId.slice(1));
   const index = card.rows.findIndex(({ id }) => id === rowId);
   return index < 0 ? TITLE / 2 : TITLE + (index + 0.5) * ROW;
 }

@@ -6,7 +6,7 @@
  * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path}} Row
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
- *   request?: string, isFolded?: boolean, isEdited?: boolean}} Card
+ *   request?: string, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
  *   message: string, request?: string}} Edge
  * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph

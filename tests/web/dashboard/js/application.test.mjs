@@ -86,7 +86,13 @@ test('lines join their rows and cross nothing, and a frame has only its own card
         const box = cards.find(({ card }) => card.id === edge[end]);
         const y = box.y + portOffset(box.card, edge[`${end}_row`]);
         const touches = (point) => [box.x, box.x + box.width].some((x) => Math.hypot(point.x - x, point.y - y) < 0.1);
-        check([points[0], points.at(-1)].some(touches), 'a line misses its row');
+        const side = end === 'source' ? box.y + box.height : box.y;
+        const joinsPair = (point) =>
+          !edge[`${end}_row`] && Math.hypot(point.x - box.x - box.width / 2, point.y - side) < 0.1;
+        check(
+          [points[0], points.at(-1)].some((point) => touches(point) || joinsPair(point)),
+          'a line misses its row',
+        );
       }
     }
   }
@@ -109,6 +115,15 @@ test('unconnected cards take the shape of the pane, and a small graph grows', ()
     assert.ok(scale > 1 && width * scale <= pane.width && height * scale <= pane.height);
   }
   assert.ok(layOut(graph([]), LAB).fits);
+});
+
+test('a chain that is too long for the pane uses its height', () => {
+  const chain = graph(
+    times(12, (index) => card(`c${index}`)),
+    times(11, (index) => edge(`c${index}`, `c${index + 1}`)),
+  );
+  const { fits, cards, lines } = layOut(chain, LAB);
+  assert.deepEqual([fits, cards.length, lines.length], [true, 12, 11]);
 });
 
 test('healthy rows fold before the pane scrolls, except on a card that the user opened', () => {
