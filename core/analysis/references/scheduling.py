@@ -217,7 +217,7 @@ def _requirements(term: Obj) -> list[Obj]:
 
 
 def _requirement_text(requirement: Obj) -> str:
-    key, operator, values = requirement.get("key"), requirement.get("operator"), requirement.get("values") or ()
+    key, operator, values = requirement.get("key"), requirement.get("operator"), requirement.get("values") or []
     if operator == "In" and len(values) == 1:
         return f"{key}={values[0]}"
     return f"{key} {operator} ({','.join(values)})".removesuffix(" ()")
