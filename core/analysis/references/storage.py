@@ -25,6 +25,7 @@ from core.lib.kube.volumematching import best_match, is_reserved_for, mismatch
 from core.lib.language import phrase
 
 UNBOUND = phrase("The claim is not bound yet.")
+NO_CLASS = phrase("No volume has the class {name}, and no StorageClass of that name can provision one.")
 
 
 def claims(inputs: Inputs) -> Iterator[Reference]:
@@ -78,7 +79,8 @@ def classes(inputs: Inputs) -> Iterator[Reference]:
             if name := class_of(obj):
                 source = Field.of(resource, obj, ("spec", "storageClassName"), name)
                 is_static = bool(obj["spec"].get("volumeName") or inputs.index.find(VOLUMES, _by_class, name))
-                yield class_reference(inputs, Kind.STORAGE_CLASS, source, CLASSES, is_assumed=is_static)
+                reference = class_reference(inputs, Kind.STORAGE_CLASS, source, CLASSES, is_assumed=is_static)
+                yield reference.unmet(NO_CLASS.format(name=name)) if reference.missing else reference
 
 
 def nodes(inputs: Inputs) -> Iterator[Reference]:

@@ -179,7 +179,7 @@ def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
     own = [counts[subject] for subject in card.subjects if subject.startswith("pod/")]
     if any(own):
         value = " · ".join(map(str, own)) if len(own) <= COUNTS_LISTED else f"{min(own)}–{max(own)}"
-        yield Row("traffic", tr("served:"), value, tr("in {seconds} s", seconds=round(WINDOW)))
+        yield Row("traffic", tr("served:"), value, tr("recently"))  # an entry of steady load can exceed the window
 
 
 def _flows(view: ClusterView) -> list[Flow]:
