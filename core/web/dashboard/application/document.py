@@ -44,6 +44,8 @@ def document_of(view: ClusterView, query: Query) -> Document:
     patterns = list(path_patterns(query.focus))
     subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
     own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
+    if EXPLANATIONS in view.hidden:  # the card of a NetworkPolicy, a quota or a webhook would point to the cause
+        own = [address for address in own if _is_in_feed(address)]
 
     cards = Cards(view, objects, query.opened)
     cards.stack_pods(references, patterns)
@@ -97,10 +99,12 @@ def _visible(graph: Graph, own: set[str], query: Query) -> set[str]:
     visible = own | (graph.cards.keys() - addresses.keys())
     visible |= {link.ends[1] for link in graph.links if link.is_unmet and link.ends[0] in own}
     if query.is_recording:
-        visible -= {
-            each for each, (resource, *_) in addresses.items() if resource not in COMPACT and not is_custom(resource)
-        }
+        visible -= {each for each, address in addresses.items() if not _is_in_feed(address)}
     return visible
+
+
+def _is_in_feed(address: Address) -> bool:
+    return address[0] in COMPACT or is_custom(address[0])
 
 
 def _in_namespace(graph: Graph, visible: set[str], namespace: str) -> set[str]:

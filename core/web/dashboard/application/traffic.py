@@ -129,7 +129,10 @@ class _Traffic:
     def _card_of(self, group: str) -> Card | None:
         kind, _, key = group.partition("/")
         namespace, _, name = key.partition("/")
-        return self.cards.of((RESOURCES[kind], namespace, name)) if kind in RESOURCES else self._pods_card(group)
+        if kind not in RESOURCES:
+            return self._pods_card(group)
+        card = self.cards.of((RESOURCES[kind], namespace, name))
+        return None if card.is_missing and self.view.hidden else card
 
     def _pods_card(self, group: str) -> Card | None:
         """Calls are counted for a whole group. They go to one of its cards: one with known callers, or a healthy one."""

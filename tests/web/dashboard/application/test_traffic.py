@@ -109,3 +109,13 @@ def test_users_of_an_ingress_that_no_controller_serves_get_404s() -> None:
     view = replace(view_of(world), hidden={CAUSES: "hidden"})
     document = document_of(view, Query(["object/ingresses.networking.k8s.io/default/site"]))
     assert ("Users", "shop.example/", "site") in lines_of(document, "broken")
+
+
+@pytest.mark.parametrize("line", ["create quota cause --hard=pods=1", "delete service closed"])
+def test_a_drill_has_no_card_for_its_cause(line: str) -> None:
+    world = failing_clients()
+    kubectl(world, line)
+    view = view_of(world)
+    for hidden in ({}, {EXPLANATIONS: "hidden"}):
+        cards = document_of(replace(view, hidden=hidden), Query()).cards
+        assert any(card.is_missing or card.name == "cause" for card in cards) == (not hidden)
