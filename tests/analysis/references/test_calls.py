@@ -1,6 +1,7 @@
 """Failed calls are counted with their cause, and become references that disclose nothing."""
 
 import json
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -86,3 +87,9 @@ def test_the_text_view_lists_the_failed_calls_of_pods() -> None:
     names = {name for _, name, *_ in of_cluster(view_of(failing_clients()), None)}
     assert "typo" in names
     assert "" not in names
+
+
+@pytest.mark.parametrize("reason", ["", "hidden"])
+def test_no_call_is_listed_while_a_component_is_hidden(reason: str) -> None:
+    view = replace(view_of(failing_clients()), hidden={"kube-proxy/worker-1": reason})
+    assert {row.name for row in of_cluster(view, None)}.isdisjoint({"typo", "dropped", "isolated"})

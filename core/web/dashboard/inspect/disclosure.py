@@ -20,6 +20,7 @@ def disclosed_references(
 
     - A drill shows only which existing objects are linked by name, with no state and no found value.
     - A step that hides its cause shows no state, and nothing that an unmet reference has found.
+    - An exercise that hides anything shows no calls.
     - A recording has no value of a ConfigMap.
     - A read-only visitor does not get the contents of a container's files.
     """
@@ -31,8 +32,10 @@ def disclosed_references(
         return tuple(link for link in map(_link, named) if link.found)
     is_blind = "" in view.hidden.values()  # a disk could reveal which node a blind drill has stopped
     references = references_of(view, sources=sources, reads_nodes=not is_blind)
+    if view.hidden:
+        references = tuple(each for each in references if each.kind != Kind.CALL)
     if CAUSES in view.hidden:
-        references = tuple(_without_state(each) for each in references if each.kind != Kind.CALL)
+        references = tuple(map(_without_state, references))
     if is_recording:
         return tuple(_without_values(each) if each.is_confidential else each for each in references)
     if isinstance(objects, Veiled):
