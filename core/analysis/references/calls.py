@@ -1,6 +1,6 @@
 """The references of calls and lookups that happened: from the caller to its target, or to what refused it.
 
-A name that a Pod has used can come from a Secret. A reference has it only if a manifest or a ConfigMap has it too.
+A name that a Pod has used can come from a Secret. A reference has it only if its manifest or ConfigMaps have it too.
 """
 
 import re
@@ -10,6 +10,7 @@ from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Field, Kind, Path, Reference, State
+from core.analysis.references.names import CONFIGMAPS, used_by
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -92,10 +93,16 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
     if path := next((path for path, text in _settings_of(pod) if name.search(text)), None):
         source = broken.source._replace(path=path, value=call.target)
         return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
-    data = (each.get("data") or {} for each in view.objects.all("configmaps", broken.source.namespace))
-    if any(name.search(text) for each in data for text in each.values()):
+    if any(map(name.search, _config_map_values(view, pod))):
         return unnamed._replace(actual=call.target, is_confidential=True)
     return unnamed
+
+
+def _config_map_values(view: ClusterView, pod: Obj) -> Iterator[str]:
+    for used in used_by(pod):
+        resource, _, name = used.removesuffix("?").partition("/")
+        if resource == CONFIGMAPS and (obj := view.objects.get(resource, key_of(pod).namespace, name)):
+            yield from (obj.get("data") or {}).values()
 
 
 def _settings_of(pod: Obj) -> Iterator[tuple[Path, str]]:

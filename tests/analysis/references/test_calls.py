@@ -93,3 +93,9 @@ def test_the_text_view_lists_the_failed_calls_of_pods() -> None:
 def test_no_call_is_listed_while_a_component_is_hidden(reason: str) -> None:
     view = replace(view_of(failing_clients()), hidden={"kube-proxy/worker-1": reason})
     assert {row.name for row in of_cluster(view, None)}.isdisjoint({"typo", "dropped", "isolated"})
+
+
+def test_an_unrelated_config_map_does_not_disclose_a_name() -> None:
+    world = failing_clients()
+    kubectl(world, f"create configmap words --from-literal=list=a,{SECRET_HOST},b")
+    assert SECRET_HOST not in repr(list(call_references(view_of(world))))
