@@ -13,7 +13,7 @@ from core.analysis.references.names import FIELDS, SECRETS
 from core.analysis.references.ports import NOT_RUNNING
 from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.inspection import mounted_files
-from core.kubernetes.kubelet.pod.projected import data_of, projected_volumes, sources_of
+from core.kubernetes.kubelet.pod.projected import TOKEN, data_of, projected_volumes, sources_of
 from core.kubernetes.kubelet.redaction import secret_variables
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses, is_ready, node_of
@@ -56,7 +56,8 @@ def mounts(inputs: Inputs) -> Iterator[Reference]:
                 source = pod.field((*path, "volumeMounts", index), normpath("/" + mount["mountPath"].lstrip("/")))
                 uses = list(_file_uses(inputs, source, mount, volumes[mount["name"]]))
                 files = _files(inputs, pod.pod, container["name"], source.value) if uses else None
-                secrets = [each for each in sources_of(volumes[mount["name"]]) if each.resource == SECRETS]
+                origins = sources_of(volumes[mount["name"]])
+                secrets = [each for each in origins if each.resource == SECRETS or each.kind == TOKEN]
                 has_unlisted_secret = any(not each.asked.get("items") for each in secrets)
                 secret_files = {use.source.value for use in uses if use.target[0] == SECRETS}
                 for use in _effective(inputs, uses):

@@ -175,3 +175,20 @@ def test_any_stored_object_has_references_with_a_reason():
             places = create_all(world, resource, batch)
             assert all(each.message for each in references(world) if each.state != State.MET)
             delete_all(world, places, 0)
+
+
+def configured(data, sources, **container):
+    """Return a world in which a Pod with these fields mounts a projected volume. The ConfigMap is named `own`."""
+    world = World(members=1, workers=1)
+    world.create("configmaps", {"metadata": {"name": "own", "namespace": "default"}, "data": data})
+    container |= {"name": "web", "image": "nginx:1.27", "volumeMounts": [{"name": "all", "mountPath": "/all"}]}
+    volume = {"name": "all", "projected": {"sources": [{"configMap": {"name": "own"}}, *sources]}}
+    spec = {"containers": [container], "volumes": [volume]}
+    world.create("pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": spec})
+    world.run(10)
+    return world
+
+
+def test_a_token_that_replaces_a_public_file_is_hidden():
+    world = configured({"token": "none", "other": "1"}, [{"serviceAccountToken": {"path": "token"}}])
+    assert {each.actual for each in references(world, Kind.MOUNT)} == {None, "1"}
