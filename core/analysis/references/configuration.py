@@ -86,7 +86,11 @@ def _variables(inputs: Inputs, pod: PodSource, path: Path, container: Obj) -> It
     for index, entry in enumerate(container.get("env") or ()):
         name, origin = entry["name"], entry.get("valueFrom") or {}
         if fields := origin.keys() & FIELDS:
-            uses += [_variable(pod.field((*path, "env", index), name), field, origin[field]) for field in fields]
+            for field in fields:
+                use = _variable(pod.field((*path, "env", index), name), field, origin[field])
+                keeps_default = use.is_optional and name in declared and use.key not in _current(inputs, use)
+                if not keeps_default:
+                    uses.append(use)
         elif name in declared:
             uses = [use for use in uses if use.source.value != name or use.key not in _current(inputs, use)]
         declared.add(name)

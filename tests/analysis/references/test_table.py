@@ -192,3 +192,9 @@ def configured(data, sources, **container):
 def test_a_token_that_replaces_a_public_file_is_hidden():
     world = configured({"token": "none", "other": "1"}, [{"serviceAccountToken": {"path": "token"}}])
     assert {each.actual for each in references(world, Kind.MOUNT)} == {None, "1"}
+
+
+def test_the_default_of_an_optional_key_is_not_stale():
+    optional = {"configMapKeyRef": {"name": "own", "key": "absent", "optional": True}}
+    world = configured({"a": "1"}, [], env=[{"name": "A", "value": "default"}, {"name": "A", "valueFrom": optional}])
+    assert values(view_of(world)) == {"/all/a": (State.MET, "1")}
