@@ -4,6 +4,7 @@ The value that a container has comes from its node. For the past, it comes from 
 """
 
 from collections.abc import Iterator, Mapping
+from itertools import islice
 from posixpath import normpath
 from typing import Any, NamedTuple
 
@@ -20,8 +21,10 @@ from core.lib.kube.pods import container_statuses, is_ready, node_of
 from core.lib.language import phrase
 from core.linux.kernel.encoding import to_text
 
-ANY_KEY = "*"  # stands for the keys of an object that is missing or empty
+ANY_KEY = "*"  # stands for the keys of an object that is missing, empty or too large
+NOT_KNOWN = phrase("The value in the container is not known here.")
 VALUE_MAX = 1000  # characters that a reference keeps of a value
+KEYS_MAX, KEYS_MIN = 2000, 10  # that are compared one by one: shared among all Pods, and at least for each
 READ_SECONDS = {Kind.VARIABLE: 5, Kind.MOUNT: 90}
 """How old a value can be when a container gets it: the time to create a container, and the kubelet's sync period."""
 
@@ -78,11 +81,12 @@ def _variables(inputs: Inputs, pod: PodSource, path: Path, container: Obj) -> It
     namespace, uses, prefixes = pod.root.namespace, list[Use](), list[tuple[str, Use]]()
     for index, entry in enumerate(container.get("envFrom") or ()):
         for field in entry.keys() & FIELDS:
-            prefix = entry.get("prefix", "")
             use = _variable(pod.field((*path, "envFrom", index)), field, entry[field])
-            uses += [_for_key(use, key, prefix + key) for key in _current(inputs, use) or [ANY_KEY]]
-            prefixes.append((prefix, use))
-    declared = {use.source.value for use in uses}
+            prefixes.append((entry.get("prefix", ""), use))
+    declared = {prefix + key for prefix, use in prefixes for key in _current(inputs, use)}
+    for prefix, use in prefixes:
+        data = _current(inputs, use) if len(declared) <= _keys_max(inputs) else {}
+        uses += [_for_key(use, key, prefix + key) for key in data or [ANY_KEY]]
     for index, entry in enumerate(container.get("env") or ()):
         name, origin = entry["name"], entry.get("valueFrom") or {}
         if fields := origin.keys() & FIELDS:
@@ -98,7 +102,8 @@ def _variables(inputs: Inputs, pod: PodSource, path: Path, container: Obj) -> It
     if uses and (record := inputs.running(pod.pod, container["name"])):
         values = record.config.env
         secrets = secret_variables(record.config, container, lambda kind, name: inputs.get(kind, namespace, name))
-        for name in sorted(values.keys() - declared):  # its key was removed after the container started
+        removed = sorted(values.keys() - declared)  # since the container started
+        for name in removed[: _keys_max(inputs)]:
             origins = [_for_key(use, name[len(prefix) :], name) for prefix, use in prefixes if name.startswith(prefix)]
             if len(origins) == 1:
                 uses.append(origins[0]._replace(is_optional=True))
@@ -119,7 +124,8 @@ def _file_uses(inputs: Inputs, source: Field, mount: Obj, volume: Obj) -> Iterat
         use = Use(Kind.MOUNT, source, target, ANY_KEY, bool(origin.asked.get("optional")), is_synced=not folder)
         data = _current(inputs, use)
         items = {normpath(each["path"]): each["key"] for each in origin.asked.get("items") or ()}
-        if mount.get("subPathExpr") or not (items or data):  # an expanded path can contain a Secret's value
+        is_too_large = not (folder or items) and len(data) > _keys_max(inputs)
+        if mount.get("subPathExpr") or is_too_large or not (items or data):  # an expanded path can contain a Secret
             yield use
             continue
         uses.append(use)
@@ -131,6 +137,10 @@ def _file_uses(inputs: Inputs, source: Field, mount: Obj, volume: Obj) -> Iterat
                 yield use._replace(key=key)
     if len(uses) == len(origins) and not is_found:
         yield from (use._replace(key=mount["subPath"], is_unlisted=True) for use in uses)
+
+
+def _keys_max(inputs: Inputs) -> int:
+    return max(KEYS_MIN, KEYS_MAX // len(inputs.pods_and_templates))
 
 
 def _for_key(use: Use, key: str, name: str) -> Use:
@@ -159,7 +169,7 @@ def _reference(
     """`values` has the container's variables or files, or is None if they cannot be read."""
     reference = inputs.by_name(use.kind, use.source, use.target, is_optional=use.is_optional)
     if use.key == ANY_KEY:
-        return reference
+        return reference.unmet(NOT_KNOWN, State.UNKNOWN) if _current(inputs, use) else reference
     data, start = _current(inputs, use), started_at(pod.pod, container)
     current = None if use.is_unlisted else data.get(use.key)
     possible = _past_values(inputs, use, pod.pod, start) if values is None else {values.get(use.source.value)}
@@ -170,7 +180,7 @@ def _reference(
     if reference.missing:
         return reference
     if current is None and not (use.is_optional and actual is not None):
-        keys = tuple(_key_field(inputs, use, key) for key in data)
+        keys = tuple(_key_field(inputs, use, key) for key in islice(data, _keys_max(inputs)))
         reason = phrase("{name} has no key or file {key}.", name=use.target[2], key=use.key)
         return reference._replace(found=keys or reference.found).unmet(reason)
     if current is not None:
@@ -181,7 +191,7 @@ def _reference(
     if possible == {current}:
         return reference
     if not possible or current in possible:
-        return reference.unmet(phrase("The value in the container is not known here."), State.UNKNOWN)
+        return reference.unmet(NOT_KNOWN, State.UNKNOWN)
     if use.is_synced:
         return reference.unmet(phrase("The kubelet has not updated this file yet."), State.STALE)
     return reference.unmet(phrase("The key has changed since the container started."), State.STALE)

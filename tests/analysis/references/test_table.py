@@ -198,3 +198,16 @@ def test_the_default_of_an_optional_key_is_not_stale():
     optional = {"configMapKeyRef": {"name": "own", "key": "absent", "optional": True}}
     world = configured({"a": "1"}, [], env=[{"name": "A", "value": "default"}, {"name": "A", "valueFrom": optional}])
     assert values(view_of(world)) == {"/all/a": (State.MET, "1")}
+
+
+def test_references_do_not_grow_with_pods_times_keys():
+    data = {f"key{each}": "1" for each in range(300)}
+    typo = {"name": "A", "valueFrom": {"configMapKeyRef": {"name": "own", "key": "typo"}}}
+    world = configured(data, [], envFrom=[{"configMapRef": {"name": "own"}}], env=[typo])
+    (pod,) = world.all("pods", "default")
+    pods = [pod | {"metadata": pod["metadata"] | {"name": f"web-{each}"}} for each in range(40)]
+    view = scene(*world.all("configmaps", "default"), *pods)
+    found = references_of(view, Kind.VARIABLE, Kind.MOUNT)
+    assert sum(len(each.found) for each in found) < 3000
+    assert {each.state for each in found} == {State.UNKNOWN, State.BROKEN}
+    assert len(references_of(view, Kind.MOUNT, sources=[("pods", "default", "web-0")])) == len(data)
