@@ -7,6 +7,7 @@ from django.utils.text import Truncator
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address, Field, Kind, Reference, State
+from core.analysis.references.ports import NOT_RUNNING
 from core.analysis.references.table import references_of
 from core.analysis.why.subjects import address_of
 from core.lib.kube.objects import Key
@@ -49,6 +50,8 @@ def of_cluster(view: ClusterView, only: Collection[str] | None) -> list[UnmetRef
 def _rows(references: Iterable[Reference]) -> list[UnmetReference]:
     groups: dict[object, list[Reference]] = {}
     for each in references:
+        if each.source.resource == "pods" and each.reason == NOT_RUNNING:  # the Pod's status says so
+            continue
         if each.state == State.STALE or (each.state in UNMET and not each.is_optional):
             source = each.source._replace(name="") if each.source.resource == "pods" else each.source
             groups.setdefault((source, each.reason, _values(each)), []).append(each)

@@ -63,3 +63,8 @@ def test_a_read_only_visitor_gets_the_same_states_without_files(client, monkeypa
     assert "&lt;b&gt;bonjour" in before
     monkeypatch.setattr(Visitor, "rights", lambda self, name="": READ_ONLY)
     assert listed(client, world, "text/", HX_Request="true").count("hello") == before.count("hello") - 1
+
+
+def test_a_container_that_cannot_start_lists_only_the_cause(client):
+    rows = listed(client, application("variable GRETING"), "inspect/object/deployments.apps/default/web")
+    assert rows.count("<li>") == 1
