@@ -1,6 +1,6 @@
 // @ts-check
 // Decides when the view requests its document: only after a change, and less often from a busy server. Pure.
-import { FAULT, RECONCILE, RUNTIME, SHELL, WRITE } from '../events.gen.js';
+import { CLOCK, FAULT, RECONCILE, RUNTIME, SHELL, WRITE } from '../events.gen.js';
 
 const PAUSE = { query: 150, change: 800, traffic: 3000, failure: 4000, max: 8000 }; // milliseconds between requests
 const BACKOFF = 12; // the pause is at least this many times as long as the last response took
@@ -11,7 +11,7 @@ const RATES_EXPIRE = 35; // virtual seconds after the last request, by which the
  * @param {import('../model/feed-types.js').JournalEvent} event
  */
 const isChange = ({ k, loop }) =>
-  [FAULT, RUNTIME, SHELL, WRITE].includes(k) || (k === RECONCILE && loop === 'pod-workers');
+  [CLOCK, FAULT, RUNTIME, SHELL, WRITE].includes(k) || (k === RECONCILE && loop === 'pod-workers');
 
 export class Schedule {
   /** @type {string | null} */

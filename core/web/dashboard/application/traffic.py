@@ -49,7 +49,9 @@ def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None
 
 def is_changing(view: ClusterView) -> bool:
     """Return whether calls fail, or users can start to get 404s. The feed reports neither."""
-    return not view.is_past and (has_recent_failures(view) or any(map(users_of, view.objects.all(INGRESSES))))
+    if view.is_past or view.cluster.paused:
+        return False
+    return has_recent_failures(view) or any(map(users_of, view.objects.all(INGRESSES)))
 
 
 class _Traffic:

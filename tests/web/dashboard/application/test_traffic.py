@@ -119,3 +119,9 @@ def test_a_drill_has_no_card_for_its_cause(line: str) -> None:
     for hidden in ({}, {EXPLANATIONS: "hidden"}):
         cards = document_of(replace(view, hidden=hidden), Query()).cards
         assert any(card.is_missing or card.name == "cause" for card in cards) == (not hidden)
+
+
+def test_a_paused_cluster_is_not_polled() -> None:
+    view = view_of(failing_clients())
+    view.cluster.paused = True
+    assert not document_of(view, Query()).is_changing

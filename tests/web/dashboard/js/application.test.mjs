@@ -149,6 +149,9 @@ test('the view sends one request at a time, and none without a change', () => {
   schedule.onBatch({ now: 10, journal: [{ k: 'reconcile', loop: 'pod-workers' }] });
   assert.ok(!schedule.begin('', 100));
   assert.ok(schedule.begin('', 1000));
+  schedule.end(1000, 1010);
+  schedule.onBatch({ now: 10, journal: [{ k: 'clock' }] });
+  assert.ok(schedule.begin('', 2000));
 });
 
 test('a field and its line in the editor find each other', () => {
