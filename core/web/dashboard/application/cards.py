@@ -16,6 +16,7 @@ from core.web.dashboard.application.status import Statuses
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
 NAME_MAX = 26
+SUFFIX_LENGTH = 5  # of a Pod's generated name
 OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
 FOLDING_ORDER = (
     "replicasets.apps",
@@ -45,7 +46,8 @@ class Cards:
     def _add(self, address: Address, card_id: str) -> Card:
         resource, namespace, name = address
         row = self.view.registry.find(resource)
-        card = Card(card_id, shortened(row.kind if row else resource), shortened(name, NAME_MAX), group=namespace)
+        name = shortened(name, NAME_MAX, tail=SUFFIX_LENGTH if resource == "pods" else 0)
+        card = Card(card_id, shortened(row.kind if row else resource), name, group=namespace)
         card.subjects = [subject_of(address)]
         if obj := self.objects.get(address):
             card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened

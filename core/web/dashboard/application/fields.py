@@ -113,8 +113,9 @@ def text_of(value: Any, depth: int = 0) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def shortened(text: str, most: int = TEXT_MAX) -> str:
+def shortened(text: str, most: int = TEXT_MAX, tail: int = 0) -> str:
     """Return one line of at most `most` characters. It keeps both ends, because names and paths differ at the end."""
     if len(text := text.strip()) > most:
-        text = f"{text[: most // 2]}…{text[1 - most // 2 :]}"
+        tail = tail or most // 2 - 1
+        text = f"{text[: most - tail - 1]}…{text[-tail:]}"
     return " ".join(text.split())

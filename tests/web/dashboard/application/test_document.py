@@ -247,3 +247,10 @@ def test_the_route_serves_the_present_and_the_past(world, client):
     assert markers(client.get(url, query | {"at": world.now - world.cluster.started - 10}).text) == {"Zv1", "Zf1"}
     assert client.get(url, {"focus": ["[", "object/", "pod/*/*/*"], "open": "x", "namespace": "<"}).json()["notes"]
     assert client.get(url, {"focus": "*" * 1000}).status_code == 400
+
+
+def test_a_long_pod_name_keeps_the_name_of_its_workload(world):
+    kubectl(world, "create deployment shipping-calculator --image=nginx:1.27")
+    run(world, 2)
+    (card,) = pods_in(drawn(world, "pod/default/shipping-*"))
+    assert card.name == f"shipping-calculator-…{card.object[-5:]}"
