@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.references.model import Path
+from core.kubernetes.kubelet.pod.projected import ACCOUNT_PREFIX
 from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import container_statuses, is_sidecar
 from core.lib.language import marked, tr, trn
@@ -19,7 +20,6 @@ HEADINGS = {
 SIDECAR = marked("Sidecar {name}")
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 ORDER: list[Path] = [(name,) for name in ("image", "envFrom", "env", "volumeMounts", *PROBES)]
-TOKEN_VOLUME = "kube-api-access-"  # every Pod mounts it
 
 
 def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
@@ -70,7 +70,7 @@ def _details(path: Path, container: Obj) -> Iterator[Row]:
             place, f"${variable['name']}", variable.get("value") or ",".join(variable.get("valueFrom") or ())
         )
     for place, mount in values_at(container, ["volumeMounts", "*"], path):
-        if not mount["name"].startswith(TOKEN_VOLUME):
+        if not mount["name"].startswith(ACCOUNT_PREFIX):  # every Pod mounts it
             yield named_row(place, mount["mountPath"], mount["name"])
     for name in PROBES:
         if probe := container.get(name):
