@@ -5,14 +5,19 @@ from dataclasses import dataclass
 from itertools import compress
 from statistics import fmean
 
+from django.db.models import QuerySet, TextField
+from django.db.models.functions import Cast
+
 from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Course, Enrollment
+from core.models.fields import load_json
 from core.teaching.classroom import assignments, names
 from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of
 from core.teaching.labs.runs.activities import activities
 from core.teaching.labs.runs.policy import policy_in
 
 NO_WORK = Work()
+JSON_COLUMNS = ("submissions", "point_history")
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +89,7 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     """Return the gradebook of the class, or one that has the row of `only` one person."""
     columns = columns_of(course)
     stored = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
-    works = {(row[0], row[1]): Work(*row[2:]) for row in stored.values_list("enrollment", "classroom", *Work._fields)}
+    works = _works_in(stored)
     is_counted = [not course.is_weighted or (column.assignment.opens or 0) <= now for column in columns]
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
@@ -96,6 +101,18 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
         maximum = sum(column.maximum_of(grade) for column, grade in pairs if not grade.work.is_excused)
         rows.append(Row(enrollment, grades, sum(grade.points or 0 for _, grade in pairs), maximum))
     return Gradebook(course, columns, rows)
+
+
+def _works_in(stored: QuerySet[AssignmentWork]) -> dict[tuple[int, int], Work]:
+    """Return the work by the IDs of its person and assignment. The fields' own JSON decoder is too slow for a class."""
+    columns = [Cast(name, TextField()) if name in JSON_COLUMNS else name for name in Work._fields]
+    indexes = [Work._fields.index(name) for name in JSON_COLUMNS]
+    works = {}
+    for person, assignment, *values in stored.values_list("enrollment", "classroom", *columns):
+        for index in indexes:
+            values[index] = load_json(values[index])
+        works[person, assignment] = Work._make(values)
+    return works
 
 
 def grade_in(work: Work, assignment: Assignment, now: float) -> Grade:

@@ -212,7 +212,7 @@ def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
     history = work.point_history or [(each["time"], each["points"]) for each in work.submissions]
     if not history:
         return Grade(work, status, due, seconds)
-    time, points = next(pair for pair in history if pair[1] == history[-1][1])
+    time, points = history[-1] if work.point_history else next(pair for pair in history if pair[1] == history[-1][1])
     late = minutes_late(time, due)
     on_time = max((each for gained, each in history if not minutes_late(gained, due)), default=0) if late else points
     if work.submissions:
