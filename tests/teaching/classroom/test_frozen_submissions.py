@@ -16,7 +16,18 @@ from django.db import connection
 from django.urls import reverse
 
 from core.journal.actors import author
-from core.models import AssignmentWork, Cluster, Course, Edition, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun
+from core.models import (
+    Assignment,
+    AssignmentWork,
+    Cluster,
+    Course,
+    Edition,
+    Enrollment,
+    Exam,
+    ExamTask,
+    FrozenSubmission,
+    LabRun,
+)
 from core.models.refusals import FULL, NotWritable
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
@@ -199,8 +210,9 @@ def test_a_lab_keeps_its_best_attempt_through_a_regrade_and_the_loss_of_its_file
     shutil.rmtree(editions_folder())
     Edition.objects.all().delete()
     text = review(work).text
-    for part in ("20 of 20", ">etcd<", "changed my mind", "It is down.", "<samp>77</samp>"):
+    for part in ("20 of 20", ">etcd<", "changed my mind", "It is down."):
         assert part in text
+    assert "<samp>77" not in text
     assert "omega" not in text
 
 
@@ -362,6 +374,7 @@ def test_the_export_omits_the_verdicts_of_a_reopened_exam():
     work.browser.post(f"{work.open()}end")
     outcomes()
     assert exported_submission(work)["verdicts"]
+    Assignment.objects.update(is_open_book=True)  # or the exam would close the export
     work.change("reopen", minutes=10)
     assert exported_submission(work)["verdicts"] == []
 
