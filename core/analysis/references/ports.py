@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.why.target_port import DNS_METRICS
-from core.kubernetes.controllers.network.endpointutil import pods_behind, selector_of, target_port
+from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind, selector_of, target_port
 from core.kubernetes.kubelet.prober import KINDS, port_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import container_statuses, is_mirror, serving_containers
@@ -21,9 +21,13 @@ NOT_RUNNING = phrase("The container is not running.")
 
 
 def target_ports(inputs: Inputs) -> Iterator[Reference]:
-    """Yield each port of a Service that has endpoints: once for each group of Pods with the same result."""
+    """Yield each port of a Service that has endpoints: once for each group of Pods with the same result.
+
+    The ports of a headless Service are optional, because its clients connect to any port of the Pods directly.
+    """
     for service in inputs.sources("services"):
         key, selector = key_of(service), selector_of(service)
+        is_optional = is_headless(service)
         pods = pods_behind(service, inputs.selected(key.namespace, {"matchLabels": selector})) if selector else []
         for index, port in enumerate(service["spec"].get("ports") or ()):
             desired = str(port.get("targetPort") or port["port"])
@@ -34,7 +38,7 @@ def target_ports(inputs: Inputs) -> Iterator[Reference]:
                 state, reason, found = _verdict(inputs, PodSource(Field.of(PODS, pod), pod), number, protocol)
                 groups[state, reason] += found
             for (state, reason), found in groups.items():
-                yield Reference(Kind.TARGET_PORT, source, desired, tuple(found), state, reason=reason)
+                yield Reference(Kind.TARGET_PORT, source, desired, tuple(found), state, is_optional, reason=reason)
 
 
 def probes(inputs: Inputs) -> Iterator[Reference]:

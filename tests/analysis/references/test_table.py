@@ -211,3 +211,11 @@ def test_references_do_not_grow_with_pods_times_keys():
     assert sum(len(each.found) for each in found) < 3000
     assert {each.state for each in found} == {State.UNKNOWN, State.BROKEN}
     assert len(references_of(view, Kind.MOUNT, sources=[("pods", "default", "web-0")])) == len(data)
+
+
+@pytest.mark.parametrize(("option", "is_problem"), [("--cluster-ip=None", False), ("", True)])
+def test_only_a_headless_service_works_with_a_placeholder_port(option, is_problem):
+    world = application("target-port 8080", "nginx:1.27")
+    kubectl(world, f"expose deployment web --name=peers --port=1234 {option}")
+    (reference,) = (each for each in references(world, Kind.TARGET_PORT) if each.source.name == "peers")
+    assert reference.is_problem == is_problem
