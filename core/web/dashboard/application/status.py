@@ -49,8 +49,6 @@ class Statuses:
             return _workload(compact(resource, obj) or {})
         if resource == "services":
             return self._service(obj)
-        if resource == "namespaces":
-            return trn("{count} Pod", "{count} Pods", len(self.view.objects.all("pods", key_of(obj).name))), ""
         word, tone = status_of(obj)
         return shortened(word_of(obj) if resource == "nodes" else word), TONES.get(tone or word, "")
 
