@@ -6,7 +6,7 @@ from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.references.model import Path
 from core.kubernetes.kubelet.pod.projected import ACCOUNT_PREFIX
 from core.lib.kube.objects import Obj, controller_of
-from core.lib.kube.pods import container_statuses, is_sidecar
+from core.lib.kube.pods import container_statuses, is_finished, is_sidecar
 from core.lib.language import marked, tr, trn
 from core.web.dashboard.application.fields import field_row, shortened, text_of, values_at
 from core.web.dashboard.application.model import Row
@@ -23,7 +23,7 @@ ORDER: list[Path] = [(name,) for name in ("image", "envFrom", "env", "volumeMoun
 
 
 def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
-    """Yield the images, and for an open Pod the other fields too. `with_headings` sorts them into containers."""
+    """Yield the images and emptyDirs, and for an open Pod all fields. `with_headings` sorts them into containers."""
     labels = ["metadata.labels"] if is_open or not controller_of(pod) else []
     for pattern in [*labels, "spec.nodeName", "status.podIP"] if is_open else labels:
         yield from (field_row(*found) for found in values_at(pod, pattern.split(".")))
@@ -31,6 +31,7 @@ def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
         yield field_row((*path, "image"), container.get("image", ""))
         if is_open:
             yield from _details(path, container)
+        yield from _empty_dirs(pod, path, container)
 
 
 def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
@@ -40,7 +41,7 @@ def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
     for path, container in containers.items():
         if own := [row for row in rows if row.path[:3] == path]:
             own.sort(key=lambda row: ORDER.index(row.path[3:4]) if row.path[3:4] in ORDER else len(ORDER))
-            result += [_heading(path, container, statuses.get(container["name"], {})), *own]
+            result += [_heading(pod, path, container, statuses.get(container["name"], {})), *own]
     return result
 
 
@@ -54,14 +55,26 @@ def _containers(pod: Obj) -> Iterator[tuple[Path, Obj]]:
         yield from values_at(pod, ["spec", name, "*"])
 
 
-def _heading(path: Path, container: Obj, status: Obj) -> Row:
+def _heading(pod: Obj, path: Path, container: Obj, status: Obj) -> Row:
     words = SIDECAR if path[1] == "initContainers" and is_sidecar(container) else HEADINGS[str(path[1])]
     row = Row(f"heading.{container['name']}", tr(words, name=shortened(container["name"])), is_heading=True, path=path)
-    if reason := next((reason for _, reason in values_at(status, ["state", "*", "reason"])), ""):
+    if words == SIDECAR and is_finished(pod):  # the kubelet stopped it, and ignores its exit code
+        row.note, row.tone = "Terminated", "gone"
+    elif reason := next((reason for _, reason in values_at(status, ["state", "*", "reason"])), ""):
         row.note, row.tone = shortened(reason), TONES.get(tone_of(reason), "")
     elif restarts := status.get("restartCount"):
         row.note = trn("{count} restart", "{count} restarts", restarts)
     return row
+
+
+def _empty_dirs(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
+    """An emptyDir refers to no object, so no link adds its mount."""
+    volumes = {volume["name"]: volume.get("emptyDir") for volume in pod["spec"].get("volumes") or ()}
+    for place, mount in values_at(container, ["volumeMounts", "*"], path):
+        if (settings := volumes.get(mount["name"])) is not None:
+            row = named_row(place, mount["mountPath"], f"emptyDir {mount['name']}")
+            row.note = shortened(" ".join(map(str, settings.values())))
+            yield row
 
 
 def _details(path: Path, container: Obj) -> Iterator[Row]:

@@ -77,7 +77,7 @@ class Graph:
         is_pod = card.object.startswith("pods/")
         if is_pod and not card.is_open and not card.tone:  # an image matters only if nothing else does
             busy = {row.path[:3] for row in rows if row.id in linked}
-            rows = [row for row in rows if row.id in linked or row.path[:3] not in busy]
+            rows = [row for row in rows if row.id in linked or row.path[:3] not in busy or "volumeMounts" in row.path]
         most = OPEN_ROWS_MAX if card.is_open else ROWS_MAX
         first = sorted(rows, key=lambda row: (not row.tone, row.id not in linked))[:most]
         kept = [row for row in rows if row in first]

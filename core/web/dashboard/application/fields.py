@@ -17,7 +17,7 @@ FIELDS = {
     "clusterrolebindings": "subjects.*.name roleRef.name",
     "clusterroles": "rules.*",
     "configmaps": "data.* binaryData.* immutable",
-    "cronjobs": "spec.schedule spec.concurrencyPolicy spec.suspend",
+    "cronjobs": "spec.schedule spec.timeZone spec.concurrencyPolicy spec.suspend spec.jobTemplate.*.activeDeadlineSeconds",
     "customresourcedefinitions": "spec.names.kind spec.scope spec.versions.*.name",
     "daemonsets": f"{IMAGES} spec.template.spec.nodeSelector",
     "deployments": f"spec.replicas {IMAGES} spec.paused",
@@ -28,7 +28,7 @@ FIELDS = {
     "httproutes": "spec.hostnames spec.rules.*.matches.*.path.value spec.rules.*.backendRefs.*",
     "ingressclasses": "",
     "ingresses": "spec.ingressClassName spec.rules.*.host spec.rules.*.http.paths.* spec.tls.*.secretName",
-    "jobs": "spec.completions spec.parallelism status.succeeded status.failed",
+    "jobs": "spec.completions spec.parallelism spec.backoffLimit status.succeeded status.failed",
     "limitranges": "spec.limits.*.defaultRequest spec.limits.*.default spec.limits.*.min spec.limits.*.max",
     "mutatingwebhookconfigurations": WEBHOOKS,
     "namespaces": "",
@@ -38,6 +38,7 @@ FIELDS = {
     "persistentvolumes": "spec.capacity.storage spec.persistentVolumeReclaimPolicy spec.local.path",
     "poddisruptionbudgets": "spec.minAvailable spec.maxUnavailable status.disruptionsAllowed",
     "priorityclasses": "value preemptionPolicy globalDefault",
+    "referencegrants": "spec.from.*.namespace spec.to.*.kind spec.to.*.name",
     "replicasets": IMAGES,
     "replicationcontrollers": f"spec.replicas {IMAGES}",
     "resourcequotas": "spec.hard.*",
@@ -53,7 +54,10 @@ FIELDS = {
     "validatingadmissionpolicybindings": "spec.policyName spec.validationActions",
     "validatingwebhookconfigurations": WEBHOOKS,
 }
-"""A resource's plural → the paths of its fields. `*` stands for each key or item. Other kinds list their `spec`."""
+"""A resource's plural → the paths of its fields. `*` stands for each key or item.
+
+Other kinds list their `spec` and their finalizers.
+"""
 GROUPS = ("", "apps", "autoscaling", "batch", "policy")  # and those that end in .k8s.io
 SHORT_KEYS = {
     "persistentVolumeReclaimPolicy": "reclaim policy",
@@ -66,10 +70,15 @@ def field_rows(resource: str, obj: Obj) -> Iterator[Row]:
     """Yield a row for each listed field that the object has. A Secret's rows have no values."""
     plural, _, group = resource.partition(".")
     is_listed = plural in FIELDS and (group in GROUPS or group.endswith(".k8s.io"))
-    for pattern in (FIELDS[plural] if is_listed else "spec.*").split():
+    for pattern in (FIELDS[plural] if is_listed else "spec.* metadata.finalizers").split():
         for path, value in values_at(obj, pattern.split(".")):
             is_hidden = resource == "secrets" or path[0] == "binaryData"
-            yield field_row(path, HIDDEN if is_hidden else value)
+            row = field_row(path, HIDDEN if is_hidden else value)
+            if is_listed and plural == "ingresses" and path[1] == "rules" and len(obj["spec"]["rules"]) > 1:
+                if path[-1] == "host":  # with several rules, each path names its own
+                    continue
+                row.key = shortened(obj["spec"]["rules"][path[2]].get("host", "") + row.key)
+            yield row
 
 
 def values_at(value: Any, pattern: list[str], path: Path = ()) -> Iterator[tuple[Path, Any]]:
@@ -95,6 +104,8 @@ def field_row(path: Path, value: Any) -> Row:
             key, value = f"{value.get('path', '/')} →", f"{service}:{port.get('number') or port.get('name')}"
         case {"name": service, "port": number} if name == "backendRefs":
             key, value, note = "→", f"{service}:{number}", text_of(value.get("weight", ""))
+        case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX and "/" in value:
+            value = f"…/{value.rpartition('/')[2]}"
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
     return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value)), shortened(note), path=path)

@@ -254,3 +254,29 @@ def test_a_long_pod_name_keeps_the_name_of_its_workload(world):
     run(world, 2)
     (card,) = pods_in(drawn(world, "pod/default/shipping-*"))
     assert card.name == f"shipping-calculator-…{card.object[-5:]}"
+
+
+def test_each_path_names_its_host_if_an_ingress_has_several(world):
+    kubectl(world, "create ingress sites --rule=a.example/*=web:80 --rule=b.example/*=web:80")
+    cards = drawn(world, "object/ingresses.networking.k8s.io/default/sites").cards
+    keys = [row.key for card in cards if card.name == "sites" for row in card.rows if "rules" in row.path]
+    assert keys == ["a.example/ →", "b.example/ →"]
+
+
+def test_a_finished_pod_shows_its_empty_dir_and_no_failed_sidecar(world):
+    manifest = b"""
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: export}
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 1
+      volumes: [{name: logs, emptyDir: {sizeLimit: 1Mi}}]
+      initContainers: [{name: shipper, image: "busybox:1.37", command: [sleep, "999"], restartPolicy: Always}]
+      containers: [{name: export, image: "busybox:1.37", command: ["true"], volumeMounts: [{name: logs, mountPath: /logs}]}]
+    """
+    kubectl(world, "apply -f -", stdin=manifest)
+    run(world, 20)
+    (card,) = pods_in(drawn(world, "pod/default/export"))
+    assert [row.tone for row in card.rows if row.is_heading] == ["gone", "gone"]
+    assert ("/logs", "emptyDir logs", "1Mi") in [(row.key, row.value, row.note) for row in card.rows]
