@@ -18,7 +18,7 @@ NEEDS = {
     r"backs off|seconds without a heartbeat": {"node"},
     r"\barrows?\b|users appear in the diagram": {"level traffic"},
     r"\[\[(component|controllers|scheduler)/|\[\[term:scheduler": {"level components", "scheduler"},
-    r"diagram shows this chain|below its owner": {"level objects"},
+    r"diagram shows this chain|right of its owner": {"level application"},
     r"\bthe (speed|clock)\b": {"control clock"},
     r"timeline": {"layout diagram"},
     r"```(sh\n|\nkubectl )": {"layout terminal", "layout editor"},

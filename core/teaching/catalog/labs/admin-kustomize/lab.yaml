@@ -10,7 +10,7 @@ members: 1
 workers: 2
 profile: classroom
 layout: terminal
-level: objects
+level: application
 ---
 apiVersion: v1
 kind: Namespace

@@ -10,7 +10,7 @@ members: 3
 workers: 2
 controls: [health, panes, terminal, levels, clock]
 layout: terminal
-level: objects
+level: application
 ---
 apiVersion: apps/v1
 kind: Deployment

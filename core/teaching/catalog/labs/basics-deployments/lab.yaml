@@ -14,5 +14,5 @@ members: 3
 workers: 2
 controls: [health, panes, terminal]
 layout: terminal
-level: objects
+level: application
 highlight: [object/deployments.apps/default/hello]

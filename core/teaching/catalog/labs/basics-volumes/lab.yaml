@@ -14,7 +14,7 @@ members: 3
 workers: 2
 controls: [health, panes, terminal, levels, clock]
 layout: terminal
-level: overview
+level: application
 highlight: [pod/default/notes-*]
 ---
 apiVersion: apps/v1

@@ -10,4 +10,4 @@ members: 1
 workers: 2
 profile: classroom
 layout: terminal
-level: objects
+level: application
