@@ -31,6 +31,8 @@ def release_index(assignment, runs, upgrades):
     times = [time.timestamp() for time in runs.values_list("cluster__created_at", flat=True)]
     times += filter(None, assignment.students.values_list("exams__started", flat=True))
     times += assignment.changes.filter(action="regrade").values_list("time", flat=True)
+    if made == 1 and assignment.kind == "exam" and not assignment.students.exclude(exams=None).exists():
+        made = 3  # it has no tasks yet, so it keeps the draws and the maximum that later releases gave it
     if made == 1 and assignment.kind == "lab":
         if assignment.scale:  # it has the steps of the release that stored it
             times.append(upgrades[1] + UPGRADE_SECONDS)
