@@ -240,9 +240,10 @@ def test_level_and_layout_last_and_highlights_do_not(short: Path) -> None:
     second = "> let a = 'worker-1'\n> highlight node/{a} etcd/\n> level overview\n> layout terminal\n# Second."
     short.write_text(SHORT.replace("# Second.", second).replace("# Fourth.", "> level objects\n# Fourth."))
     script = read_script(short)
+    highlight = "node/worker-1", "etcd/"
     assert [script.presentation(scene, {"a": "worker-1"}) for scene in range(4)] == [
         Presentation("", "internals"),
-        Presentation("terminal", "overview", ("node/worker-1", "etcd/")),
+        Presentation("terminal", "overview", highlight, focus=(*highlight, "object/configmaps/*/one")),
         Presentation("terminal", "overview"),
         Presentation("terminal", "objects"),
     ]
