@@ -2,12 +2,14 @@
 
 from django.db.models import Q
 
-from core.lib.language import tr
+from core.lib.language import marked, tr
 from core.models import Assignment, AssignmentWork, Enrollment, Week
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import assignments, courses, grade_changes, gradebook, runs, week_grades
 from core.teaching.classroom.grade_history import Reason
 from core.web.common.errors import BadRequest
+
+NOTHING_COUNTS = marked("no exercise of this week counts for this student")
 
 
 def excuse(week: Week, enrollment: Enrollment, reason: Reason, *, is_excused: bool) -> None:
@@ -34,7 +36,7 @@ def override(week: Week, enrollment: Enrollment, points: float | None, reason: R
             return
         maxima = {work: maximum for work in works if not work.is_excused and (maximum := _maximum_of(work))}
         if not maxima:
-            raise BadRequest(tr("no exercise of this week counts for this student"))
+            raise BadRequest(tr(NOTHING_COUNTS))
         remaining = round(sum(maxima.values()), 2)
         grade_changes.check_range(points, remaining)
         for work, maximum in maxima.items():

@@ -85,7 +85,7 @@ def grade(request: HtmxHttpRequest, code: str, number: int, week_id: int) -> Htt
     enrollment = get_object_or_404(course.enrollments, pk=number)
     week = get_object_or_404(course.weeks, pk=week_id)
     if (labels := overview_of(enrollment, work_of(enrollment)).week_with(week.pk)) is None:
-        messages.error(request, tr("no exercise of this week counts for this student"))
+        messages.error(request, tr(week_changes.NOTHING_COUNTS))
         return redirect("student", course.code, enrollment.pk)
     if request.method == "POST":
         try:

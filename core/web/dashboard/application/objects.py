@@ -6,6 +6,7 @@ from fnmatch import fnmatchcase
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address
 from core.analysis.why.subjects import PANELS, address_of
+from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
 
@@ -49,9 +50,7 @@ def is_system(address: Address, obj: Obj, shown_namespace: str = "") -> bool:
         return True
     if namespace:
         return namespace in SYSTEM_NAMESPACES and namespace != shown_namespace
-    return (
-        name.startswith(SYSTEM_PREFIXES) or name.endswith(".k8s.io") or "kubernetes.io/bootstrapping" in labels_of(obj)
-    )
+    return name.startswith(SYSTEM_PREFIXES) or name.endswith(".k8s.io") or BOOTSTRAPPING.keys() <= labels_of(obj).keys()
 
 
 def subject_of(address: Address) -> str:
