@@ -251,6 +251,7 @@ RENAMED_PARAMETERS = {
         "configure": {"section": "transaction"},
     },
     "simulator.processes.worker_status": {"Broker.__init__": {"homes": "home", "woken": "is_woken"}},
+    "teaching.campus.lti": {"assignment_key": {"assignment": "target"}},
     "teaching.classroom.answers": {
         "polls": {"classroom": "assignment"},
         "misconceptions": {"classroom": "assignment"},
@@ -305,7 +306,6 @@ RENAMED_PARAMETERS = {
     "teaching.labs.drills.activity": {
         "DrillActivity.start": {"student": "work"},
         "DrillActivity.score": {"student": "work"},
-        "DrillActivity.is_busy": {"student": "work"},
     },
     "teaching.labs.drills.starting": {"start_drill": {"student": "work"}},
     "teaching.labs.drills.steps": {
@@ -379,7 +379,6 @@ RENAMED_PARAMETERS = {
     "web.dashboard.inspect.attempt.panel": {"attempt": {"moment": "view"}},
     "web.dashboard.inspect.autoscaler.facts": {
         "read": {"moment": "view"},
-        "resource_of": {"moment": "view"},
         "scalers_of": {"moment": "view"},
         "services": {"moment": "view"},
     },
