@@ -8,7 +8,7 @@ The class asks for the score whenever one of the student's `LabRun` rows is save
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import ClassVar
@@ -64,7 +64,7 @@ class Score:
     is_finished: bool = False
     ended: float | None = None
     needs_review: bool = False
-    history: Sequence[list[float]] = ()
+    history: Sequence[list[float]] = field(default=(), compare=False)
 
 
 class Activity(ABC):
