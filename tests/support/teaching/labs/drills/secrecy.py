@@ -20,7 +20,7 @@ from tests.support.teaching.classroom.routes import ROUTES
 
 PAGES = {
     *("home", "labs", "drills", "begin-drill", "stage", "lab", "lab-step", "text", "compare", "outlook", "find"),
-    *("snapshot", "replay", "timeline", api.CLUSTERS, api.CLUSTER, api.STATUS, api.FAULTS),
+    *("snapshot", "replay", "timeline", "application", api.CLUSTERS, api.CLUSTER, api.STATUS, api.FAULTS),
 }
 """Routes that `everything` reads."""
 VARYING = re.compile(
