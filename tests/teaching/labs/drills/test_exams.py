@@ -144,6 +144,8 @@ def test_student_takes_an_exam_that_nobody_else_can_open(four_tasks, client, set
     for browser, student in ((client, ada), (other, bob)):
         browser.post("/join/", {"code": assignment.code, "name": student.name, "word": student.word})
     member.force_login(User.objects.create_user("member"))
+    assert other.get(page).status_code == 403  # closed by the student's own exam
+    assignment.course.assignments.update(is_open_book=True)
     assert [browser.get(page).status_code for browser in (client, other, member, Client())] == [200, 404, 404, 404]
     assert other.post(f"{page}end").status_code == 404
     assert other.post(f"{page}tasks/1/flag", {"flagged": "true"}).status_code == 404
