@@ -35,7 +35,9 @@ def other(monkeypatch):
         for module in (attempts, checks, prediction_requests):
             monkeypatch.setattr(module, "shared", lambda: own)
         yield other
-        other._claims.clear()
+        for state in (own, other):
+            with state._lock:  # closing its connection during a renewal can block the thread for the whole timeout
+                state._claims.clear()
         for server in (line.redis, own._server, other._server):
             server.close()
 
