@@ -1,1 +1,4 @@
-"""Builds the document that the Application view draws. `model.py` defines it, and `document.py` lists the steps."""
+"""Builds the document that the Application view draws. `model.py` defines it.
+
+Start with: `document.py`.
+"""
