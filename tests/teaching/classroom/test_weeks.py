@@ -309,7 +309,7 @@ def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     go(task=["publish-a-web-server"], minutes="30")
     go("/assignments/")
     go("/roster/", file=SimpleUploadedFile("roster.csv", b"ID,Name\n007,Kim\n"))
-    (primary,) = re.findall(r'"button first" name="action" value="(\w+)"', pages[-1].text)
+    (primary,) = re.findall(r'"button first"\s+name="action"\s+value="(\w+)"', pages[-1].text)
     go(action=primary, content=pages[-1].context["content"], student_id=0, name=1)
     assert Enrollment.objects.get().word in pages[-1].text
     assert (Week.objects.count(), Assignment.objects.get(week=None).exam_tasks) == (12, ["publish-a-web-server"])

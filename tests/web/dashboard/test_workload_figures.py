@@ -6,15 +6,18 @@ from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.reading import Entry
 from core.web.dashboard.parts.load import _samples
 from core.web.dashboard.parts.workload import _services
-from tests.support.analysis.why.usage import IDLE, OVERLOADED, edge, pod
+from tests.support.analysis.why.usage import IDLE, OVERLOADED, edge
 from tests.support.builders import make_service
+from tests.support.kubernetes.controllers.workloads.autoscalers import make_deployment
 from tests.support.web.dashboard.scene import NOW, scene
 
 
 def test_a_slow_service_shows_its_latency():
     counted = RequestsCounted(NOW - 1, NOW, (), (), (edge(millis=2000),))
-    view = replace(scene(make_service("web").selects(app="web").port(80).obj()), traffic=lambda since: [counted])
-    [card] = _services(view, {"metadata": {"name": "web", "namespace": "default"}, "spec": {"template": pod("web")}})
+    deployment = make_deployment() | {"apiVersion": "apps/v1", "kind": "Deployment"}
+    service = make_service("web").selects(app="web").port(80).obj()
+    view = replace(scene(service, deployment), traffic=lambda since: [counted])
+    [card] = _services(view, "deployments.apps", deployment)
     assert card.lines == ["requests take 2.0 s"]
 
 
