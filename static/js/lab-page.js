@@ -7,8 +7,6 @@ import { showControls } from './panes/controls.js';
 import { showStep } from './panes/page.js';
 import { listenForOrders } from './sorting.js';
 
-const FOLDED_HEIGHT = { part: 338, internals: 378 }; // of the diagram's pane, with the cluster folded around open parts
-const APPLICATION_HEIGHT = 314; // a picture of 250 pixels, below its bar and the line about a failure
 const HEADING_HEIGHT = 40; // above a verdict
 
 const column = document.getElementById('lab');
@@ -34,9 +32,7 @@ function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
   const { level, parts = '' } = article().dataset;
   const needsHeight = Boolean(parts) || ['components', 'internals', 'traffic', 'application', 'connections', 'permissions'].includes(level);
-  const foldedHeight = level === 'internals' && !parts.includes('/') ? FOLDED_HEIGHT.internals : parts ? FOLDED_HEIGHT.part : Infinity;
-  const diagramNeeds = level === 'application' && !parts ? APPLICATION_HEIGHT : foldedHeight;
-  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]'), needsHeight, diagramNeeds });
+  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]'), needsHeight });
 }
 
 function showChart() {

@@ -4,18 +4,19 @@
 // that would leave the diagram too narrow, panes share a column: the inspector goes below the lesson, and the editor into the center.
 // The editor needs height, so it hides a pane that shares its column, until that pane is opened again. A low window has no room
 // to share: there, the inspector gets its own column, and a game day's chart takes turns with the diagram.
-// The Application view points at the editor's lines, so it stays above the editor (`keepsDiagram`). In a low window, the editor then
-// takes turns with the terminal.
+// In a lab and in the Application view, the diagram stays above the editor (`keepsDiagram`). Unless the window is tall, the editor
+// then takes turns with the terminal.
 
 const DIAGRAM_FULL = 836; // the width at which the diagram is drawn at full size (layout/scale.js)
 const DIAGRAM_USABLE = 690;
 const DIAGRAM_WITH_TIMELINE = 420; // the height below which the timeline gives its space to the diagram
 const DIAGRAM_WITH_PLOTS = 580; // and the plots of the Services, whose cards have the current figures
 const TERMINAL_USABLE = 262; // 12 rows in a low window
+const DIAGRAM_IN_LAB = 336; // a picture of 250 pixels, with its bar and the line about a failure
 const EDITOR_USABLE = 550;
 const EDITOR_FULL = 680; // 80 columns
 const LOW = 720; // the height below which a lesson and the inspector cannot both be read in one column
-const CHART_WITH_DIAGRAM = 900; // the height that has room for both
+const TALL = 900; // the height at which no panes take turns
 const TABLET = { width: 640, height: 780 }; // from this size, a narrow window stacks panes
 
 const MINIMUM = {
@@ -31,13 +32,13 @@ const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
 /** The visible panes as columns, each from top to bottom. User sizes play no part, so that dragging never rearranges the panes. */
 export function columnsOf(open, width, height = Infinity, keepsDiagram = false) {
   const rivals = open.filter((name) => name === 'chart' || name === 'diagram');
-  const covered = height < CHART_WITH_DIAGRAM ? rivals.at(-2) : null;
+  const covered = height < TALL ? rivals.at(-2) : null;
   const has = (name) => open.includes(name) && name !== covered;
   const isBehindEditor = (name) => open.indexOf(name) < open.indexOf('editor');
   const rest = width - (has('lesson') ? lessonWidth(width) : 0);
   const hasEditorColumn = has('editor') && has('diagram') && rest >= DIAGRAM_USABLE + EDITOR_USABLE;
   const inCenter = { chart: !isBehindEditor('chart'), diagram: hasEditorColumn || keepsDiagram || !isBehindEditor('diagram'), editor: !hasEditorColumn, terminal: true };
-  const takesTurns = keepsDiagram && !hasEditorColumn && height < LOW && ['diagram', 'editor', 'terminal'].every(has);
+  const takesTurns = keepsDiagram && !hasEditorColumn && height < TALL && ['diagram', 'editor', 'terminal'].every(has);
   if (takesTurns) inCenter[isBehindEditor('terminal') ? 'terminal' : 'editor'] = false;
   const center = Object.keys(inCenter).filter((name) => has(name) && inCenter[name]);
   const [lesson, editor, inspector] = [has('lesson') ? ['lesson'] : [], hasEditorColumn ? ['editor'] : [], []];
@@ -58,7 +59,7 @@ function rowsOf(open, { width, height }) {
   return ['lesson', middle, 'terminal'].filter((name) => open.includes(name));
 }
 
-function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDiagram, diagramNeeds = Infinity }) {
+function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDiagram }) {
   if (isTabs) {
     const [rows] = columns;
     const terminal = rows.length > 2 || rows[0] !== 'lesson' ? 0.24 : 0.6;
@@ -68,7 +69,8 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
   const isTight = columns.length > 2 && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
   const rest = width - (columns[0][0] === 'lesson' ? lessonWidth(width) : 0);
   const isBelowEditor = columns.some((column) => column.includes('editor') && column.includes('terminal'));
-  const usual = Math.max(0.3 * height, Math.min(TERMINAL_USABLE, height - diagramNeeds));
+  const wanted = Math.max(columns[0][0] === 'lesson' ? TERMINAL_USABLE : 0, favorsTerminal ? 0.48 * height : 0);
+  const usual = Math.max(0.3 * height, Math.min(wanted, height - DIAGRAM_IN_LAB));
   return {
     'lesson.width': isTight ? inspectorWidth(width) : lessonWidth(width),
     'inspector.width': inspectorWidth(width),
@@ -76,7 +78,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
     'diagram.height': height * 0.5,
     'editor.height': height * (keepsDiagram && !isBelowEditor ? 0.53 : 0.36),
-    'terminal.height': clamp(isBelowEditor ? 0.23 * height : favorsTerminal ? 0.48 * height : usual, 140, 480),
+    'terminal.height': clamp(isBelowEditor ? 0.23 * height : usual, 140, 480),
   };
 }
 
@@ -105,8 +107,8 @@ function divide(names, flexible, dimension, total, sizes) {
  * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
- * `space` is {width, height, isTabs, favorsTerminal, keepsDiagram, diagramNeeds}. With `isTabs`, there is only one column. With `favorsTerminal`, the
- * terminal gets half of the height by default. Otherwise, it grows to a usable size if that leaves `diagramNeeds` pixels.
+ * `space` is {width, height, isTabs, favorsTerminal, keepsDiagram}. With `isTabs`, there is only one column. With `favorsTerminal`, the
+ * terminal gets up to half of the height by default.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;

@@ -48,8 +48,8 @@ function render() {
   const [width, height] = [grid.clientWidth / scale(), grid.clientHeight / scale()];
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
-  const keepsDiagram = page.dataset.level === 'application';
-  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, keepsDiagram, diagramNeeds: step.diagramNeeds });
+  const keepsDiagram = available.includes('lesson') || page.dataset.level === 'application';
+  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, keepsDiagram });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;
@@ -127,7 +127,7 @@ function applyLayout(content) {
   open({ name: 'lesson', passive: true });
 }
 
-/** Arrange the panes for a lab step: {id, layout, hasProgram, hasCommand, needsHeight, diagramNeeds}. The learner's changes last until another step comes. */
+/** Arrange the panes for a lab step: {id, layout, hasProgram, hasCommand, needsHeight}. The learner's changes last until another step comes. */
 export function showStep(next) {
   const isNew = next.id !== step.id;
   step = next;

@@ -2,14 +2,18 @@
 
 `make check` checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
 On the same pages, axe-core checks one step of each kind.
+
+With `LAB_SCREENSHOTS=FOLDER`, the test checks the middle step of every lab instead, and saves a screenshot of it.
 """
 
+import os
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 import requests
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from core.lib.kube.objects import is_true
 from core.teaching.labs.drills.steps import DRILL_STEPS
@@ -27,12 +31,15 @@ LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
 MATRICES = ("connections", "permissions")
 # Checked in test_aloud.py, and `experiment` in tests/web/dashboard/pictures/test_aloud.py.
 NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
+SCREENSHOTS = os.environ.get("LAB_SCREENSHOTS")
+SMALL_LAPTOP: ViewportSize = {"width": 1366, "height": 650}
+PICTURE = ":is(#drawing, #application > [data-scrolls], #matrix):visible"
 REDRAWS_MAX = 10
 REDRAWN = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
 
 
 def combinations(lab: Lab) -> dict[object, int]:
-    """Map each combination in a lab to its first step. The layout `editor` hides the diagram, so it counts only once."""
+    """Map each combination in a lab to its first step. The layout `editor` counts only once."""
     found = dict[object, int]()
     for index, step in enumerate(lab.steps):
         layout, level = step.presentation.layout, step.presentation.level
@@ -44,6 +51,8 @@ def combinations(lab: Lab) -> dict[object, int]:
 
 def chosen_steps() -> dict[str, list[int]]:
     """Map lab names to the indexes of the steps to check. Starting a lab is slow, so prefer labs with many combinations."""
+    if SCREENSHOTS:
+        return {name: [len(lab.steps) // 2] for name, lab in LABS.items()}
     if IS_SOAK:
         return {name: list(range(len(lab.steps))) for name, lab in LABS.items()}
     seen, chosen = set[object](), dict[str, list[int]]()
@@ -69,7 +78,7 @@ def steps_for_axe(chosen: dict[str, list[int]]) -> dict[str, list[int]]:
 
 
 CHOSEN = chosen_steps()
-FOR_AXE = steps_for_axe(CHOSEN)
+FOR_AXE = {} if SCREENSHOTS else steps_for_axe(CHOSEN)
 
 
 @pytest.fixture(scope="module")
@@ -122,6 +131,18 @@ def problems_at(page: Page, viewport: str) -> Iterator[str]:
         yield from (f"{viewport}: {problem}" for problem in lasting_problems(page))
 
 
+def problems_in_a_low_window(page: Page) -> Iterator[str]:
+    """Check that the picture and the terminal both have room, and that the editor does not hide the picture."""
+    page.set_viewport_size(SMALL_LAPTOP)
+    page.evaluate(REDRAWN)
+    if page.locator("#editor").is_visible() and not page.locator("[data-code]").count():
+        expect(page.locator("#diagram")).to_be_visible()
+    if page.locator("#shell").is_visible() and page.locator("#diagram").is_visible():
+        expect(page.locator("#shell .xterm-rows > div").nth(11)).to_be_in_viewport(ratio=0.9)
+        if (height := page.locator(PICTURE).evaluate("(picture) => picture.clientHeight")) < 250:
+            yield f"the picture is {height} pixels high"
+
+
 @pytest.mark.parametrize("name", CHOSEN | FOR_AXE)
 def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
     lab, problems = LABS[name], []
@@ -143,6 +164,9 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
                 expect(page.locator("#matrix td").first).to_be_attached()
             if step.presentation.level == "application" and page.locator("#application").is_visible():
                 expect(page.locator(".app-card, #application-notes:not(:empty)").first).to_be_attached()
+            problems += [f"{step.title}: {problem}" for problem in problems_in_a_low_window(page)]
+            if SCREENSHOTS:
+                page.screenshot(path=Path(SCREENSHOTS, f"{name}.png"))
             problems += [
                 f"{step.title}: {problem}" for viewport in VIEWPORTS for problem in problems_at(page, viewport)
             ]

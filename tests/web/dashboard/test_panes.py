@@ -23,10 +23,10 @@ EDITOR_SIZE = """(scroller) => {
 }"""
 
 
-def expect_wide_editor(page: Page) -> None:
+def expect_wide_editor(page: Page, lines_min: int = 25) -> None:
     columns, lines = page.locator("#editor .cm-scroller:visible").evaluate(EDITOR_SIZE)
     assert columns >= 80
-    assert lines >= 25
+    assert lines >= lines_min
 
 
 def width_of(element: Locator) -> float:
@@ -149,8 +149,8 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     assert violations(page) == []
 
     page.evaluate("location.hash = 'edit/deployments.apps/default/web'")
-    expect_wide_editor(page)
-    expect_panes(page, "lesson", "editor", "terminal", "inspector")
+    expect_wide_editor(page, lines_min=10)
+    expect_panes(page, "lesson", "diagram", "editor", "inspector")
     page.get_by_role("button", name="Close the editor").click()
 
     page.get_by_role("button", name="Terminal", exact=True).click()

@@ -45,7 +45,7 @@ test('in any order, space and sizes, the panes fill the space without overlap, a
 
 test('on a laptop, the diagram keeps its full size beside the lesson, the terminal and the inspector', () => {
   const [width, height] = sizeOf(arrange(state('lesson diagram terminal inspector'), LAPTOP).boxes.diagram);
-  assert.ok(width >= 836 && height >= 520, `${width} × ${height}`);
+  assert.ok(width >= 836 && height >= 486, `${width} × ${height}`);
 });
 
 test('a step for the terminal gives it half the height and hides the timeline, unless the user chose a size', () => {
@@ -54,6 +54,13 @@ test('a step for the terminal gives it half the height and hides the timeline, u
   const chosen = layout({ 'terminal.height': 200 });
   assert.deepEqual([sizeOf(chosen.boxes.terminal)[1], chosen.hidesTimeline], [200, false]);
   assert.equal(arrange(state('diagram'), { width: 1000, height: 300 }).hidesTimeline, false);
+});
+
+test('in a low window, every lab step has room for the picture and 12 rows of the terminal', () => {
+  for (const favorsTerminal of [true, false]) {
+    const { diagram, terminal } = arrange(state('lesson diagram terminal'), { width: 1366, height: 598, favorsTerminal }).boxes;
+    assert.deepEqual([sizeOf(diagram)[1], sizeOf(terminal)[1]], [336, 262]);
+  }
 });
 
 test('a size applies up to what the other panes need', () => {
