@@ -31,7 +31,7 @@ setInterval(async () => {
 function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
   const { level, parts = '' } = article().dataset;
-  const needsHeight = Boolean(parts) || ['components', 'internals', 'traffic', 'application', 'connections', 'permissions'].includes(level);
+  const needsHeight = Boolean(parts) || ['components', 'internals', 'objects', 'traffic', 'application', 'connections', 'permissions'].includes(level);
   showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]'), needsHeight });
 }
 

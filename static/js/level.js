@@ -1,23 +1,24 @@
 // The diagram's level of detail. `body[data-level]` holds it, and the document gets the event `levelchange`.
 
 export const MATRICES = ['connections', 'permissions'];
-export const LEVELS = ['overview', 'components', 'internals', 'objects', 'traffic', 'application', ...MATRICES];
+export const LEVELS = ['overview', 'components', 'internals', 'application', 'traffic', ...MATRICES];
 
-const OWN_VIEWS = {
-  objects: { root: 'object-view', svg: 'object-graph' },
-  traffic: { root: 'traffic-map', svg: 'traffic-graph' },
-  application: { root: 'application', svg: 'application-graph' },
-};
+/** Links, labs and demos can still name the level `objects`. */
+export const canonicalLevel = (name) => (name === 'objects' ? 'application' : name);
 
 export const level = () => document.body.dataset.level ?? 'internals';
 
 export const isMatrix = () => MATRICES.includes(level());
 
+/** `traffic` is the Application view zoomed out. */
+export const isApplication = (name = level()) => ['application', 'traffic'].includes(canonicalLevel(name));
+
 /** The ids of the current level's elements, if it does not draw in `#picture`. */
-export const ownView = () => (isMatrix() ? { root: 'matrix' } : OWN_VIEWS[level()]);
+export const ownView = () => (isMatrix() ? { root: 'matrix' } : isApplication() ? { root: 'application', svg: 'application-graph' } : undefined);
 
 /** Show another level. An unknown name changes nothing. */
-export function setLevel(name) {
+export function setLevel(given) {
+  const name = canonicalLevel(given);
   if (!LEVELS.includes(name) || name === document.body.dataset.level) return;
   document.body.dataset.level = name;
   document.dispatchEvent(new Event('levelchange'));
@@ -28,8 +29,9 @@ export function setLevel(name) {
  * names none (`isScripted`), were made for Internals. Pure.
  */
 export function initialLevel(query, remembered, isScripted) {
-  if (LEVELS.includes(query.get('level'))) return query.get('level');
+  const [linked, last] = [query.get('level'), remembered].map(canonicalLevel);
+  if (LEVELS.includes(linked)) return linked;
   if (query.has('parts') && !isScripted) return 'components';
   if (isScripted || query.has('zoom') || query.has('hide')) return 'internals';
-  return LEVELS.includes(remembered) ? remembered : 'components';
+  return LEVELS.includes(last) ? last : 'components';
 }

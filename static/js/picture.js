@@ -57,7 +57,7 @@ export class Picture {
   /** Which messages the level draws (see director.js), or null for all of them. */
   get isDrawn() {
     if (this.part) return () => false; // they would delay the cards, which must agree with the part
-    return { overview: this.open.length ? null : leavesControlPlane, objects: () => false, traffic: () => false, application: () => false }[level()] ?? null;
+    return { overview: this.open.length ? null : leavesControlPlane, traffic: () => false, application: () => false }[level()] ?? null;
   }
 
   /** Draw these regions anew the next time, because time went by; none named: everything. */

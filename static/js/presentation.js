@@ -3,7 +3,7 @@
 //   present({ level: 'overview', highlight: ['pod/default/web-*', 'node/worker-1'] });
 //
 // A highlight is a ring around its subject. Nothing else is dimmed, because the highlight stays for as long as the step does.
-import { level as currentLevel, setLevel } from './level.js';
+import { canonicalLevel, isApplication, setLevel } from './level.js';
 import { setParts } from './parts/open.js';
 import { elementsFor, shape, spotsOf } from './spotlight.js';
 
@@ -20,11 +20,11 @@ let isRevealed = true;
 export const presented = { level: '', focus: [] };
 
 /** Whether showing `level` would undo a user's own switch to the Application view, or away from it. */
-const undoesChoice = (level) => Boolean(presented.level) && [level, presented.level].every((name) => (name === 'application') !== (currentLevel() === 'application'));
+const undoesChoice = (level) => Boolean(presented.level) && [level, presented.level].every((name) => isApplication(name) !== isApplication());
 
 /**
  * Call this once when a step begins. An empty `level` keeps the current one; `highlight` replaces the previous highlights, and `parts` the
- * open parts. Without `focus`, the highlights are the focus.
+ * open parts. Without `focus`, the highlights are the focus, except on the traffic map.
  */
 export function present({ level = '', highlight = [], parts = null, focus = [] }) {
   patterns = highlight;
@@ -34,27 +34,28 @@ export function present({ level = '', highlight = [], parts = null, focus = [] }
     setLevel(level);
     if (parts) setParts(parts);
   }
-  Object.assign(presented, { level: level || presented.level, focus: focus.length ? focus : highlight });
+  presented.level = canonicalLevel(level) || presented.level;
+  presented.focus = focus.length || presented.level === 'traffic' ? focus : highlight;
   document.body.dataset.stepLevel = presented.level;
-  document.getElementById('show-cluster').dataset.showLevel = ['', 'application'].includes(presented.level) ? 'components' : presented.level;
+  document.getElementById('show-cluster').dataset.showLevel = !presented.level || isApplication(presented.level) ? 'components' : presented.level;
   draw();
 }
 
 function draw() {
   if (!patterns.length && drawn === '[]') return;
   if (!isRevealed) reveal();
-  const found = spotsOf(patterns, layer).map((spot) => (['objects', 'application'].includes(currentLevel()) ? snug(spot) : spot));
+  const found = spotsOf(patterns, layer).map((spot) => (isApplication() ? snug(spot) : spot));
   if (JSON.stringify(found) === drawn) return;
   drawn = JSON.stringify(found);
   layer.replaceChildren(...found.map((spot) => shape(spot, 'halo-ring')), ...found.map((spot) => shape(spot, 'highlight')));
 }
 
-/** These levels' cards stand close together, and lines end at their edges. */
+/** The Application view's cards stand close together, and lines end at their edges. */
 const snug = ({ x, y, width, height }) => ({ x: x + 3, y: y + 3, width: width - 6, height: height - 6, rx: 9 });
 
 /** Scroll the diagram to the first highlight, once for each step and level. */
 function reveal() {
-  const first = elementsFor(patterns).find((element) => !element.closest('#cluster-strip'));
+  const [first] = elementsFor(patterns);
   if (!first) return;
   isRevealed = true;
   const scroller = first.closest('[data-scrolls]');

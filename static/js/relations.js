@@ -33,13 +33,12 @@ export class Relations {
 
   show(at) {
     const state = this.state();
-    if (!at?.isConnected || !state || at.closest('#object-graph, #application-graph')) return dim(); // there the lines show what is related
+    if (!at?.isConnected || !state || at.closest('#application-graph')) return dim(); // there the lines show what is related
     this.name(at);
-    if (at.closest('#traffic-graph')) return dim();
     const { inspect, hit } = at.dataset;
     const found = hit ? hitBy(state, hit) : [inspect, ...related(state, inspect)];
     // In the picture a thing alone is seen anyway; from a panel or the story one looks for it.
-    return found.length > 1 || !at.closest('#picture, #object-view') ? light(found) : dim();
+    return found.length > 1 || !at.closest('#picture') ? light(found) : dim();
   }
 
   flash(subject) {

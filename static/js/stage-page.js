@@ -8,7 +8,7 @@ import { IncidentPane } from './incidents/pane.js';
 import { ReportSource } from './incidents/source.js';
 import { Inspector } from './inspector.js';
 import { bindLevelSwitch } from './level-switch.js';
-import { isMatrix, level } from './level.js';
+import { isApplication, isMatrix } from './level.js';
 import { hidesOutlook, OutlookLine } from './outlook.js';
 import { bindParts } from './parts/controls.js';
 import { Past } from './past.js';
@@ -139,24 +139,8 @@ document.addEventListener('visibilitychange', () => {
 new ResizeObserver(() => play.redraw()).observe(picture.viewport);
 document.fonts?.ready.then(() => play.redraw());
 
-let objectView = null;
-const loadObjectView = () => {
-  if (level() !== 'objects') return;
-  objectView ??= import('./objects/view.js').then(({ mountObjectView }) => mountObjectView(() => play.state, (subject, opener) => inspector.open(subject, opener)));
-};
-document.addEventListener('levelchange', loadObjectView);
-loadObjectView();
-
-let trafficMap = null;
-const loadTrafficMap = () => {
-  if (level() !== 'traffic') return;
-  trafficMap ??= import('./traffic-map/view.js').then(({ TrafficMap }) => new TrafficMap(play, (subject, opener) => inspector.open(subject, opener)));
-};
-document.addEventListener('levelchange', loadTrafficMap);
-loadTrafficMap();
-
 const loadApplication = async () => {
-  if (level() !== 'application') return;
+  if (!isApplication()) return;
   const { ApplicationView } = await import('./application/view.js');
   application ??= new ApplicationView(inspector);
 };

@@ -2,18 +2,21 @@
 // The line above the Application view: what is shown, and the links that change it.
 /** @import {Card, Document} from './types.js' */
 import { setText } from '../dom.js';
+import { chooseLevel } from '../level-switch.js';
+import { level } from '../level.js';
 import { soleGroup } from './layout.js';
-import { takesQueries } from './source.js';
 
 /** @typedef {{focus?: string[], namespace?: string, request?: string}} Scope The part of the cluster to show. */
 
 export class Bar {
   root = /** @type {HTMLElement} */ (document.getElementById('application-bar'));
   select = /** @type {HTMLSelectElement} */ (this.root.querySelector('select'));
+  levels = [...this.root.querySelectorAll('button')].filter(({ value }) => value);
 
   /** @param {(scope: Scope | null) => void} choose Null returns to the focus of the lab step or demo scene. */
   constructor(choose) {
     this.choose = choose;
+    for (const button of this.levels) button.addEventListener('click', () => chooseLevel(button.value));
     this.select.addEventListener('change', () => choose({ namespace: this.select.value }));
   }
 
@@ -22,9 +25,10 @@ export class Bar {
     setText(this.root.querySelector('#application-notes'), text);
   }
 
-  /** @type {(content: Document, scope: Scope, selected: Card | undefined, canReturn: boolean) => void} */
+  /** @type {(content: Document, scope: Scope, selected: Pick<Card, "subject" | "request"> | undefined, canReturn: boolean) => void} */
   draw(content, { focus = [], namespace = '', request }, selected, canReturn) {
     this.setNotes([soleGroup(content)?.label, ...content.notes].filter(Boolean).join(' · '));
+    for (const button of this.levels) button.setAttribute('aria-pressed', String(button.value === level()));
     const subject = selected?.subject ?? '';
     const isRequest = request || focus.some((each) => each.startsWith('packet/'));
     this.offer('all', isRequest || (focus.length && content.omitted), {});
@@ -37,14 +41,14 @@ export class Bar {
       this.select.replaceChildren(all, ...names.map((name) => new Option(name)));
     }
     if (this.select.value !== namespace) this.select.value = namespace;
-    this.select.hidden = !takesQueries || Boolean(focus.length || request) || (names.length < 2 && !namespace);
+    this.select.hidden = Boolean(focus.length || request) || (names.length < 2 && !namespace);
   }
 
   /** @type {(name: string, isOffered: unknown, scope: Scope | null) => void} */
   offer(name, isOffered, scope) {
     const button = /** @type {HTMLElement} */ (this.root.querySelector(`[data-scope="${name}"]`));
     if (!isOffered && button === document.activeElement) this.root.focus();
-    button.hidden = !(isOffered && takesQueries);
+    button.hidden = !isOffered;
     button.onclick = () => this.choose(scope);
   }
 }

@@ -1,11 +1,12 @@
 // @ts-check
 // Draws a layout as SVG. Strings always become text nodes or attribute values.
-/** @import {Card, CardBox, Frame, Label, Layout, Line, Row} from './types.js' */
+/** @import {Card, CardBox, Frame, Label, Layout, Line, Point, Row} from './types.js' */
 import { tr } from '../language.js';
 import { updateChildren } from '../update-dom.js';
 import { FRAME, LINE, PADDING, ROW, STACK, TITLE, TOGGLE, hasToggle, valueOffset, withSign } from './measure.js';
 
 const RADIUS = 10;
+const [ARROW, WEIGHT_MAX] = [9, 3];
 
 /** @type {(tag: string, attributes: Record<string, unknown>, ...children: (Node | string)[]) => SVGElement} */
 function element(tag, attributes, ...children) {
@@ -118,13 +119,14 @@ function drawRow(card, row, width, isSelected) {
     { ...button(classes, row.key, row.value, row.note), transform, 'data-row': row.id, 'data-tone': row.tone },
     element('rect', { x: 0.75, width: width - 1.5, height: ROW, class: 'app-area' }),
     element('path', { d: `M1 0H${width - 1}`, class: 'rule' }),
+    row.filled ? element('rect', { x: PADDING, y: ROW - 3, width: row.filled * (width - 2 * PADDING), height: 4, rx: 2, class: 'app-bar' }) : '',
     ...content,
     text(withSign(row.note, row.tone), width - PADDING, 17, 'small end app-note'),
   );
 }
 
 /** @type {(line: Line, names: Map<string, string>) => SVGElement} */
-function drawLine({ edge, points, mark }, names) {
+function drawLine({ edge, points, mark, isReversed }, names) {
   const curves = points.slice(1).map(({ x, y }, index) => {
     const from = points[index];
     const bend = edge.source === edge.target ? x + ((mark.x - x) * 4) / 3 : (from.x + x) / 2;
@@ -132,21 +134,21 @@ function drawLine({ edge, points, mark }, names) {
   });
   const cross = [element('circle', { r: 9 }), element('path', { d: 'M-3-3l6 6m0-6l-6 6', class: 'app-cross' })];
   const d = `M${points[0].x} ${points[0].y}${curves.join('')}`;
-  const title = [
-    `${names.get(edge.source)} → ${names.get(edge.target)}`,
-    edge.message || edge.label,
-    edge.request && tr('Follow a request'),
-  ];
-  const role = edge.request
-    ? { ...button('app-line'), 'data-request': edge.request }
-    : { class: 'app-line', role: 'img' };
+  const title = `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`;
+  const role = edge.subject ? { ...button('app-line'), 'data-opens': edge.subject } : { class: 'app-line', role: 'img' };
+  const weight = edge.rate ? Math.min(WEIGHT_MAX, Math.round(Math.log10(edge.rate))) : '';
+  const [start, end] = isReversed ? [points[points.length - 1], points[0]] : [points[0], points[points.length - 1]];
+  const back = end.x + (end.x > start.x ? -ARROW : ARROW);
+  const dot = (/** @type {Point} */ { x, y }) => element('circle', { cx: x, cy: y, r: 3.2 });
+  const arrow = () => element('polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
   return element(
     'g',
-    { ...role, 'data-state': edge.state },
-    element('title', {}, title.filter(Boolean).join('\n')),
+    { ...role, 'data-state': edge.state, 'data-weight': weight },
+    element('title', {}, title.trim()),
     element('path', { d }),
-    edge.request ? element('path', { d, class: 'app-target' }) : '',
-    ...[points[0], points[points.length - 1]].map(({ x, y }) => element('circle', { cx: x, cy: y, r: 3.2 })),
+    edge.subject ? element('path', { d, class: 'app-target' }) : '',
+    dot(start),
+    typeof edge.rate === 'number' ? arrow() : dot(end),
     edge.state === 'broken' ? element('g', { transform: `translate(${mark.x} ${mark.y})` }, ...cross) : '',
   );
 }

@@ -39,5 +39,6 @@ function foldCard(card, edges, step) {
   const kept = card.rows.filter((row) => row.is_heading || matters(row));
   const rows = kept.filter((row, index) => matters(row) || (kept[index + 1] && !kept[index + 1].is_heading));
   const status = step >= FOLD.statuses && !card.tone ? '' : card.status;
-  return { ...card, rows, status, isFolded: rows.length < card.rows.length };
+  const figures = step >= FOLD.labels && card.figures && !card.tone && { kind: card.figures, status: '' };
+  return { ...card, rows, status, ...figures, isFolded: rows.length < card.rows.length };
 }

@@ -58,11 +58,12 @@ function layOutWithin(graph, width) {
 export const soleGroup = ({ cards, groups }) => groups.find(({ id }) => cards.every(({ group }) => group === id));
 
 /**
- * The place that a pane which scrolls must show: the first broken line or card, or else the first that waits.
+ * The place that a pane which scrolls must show: where a chain of broken lines ends, the first broken card, or else the first that waits.
  * @type {(layout: Layout) => (Point & {id: string}) | undefined}
  */
 export function firstProblem({ cards, lines }) {
-  const line = lines.find(({ edge }) => edge.state === 'broken');
+  const broken = lines.filter(({ edge }) => edge.state === 'broken');
+  const line = broken.find(({ edge }) => !broken.some((next) => next.edge.source === edge.target)) ?? broken[0];
   if (line) return { ...line.mark, id: `${line.edge.source} ${line.edge.target}` };
   const [box] = ['bad', 'wait'].flatMap((tone) =>
     cards.filter(({ card }) => [card, ...card.rows].some((each) => each.tone === tone)),
@@ -166,7 +167,7 @@ function merged(placed) {
 function moved({ width, height, cards, lines, labels, frames }, dx, dy) {
   /** @type {<Item extends Point>(item: Item) => Item} */
   const move = (item) => ({ ...item, x: item.x + dx, y: item.y + dy });
-  const movedLines = lines.map(({ edge, points, mark }) => ({ edge, points: points.map(move), mark: move(mark) }));
+  const movedLines = lines.map(({ points, mark, ...line }) => ({ ...line, points: points.map(move), mark: move(mark) }));
   return {
     width,
     height,

@@ -15,10 +15,10 @@ const SIGNS = { bad: '✕', wait: '!' };
 export const withSign = (text, tone) => `${SIGNS[tone] ?? ''} ${text}`.trim();
 
 /**
- * Every number gets the room of three digits, so that a changing figure moves nothing.
+ * Every number gets the room of three digits, so that a changing figure moves nothing. A ratio, as in `2 of 3`, needs none.
  * @type {(text: string) => number}
  */
-const steadyWidth = (text) => width(text.replace(/\d{1,3}/g, '444'), 'small');
+const steadyWidth = (text) => width(/\d \w+ \d/.test(text) ? text.replace(/\d/g, '4') : text.replace(/\d[.,]\d\b|\d{1,3}/g, '444'), 'small');
 
 /** @type {(text: string, tone: string) => number} */
 const noteWidth = (text, tone) => (withSign(text, tone) ? GAP + steadyWidth(withSign(text, tone)) : 0);
@@ -49,7 +49,7 @@ export function cardSize({ below, ...card }) {
       ? width(`${row.key} ${row.value}`, 'small strong')
       : valueOffset(card, row) + width(row.value, 'mono small');
   const widest = Math.max(
-    width(card.kind, 'small') + noteWidth(card.status, card.tone),
+    (card.kind === card.figures ? steadyWidth(card.kind) : width(card.kind, 'small')) + noteWidth(card.status, card.tone),
     width(card.name, 'strong') + (hasToggle(card) ? TOGGLE : 0),
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, row.tone)),
   );
@@ -73,9 +73,9 @@ export function portOffset({ below, ...card }, rowId) {
 export function wrap(text, widthMax) {
   /** @type {string[]} */
   const lines = [];
-  for (const word of text.split(' ').filter(Boolean)) {
-    const fits = lines.length && steadyWidth(`${lines.at(-1)} ${word}`) <= widthMax;
-    lines.push(fits ? `${lines.pop()} ${word}` : word);
+  for (const word of text.match(/\n?[^ \n]+/g) ?? []) {
+    const fits = lines.length && !word.startsWith('\n') && steadyWidth(`${lines.at(-1)} ${word}`) <= widthMax;
+    lines.push(fits ? `${lines.pop()} ${word}` : word.trim());
   }
   return { lines, width: Math.ceil(Math.max(0, ...lines.map(steadyWidth))), height: lines.length * LINE };
 }

@@ -3,9 +3,6 @@
 
 const TIMEOUT = 20_000; // milliseconds
 
-/** Whether the source can focus, open cards and follow requests. */
-export const takesQueries = true;
-
 let last = { url: '', etag: '', content: null };
 
 /**

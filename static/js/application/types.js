@@ -3,12 +3,13 @@
 
 /**
  * @typedef {(string | number)[]} Path
- * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path}} Row
+ * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path,
+ *   filled?: number}} Row
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
- *   request?: string, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
+ *   request?: string, figures?: string, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
- *   message: string, request?: string}} Edge
+ *   message: string, rate?: number | null, subject?: string}} Edge
  * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph
  * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean}} Document
  *
@@ -18,7 +19,7 @@
  * @typedef {Box & {card: Card}} CardBox
  * @typedef {Box & {lines: string[], state: string}} Label
  * @typedef {Box & {label: string}} Frame
- * @typedef {{edge: Edge, points: Point[], mark: Point}} Line The sign of a broken line is at `mark`.
+ * @typedef {{edge: Edge, points: Point[], mark: Point, isReversed?: boolean}} Line The sign of a broken line is at `mark`.
  * @typedef {Size & {cards: CardBox[], lines: Line[], labels: Label[], frames: Frame[]}} Layout
  */
 

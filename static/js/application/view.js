@@ -1,10 +1,11 @@
 // @ts-check
-// The level `application`. The server decides what the cards and lines say. stage-page.js loads this on first use.
+// The levels `application` and `traffic`. The server decides what the cards and lines say. stage-page.js loads this on first use.
 /** @import {Card, Document, Row} from './types.js' */
 import { SMALLEST } from '../draw/letters.js';
 import { listenInPicture, rove } from '../keys.js';
 import { tr } from '../language.js';
 import { typeFor } from '../layout/scale.js';
+import { level } from '../level.js';
 import { presented } from '../presentation.js';
 import { follow } from '../spotlight.js';
 import { Bar } from './bar.js';
@@ -13,6 +14,8 @@ import { rowsAt } from './fields.js';
 import { firstProblem, layOut } from './layout.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
+
+const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
 
 /** @type {(type: string, handler: (detail: any) => unknown) => void} */
 const on = (type, handler) =>
@@ -54,11 +57,13 @@ export class ApplicationView {
 
   /** @returns {import('./bar.js').Scope} */
   get scope() {
-    return this.chosen ?? { focus: presented.focus };
+    const isZoomedOut = level() === 'traffic';
+    const scope = this.chosen ?? { focus: isZoomedOut && presented.level !== 'traffic' ? [] : presented.focus };
+    return isZoomedOut ? { focus: scope.focus } : scope;
   }
 
   get query() {
-    const fields = Object.entries({ ...this.scope, open: [...this.opened], at: this.inspector.at });
+    const fields = Object.entries({ ...this.scope, level: level(), open: [...this.opened], at: this.inspector.at });
     const pairs = fields.flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
     return new URLSearchParams(pairs.filter(([, value]) => value));
   }
@@ -120,8 +125,10 @@ export class ApplicationView {
   }
 
   drawBar() {
+    const { subject } = this.inspector;
+    const selected = this.selectedCard ?? (OBJECT_SUBJECT.test(subject) ? { subject } : undefined);
     if (this.content)
-      this.bar.draw(this.content, this.scope, this.selectedCard, Boolean(this.chosen && presented.focus.length));
+      this.bar.draw(this.content, this.scope, selected, Boolean(this.chosen && presented.focus.length));
   }
 
   get selectedCard() {
@@ -156,7 +163,7 @@ export class ApplicationView {
 
   /** @param {SVGElement} hit A card's title, its toggle, a row or a line. */
   activate(hit) {
-    if (hit.dataset.request) this.chosen = { request: hit.dataset.request };
+    if (hit.dataset.opens) this.inspector.open(hit.dataset.opens, hit);
     const card = this.content?.cards.find(({ id }) => id === hit.parentElement?.dataset.card);
     if (!card) return;
     const path = card.rows.find(({ id }) => id === hit.dataset.row)?.path;

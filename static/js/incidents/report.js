@@ -29,5 +29,3 @@ export function withTones(state) {
   if (!current || current.isUnknown || state.isDrill) return state;
   return { ...state, tones: current.tones ?? {}, failingPods: new Set(current.failing_pods) };
 }
-
-export const failingSubjects = () => (current?.problems ?? []).map(({ subject }) => subject);

@@ -5,7 +5,7 @@ import { withDetails } from '../series.js';
 
 /** @typedef {[source: string, via: string, target: string, requests: number, failed: number, millis: number, retries: number, policy: string, refused?: number, tone?: string]} EdgeRow */
 /** @typedef {{ start: number, end: number, edges?: EdgeRow[], edge_details?: [refused: number, tone: string][] }} Entry */
-/** @typedef {{ start: number, end: number, requests: number, failed: number, millis: number, retries: number, policy: string, accepted: number, tone: string }} Count */
+/** @typedef {{ start: number, end: number, requests: number, failed: number, millis: number, accepted: number, tone: string }} Count */
 
 /**
  * @typedef {object} Edge
@@ -13,15 +13,13 @@ import { withDetails } from '../series.js';
  * @property {string} target
  * @property {number} rate Requests per virtual second. If it is 0, the other figures are those of the last requests.
  * @property {number} failed From 0 to 1.
- * @property {number} retried The share of the requests that were retries.
  * @property {number} accepted The share of the requests that were not refused.
  * @property {number} millis Their mean latency.
- * @property {string} policy The NetworkPolicies that dropped the newest requests, separated by commas.
  * @property {'bad' | 'wait' | 'plain'} tone The worst that the server gave to these requests.
  * @property {boolean} isRecent Whether the figures are new enough to show.
  */
 
-export const USERS = 'Users';
+const USERS = 'Users';
 const TONES = /** @type {const} */ (['bad', 'wait']);
 const WINDOW = 10; // virtual seconds over which the figures are averaged
 const LATE = 6; // virtual seconds by which an entry can arrive later than expected
@@ -50,14 +48,13 @@ function countsByEdge(entries) {
   const byEdge = new Map();
   for (const { start, end, edges = [], edge_details: details } of entries) {
     const rows = withDetails(edges, details);
-    for (const [client, via, server, requests, failed, millis, retries, policy, refused = 0, tone = ''] of rows) {
+    for (const [client, via, server, requests, failed, millis, , , refused = 0, tone = ''] of rows) {
       const accepted = requests - refused;
       const stops = [client || USERS, via, server].filter(Boolean);
       for (const [index, target] of stops.slice(1).entries()) {
         const key = `${stops[index]} ${target}`;
         if (!byEdge.has(key)) byEdge.set(key, []);
-        const own = { retries: index === 0 ? retries : 0, policy: target === server ? policy : '' };
-        byEdge.get(key).push({ start, end, requests, failed, accepted, tone, millis: millis * accepted, ...own });
+        byEdge.get(key).push({ start, end, requests, failed, accepted, tone, millis: millis * accepted });
       }
     }
   }
@@ -67,21 +64,20 @@ function countsByEdge(entries) {
 /** @type {(key: string, counts: Count[], time: number) => Edge} */
 function edgeOf(key, counts, time) {
   const [source, target] = key.split(' ');
-  const { end, policy } = counts[counts.length - 1];
+  const { end } = counts[counts.length - 1];
   const { current, seconds } = lastWindow(counts);
-  const sum = (/** @type {'requests' | 'failed' | 'millis' | 'retries' | 'accepted'} */ name) =>
+  const sum = (/** @type {'requests' | 'failed' | 'millis' | 'accepted'} */ name) =>
     current.reduce((total, count) => total + count[name], 0);
   const interval = seconds / new Set(current.map((count) => count.end)).size;
   const requests = sum('requests');
   const rate = time - end <= 2 * interval + LATE ? requests / seconds : 0;
   const means = {
     failed: sum('failed') / requests,
-    retried: sum('retries') / requests,
     accepted: sum('accepted') / requests,
     millis: sum('millis') / Math.max(1, sum('accepted')),
   };
   const tone = TONES.find((each) => current.some((count) => count.tone === each)) ?? 'plain';
-  return { source, target, rate, ...means, policy, tone, isRecent: rate > 0 || time - end < PAUSE };
+  return { source, target, rate, ...means, tone, isRecent: rate > 0 || time - end < PAUSE };
 }
 
 /**

@@ -3,20 +3,13 @@
 // the state of a component, so its results cannot reveal a hidden fault. Pure.
 import { WORKLOADS } from './objects.js';
 
-export const INGRESSES = 'ingresses.networking.k8s.io';
-
 /** The resource of each kind that can own Pods. */
 export const OWNER_RESOURCES = {
   Deployment: 'deployments.apps', ReplicaSet: 'replicasets.apps', StatefulSet: 'statefulsets.apps', DaemonSet: 'daemonsets.apps',
   ReplicationController: 'replicationcontrollers', Job: 'jobs.batch', CronJob: 'cronjobs.batch',
 };
 
-/** The kind of each resource that the diagram draws. */
-export const KINDS = {
-  ...Object.fromEntries(Object.entries(OWNER_RESOURCES).map(([kind, resource]) => [resource, kind])),
-  pods: 'Pod', nodes: 'Node', services: 'Service', [INGRESSES]: 'Ingress', configmaps: 'ConfigMap', secrets: 'Secret',
-  persistentvolumeclaims: 'PersistentVolumeClaim', persistentvolumes: 'PersistentVolume',
-};
+export const KINDS = Object.fromEntries(Object.entries(OWNER_RESOURCES).map(([kind, resource]) => [resource, kind]));
 
 export const namespaceOf = (key) => key.split('/')[0];
 

@@ -4,10 +4,12 @@
 /**
  * @typedef {{question: string, reasons: {verdict: string, text: string}[]}} Answer
  * @typedef {import('../incidents/report.js').Health} Health
- * @typedef {{at: number, caption: import('../outlook.js').Outlook, health: Health, answers: Record<string, Answer>}} Explanation
+ * @typedef {import('../application/types.js').Document} Document
+ * @typedef {{application: Document, traffic: Document, details: Record<string, import('../application/types.js').Row[]>}} Documents
+ * @typedef {{at: number, caption: import('../outlook.js').Outlook, health: Health, answers: Record<string, Answer>, documents: Documents}} Explanation
  */
 
-/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>, application: import('../application/types.js').Document}[]}} */
+/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[], parts: {at: number, html: Record<string, string>}[]}} */
 export const recording = Reflect.get(globalThis, 'recording');
 
 /** @param {number} seconds on the cluster's clock */

@@ -4,11 +4,9 @@ import { beliefOf } from '../../../static/js/draw/nodes.js';
 import { setReport, withTones } from '../../../static/js/incidents/report.js';
 import { podCard } from '../../../static/js/layout/pod-groups.js';
 import { stripsOf } from '../../../static/js/layout/strips.js';
-import { edgeRates } from '../../../static/js/model/service-traffic.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
 import { added, outages } from '../../../static/js/series.js';
-import { buildGraph } from '../../../static/js/traffic-map/graph.js';
 
 const { snapshot, report, entries } = JSON.parse(readFileSync(0, 'utf8'));
 setReport(report);
@@ -24,7 +22,6 @@ const pods = [...state.tables.pods].map(([key, { node }]) => ({
 const nodes = [...state.tables.nodes.keys()].filter((name) => belief(name).isBroken).map((name) => `node/${name}`);
 const shown = {
   diagram: [...nodes, ...red(pods), ...red(stripsOf(state, { traffic, problems: report.problems })[0].cards)],
-  map: red(buildGraph(state, edgeRates(snapshot.traffic, snapshot.now)).cards),
   timeline: Object.fromEntries(
     [...added(new Map(), entries)].map(([name, rows]) => [name, outages(rows).at(-1)?.failed]),
   ),

@@ -14,22 +14,18 @@ pytestmark = [pytest.mark.django_db, pytest.mark.system, pytest.mark.slow]
 
 def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:
     policy = "inspect/object/networkpolicies.networking.k8s.io/default/deny-all"
-    responses = responses_of(blocked_database(), "", policy)
+    responses = responses_of(blocked_database(), "", "application.json?level=traffic", policy)
     with recorded_site(responses) as origin, chromium() as browser:
         page = browser.new_page(viewport=VIEWPORTS["laptop"])
         Feed(page)
-        page.goto(f"{origin}/clusters/demo/")
-        page.locator("#levels").get_by_role("button", name="Traffic").click()
-        cards = page.locator(".traffic-card")
-        expect(cards).to_have_count(5)
+        page.goto(f"{origin}/clusters/demo/?level=objects")
+        with page.expect_request("**/application.json?level=traffic"):
+            page.locator("#application-bar").get_by_role("button", name="Traffic").click()
+        expect(page.locator(".app-card")).to_have_count(5)
         assert overlapping_panes(page) == []
-        assert violations(page, "#traffic-map") == []
-        choice = page.locator("#traffic-map select")
-        choice.select_option("service/default/db")
-        expect(cards).to_contain_text(["api", "db"])
-        expect(cards).to_have_count(2)
-        choice.focus()
-        for key in ("Tab", "ArrowRight", "Enter"):
+        assert violations(page, "#application") == []
+        page.locator('#application [data-inspect="service/default/api"]').focus()
+        for key in ("ArrowRight", "Enter"):
             page.keyboard.press(key)
         expect(page.locator("#inspector h2")).to_have_text("deny-all")
         page.locator("#inspector [data-close]").click()

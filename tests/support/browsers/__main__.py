@@ -35,12 +35,12 @@ def break_a_node(visit: Visit) -> None:
 def change_views(visit: Visit) -> None:
     drawings = {
         "internals": "#picture .lane",
-        "objects": "#object-graph .hit",
-        "traffic": "#traffic-graph .hit",
+        "application": "#application-graph .hit",
+        "traffic": "#application-graph polygon",
         "overview": "#picture .pod",
     }
     for level, drawing in drawings.items():
-        visit.click(f'#levels [value="{level}"]')
+        visit.click(f':is(#levels, #application-bar) [value="{level}"]')
         visit.expect(f'body[data-level="{level}"] {drawing}')
         visit.check(level)
     for width, height in ((1024, 768), (1920, 1080), (1280, 800)):

@@ -159,7 +159,9 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
             expect(page.locator("#program-editor .cm-content")).to_have_count(page.locator("[data-code]").count())
             problems += [f"{step.title}: {violation}" for violation in Axe().run(page).response["violations"]]
         if index in CHOSEN.get(name, []):
-            expect(page.locator("body")).to_have_attribute("data-level", step.presentation.level)
+            expect(page.locator("body")).to_have_attribute(
+                "data-level", step.presentation.level.replace("objects", "application")
+            )
             if step.presentation.level in MATRICES:
                 expect(page.locator("#matrix td").first).to_be_attached()
             if step.presentation.level == "application" and page.locator("#application").is_visible():

@@ -61,13 +61,13 @@ def saved(page: Page, extension: str, folder: Path) -> Path:
 
 
 @pytest.mark.parametrize(
-    ("level", "theme", "diagram"), [("objects", "dark", "#object-graph"), ("internals", "light", "#picture")]
+    ("level", "theme", "diagram"), [("application", "dark", "#application-graph"), ("internals", "light", "#picture")]
 )
 def test_saved_diagram_looks_like_the_page(
     open_page: Page, level: str, theme: str, diagram: str, tmp_path: Path
 ) -> None:
     open_page.emulate_media(color_scheme=theme)
-    open_page.get_by_role("button", name=level.capitalize(), exact=True).click()
+    open_page.goto(f"{open_page.url.partition('?')[0]}?level={level}")
     pod = open_page.locator(f"{diagram} [data-inspect^='pod/default/web-'] text").first
     expect(pod).to_be_visible()
     svg, png = saved(open_page, "svg", tmp_path), saved(open_page, "png", tmp_path)

@@ -16,7 +16,6 @@ DRAWN = {
     "Overview": "#picture [data-inspect='apiserver/'][data-contains]",
     "Components": "#picture .process[data-inspect='scheduler/']",
     "Internals": "#picture .lane",
-    "Objects": "#cluster-strip [data-inspect]",
 }
 NEW_VISITOR = """
 if (!sessionStorage.visited) localStorage.removeItem('cluster-viz.level');

@@ -1,4 +1,4 @@
-"""The level Objects, and a lab step's level and highlights, in a browser."""
+"""The level `objects`, which shows the Application view, and a lab step's level and highlights, in a browser."""
 
 import re
 
@@ -7,16 +7,12 @@ from playwright.sync_api import Page, expect
 
 from core.teaching.labs.loading.registry import lab_named
 from tests.support.axe import violations
-from tests.support.machine import Machine
+from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
 
 pytestmark = pytest.mark.slow
 
-LOADED = "performance.getEntriesByType('resource').some((entry) => entry.name.includes('/objects/'))"
-FILLS_ITS_PANE = """() => {
-  const graph = document.getElementById('object-graph');
-  return graph.clientWidth > 0 && Math.abs(graph.parentNode.clientWidth - graph.clientWidth) < 3;
-}"""
+LOADED = "performance.getEntriesByType('resource').some((entry) => entry.name.includes('/application/view'))"
 IS_RINGED = """(subject) => {
   const boxes = (selector) => [...document.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
   const [shown, rings] = [boxes(`#stage [data-inspect="${subject}"]`), boxes('#highlights .highlight')];
@@ -26,39 +22,30 @@ IS_RINGED = """(subject) => {
 
 
 def test_the_object_view_follows_the_cluster_and_opens_its_panels(page: Page, machine: Machine) -> None:
-    demo, graph = machine.cluster("demo"), page.locator("#object-graph")
+    demo, graph = machine.cluster("demo"), page.locator("#application-graph")
     assert not page.evaluate(LOADED)
-    page.get_by_role("button", name="Objects", exact=True).click()
-    expect(graph.get_by_role("button", name="Deployment web 4 of 4 ready")).to_be_visible(timeout=60_000)
+    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
+    expect(graph.locator('[data-contains~="object/deployments.apps/default/web"]')).to_be_visible(timeout=60_000)
     assert page.evaluate(LOADED)
 
-    graph.locator('[data-inspect="object/deployments.apps/default/web"]').focus()
-    page.keyboard.press("ArrowRight")
-    page.keyboard.press("Enter")
+    graph.locator('[data-inspect^="pod/default/web-"]').first.press("Enter")
     expect(page.locator("#inspector h2")).to_have_text(re.compile(r"web-\w+"))
 
     service = {"metadata": {"name": "typo"}, "spec": {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}}
     demo.post("/api/v1/namespaces/default/services", service).raise_for_status()
-    expect(graph.get_by_role("button", name="No endpoints selector app=wbe")).to_be_attached()
-    page.locator("#faults").click()
-    page.locator("#fault-list").get_by_role("button", name="Service default/typo").click()
+    expect(graph.locator('.app-row[data-tone="bad"]', has_text="app=wbe")).to_be_attached()
+    graph.locator('[data-inspect="service/default/typo"]').first.press("Enter")
     expect(page.locator("#inspector")).to_contain_text("No Pod matches the selector app=wbe")
 
-    page.locator("#cluster-strip").get_by_role("button", name="worker-1").click()
-    page.get_by_role("button", name="Kill", exact=True).first.click()
-    expect(page.locator("#cluster-strip")).to_contain_text("worker-1 · stopped")
-    demo.fault("restart", "node/worker-1")
-
-    heading = graph.get_by_role("button", name="Namespace clients")
-    heading.click()
-    expect(heading).to_have_attribute("aria-expanded", "false")
+    page.locator("#application-bar select").select_option("kube-public")
     expect(graph.locator('[data-inspect^="pod/clients/"]')).to_have_count(0)
+    page.locator("#application-bar select").select_option("")
+    expect(graph.locator('[data-inspect^="pod/clients/"]').first).to_be_attached()
     assert violations(page) == []
     page.locator("#inspector [data-close]").click()
     for size in VIEWPORTS.values():
         page.set_viewport_size(size)
-        page.wait_for_function(FILLS_ITS_PANE)
-        assert cut_off_labels(page, "#object-view") == []
+        eventually(lambda: not cut_off_labels(page, "#application"))
 
 
 def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level(page: Page, machine: Machine) -> None:

@@ -14,6 +14,7 @@ class Row:
     id    unique on its card
     key   shown as it is, so it includes its colon if it needs one
     path  the keys and indexes of the field in the card's object; empty if the manifest has no such field
+    filled  the length of a bar below the text, from 0 to 1
     """
 
     id: str
@@ -23,6 +24,7 @@ class Row:
     tone: Tone = ""
     is_heading: bool = False
     path: tuple[str | int, ...] = ()
+    filled: float = 0
 
 
 @dataclass(slots=True)
@@ -35,6 +37,7 @@ class Card:
     can_open  whether `?open=ID` shows more
     is_open   whether the card is one that `?open=` asked for; to close it, remove its id
     request   the value for `?request=` that the card offers
+    figures   what the card shows in place of its kind if the labels of its lines do not fit
     """
 
     id: str
@@ -52,6 +55,7 @@ class Card:
     subjects: list[str] = field(default_factory=list)
     object: str = ""
     request: str = ""
+    figures: str = ""
 
 
 @dataclass(slots=True)
@@ -61,6 +65,8 @@ class Edge:
     state    met, waiting, stale, broken or unknown; active on the path of a request
     label    a few words beside the line
     message  a sentence that says what is wrong
+    rate     the requests per second, if the line is a call
+    subject  what selecting the line opens
     """
 
     source: str
@@ -70,6 +76,8 @@ class Edge:
     state: str = "met"
     label: str = ""
     message: str = ""
+    rate: int | None = None
+    subject: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import LOOKUP_REASONS, failure_references, has_recent_failures, pods_in
 from core.analysis.references.model import Reference, State
+from core.analysis.why.saturation import LONG_WAIT
 from core.journal.events import EdgeCount, Outcome, RequestsCounted
 from core.journal.traffic import LATE_MAX, WINDOW, edges_of, failed_percent, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
@@ -21,10 +22,12 @@ from core.lib.language import decimal, tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.fields import HIDDEN, shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Row, Tone
+from core.web.dashboard.parts.load import QUEUE_CELLS
 
 RESOURCES = {"Service": "services", "Ingress": INGRESSES, "Gateway": GATEWAYS}
 API_SERVICE = "service/default/kubernetes"
 CALLS_MAX, FAILURES_PER_CARD, COUNTS_LISTED = 100, 3, 5
+REPORT_DELAY = 6  # real seconds by which the next count can be late before the requests count as stopped
 RETRIES_SHOWN = 0.05  # of the requests
 
 Flow = tuple[EdgeCount, float]
@@ -66,29 +69,20 @@ class _Traffic:
         """Join each caller to its first stop, and give each Service its figures. A proxy's rules lead on from there."""
         between: dict[tuple[str, str], list[Flow]] = defaultdict(list)
         arriving: dict[str, list[Flow]] = defaultdict(list)
-        for count, rate in _flows(self.view):
+        for count, rate in [flow for flow in flows_of(self.view) if flow[0].requests][:CALLS_MAX]:
             if count.target.startswith("Service/") and (service := self._card_of(count.target)):
                 arriving[service.id].append((count, rate))
             source, target = self._caller(count.source), self._card_of(count.via or count.target)
             if source and target and source.id in self.shown:
                 between[source.id, self._show(target).id].append((count, rate))
         for (source_id, target_id), flows in between.items():
-            self.edges[source_id, "", target_id] = self._edge(source_id, target_id, *_total(flows))
+            self.edges[source_id, "", target_id] = call_edge(self.view, source_id, target_id, total_of(flows))
         for card_id in arriving.keys() & self.shown.keys():
-            count, rate = _total(arriving[card_id])
+            count, rate = total_of(arriving[card_id])
             tone: Tone = "bad" if is_failing(count) else "wait" if is_troubled(count) else ""
             note = _failure_text(count) or latency_text(count.millis)
-            self.shown[card_id].rows.append(Row("traffic", tr("requests:"), _rate_text(rate), note, tone))
-
-    def _edge(self, source: str, target: str, count: EdgeCount, rate: float) -> Edge:
-        state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
-        words = [_rate_text(rate), tr("slow") if state == State.WAITING else _failure_text(count)]
-        if EXPLANATIONS not in self.view.hidden:
-            if count.retries > RETRIES_SHOWN * count.requests:
-                words.append(tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %"))
-            if count.policy:
-                words.append(tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2])))
-        return Edge(source, target, state=state, label=" · ".join(filter(None, words)))
+            self.shown[card_id].rows.append(Row("traffic", tr("requests:"), rate_text(rate), note, tone))
+            self.shown[card_id].rows += queue_rows(self.view, count.target, count)
 
     def add_failure(self, call: FailedCall, reference: Reference) -> None:
         """Give the caller a row for what it asked for, and join that row to what refused it."""
@@ -187,30 +181,64 @@ def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
         yield Row("traffic", tr("served:"), value, tr("recently"))  # an entry of steady load can exceed the window
 
 
-def _flows(view: ClusterView) -> list[Flow]:
-    """Steady load is reported less often than single requests, so each edge has its own period."""
-    recent = view.recent_traffic.edges[:CALLS_MAX]
+def call_edge(view: ClusterView, source: str, target: str, flow: Flow) -> Edge:
+    """Return the line for some requests. A drill gets neither their retries nor the policy that drops them."""
+    count, rate = flow
+    state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
+    words = [rate_text(rate), tr("slow") if state == State.WAITING else _failure_text(count)]
+    if EXPLANATIONS not in view.hidden:
+        if count.retries > RETRIES_SHOWN * count.requests:
+            words.append(tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %"))
+        if count.policy:
+            words.append(tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2])))
+    return Edge(source, target, state=state, label=" · ".join(filter(None, words)), rate=round(rate))
+
+
+def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]:
+    """Yield the longest queue among the Pods of a group, if the requests that it gets have to wait."""
+    if view.hidden or (count.millis < LONG_WAIT and not count.failed):
+        return
+    pods = {str(key_of(pod)) for pod in pods_in(view, group)}
+    samples = (usage for entry in view.usage(view.now, "") for usage in entry.event.pods if usage.pod in pods)
+    refused, wait = max(((usage.refused, usage.wait) for usage in samples), default=(0, 0))
+    if refused:
+        yield Row("queue", tr("queue full"), note=latency_text(wait), tone="bad", filled=1)
+    elif wait >= LONG_WAIT:
+        filled = min(QUEUE_CELLS - 1, wait / LONG_WAIT) / QUEUE_CELLS
+        yield Row("queue", tr("queue"), note=latency_text(wait), tone="wait", filled=filled)
+
+
+def flows_of(view: ClusterView) -> list[Flow]:
+    """Return the recent requests by caller and target, failing ones first. Calls that have ended follow, without any."""
+    recent = {edge[:3]: edge for edge in view.recent_traffic.edges}
     reports: dict[tuple[str, str, str], list[tuple[RequestsCounted, int]]] = defaultdict(list)
     for entry in view.traffic(view.now - LATE_MAX) if recent else ():
         for edge in edges_of(entry):
             reports[edge[:3]].append((entry, edge.requests))
-    return [(edge, _rate(reports[edge[:3]])) for edge in recent if edge[:3] in reports]
+    flows = [(edge, _rate(view, reports[ends])) for ends, edge in recent.items() if ends in reports]
+    return flows + [(EdgeCount(*ends, 0, 0, 0.0), 0.0) for ends in reports if ends not in recent]
 
 
-def _rate(reports: Sequence[tuple[RequestsCounted, int]]) -> float:
+def _rate(view: ClusterView, reports: Sequence[tuple[RequestsCounted, int]]) -> float:
+    """Steady load is reported less often than single requests, so each edge has its own period."""
     first, end = reports[0][0], reports[-1][0].end
+    interval = max(1, (end - first.start) / len(reports))
+    if view.now - end > 2 * interval + REPORT_DELAY * max(1, view.cluster.speed):
+        return 0
     start = max((entry.end for entry, _ in reports if entry.end <= end - WINDOW), default=first.end)
     if end - start < 1:
         return sum(requests for _, requests in reports) / (floor(max(end - first.start, 0)) + 1)
     return sum(requests for entry, requests in reports if entry.end > start) / (end - start)
 
 
-def _total(flows: Sequence[Flow]) -> Flow:
+def total_of(flows: Sequence[Flow]) -> Flow:
+    """Add up some requests and their rates."""
     return sum_of_edges([count for count, _ in flows]), sum(rate for _, rate in flows)
 
 
-def _rate_text(rate: float) -> str:
-    return decimal(f"{max(rate, 0.1):.2g}/s" if rate < 10 else f"{rate:.0f}/s")
+def rate_text(rate: float) -> str:
+    """Return a rate, as in `2.5/s`."""
+    return decimal(f"{max(rate, 0.1):.2g}/s" if 0 < rate < 10 else f"{rate:.0f}/s")
 
 
 def _failure_text(count: EdgeCount) -> str:

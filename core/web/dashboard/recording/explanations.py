@@ -13,6 +13,7 @@ from core.analysis.why.subjects import UnknownSubject
 from core.web.dashboard.incident_reports import health_fields, pane_context
 from core.web.dashboard.lanes import Document, Period
 from core.web.dashboard.outlook import TRAFFIC_SECONDS, outlook_of
+from core.web.dashboard.recording.application import documents_of
 from core.web.dashboard.recording.redacted_view import redacted_view
 
 TIMES_MAX, TIMES_MIN = 80, 10
@@ -38,7 +39,7 @@ def turning_points(history: Document) -> list[float]:
 
 
 def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any]]:
-    """Yield the caption at each turning point, and the explanation of each subject that waits or fails then."""
+    """Yield the caption and the Application view at each turning point, and explain each subject that waits or fails."""
     seen: list[float] = []
     subjects: set[str] = set()
     for at in turning_points(history):
@@ -62,7 +63,7 @@ def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any
             reasons = [{"verdict": clause.verdict, "text": clause.text} for clause in explanation.clauses]
             upcoming = [{"verdict": "next", "text": step.said} for step in explanation.next]
             answers[address] = {"question": explanation.question, "reasons": [*reasons, *upcoming]}
-        yield {"at": at, "caption": caption, "health": health, "answers": answers}
+        yield {"at": at, "caption": caption, "health": health, "answers": answers, "documents": documents_of(view)}
 
 
 def _caption(view: ClusterView, found: list[Incident]) -> dict[str, Any]:

@@ -18,6 +18,7 @@ VALUES_MAX, LENGTH_MAX = 100, 700
 def application(request: HttpRequest, name: str) -> HttpResponse:
     """Return the document: now, or with `?at=` at an earlier time. `focus` and `open` can be repeated."""
     from core.web.dashboard.application.document import Query, document_of  # on first use, like the panels
+    from core.web.dashboard.application.traffic_map import traffic_map
 
     cluster = cluster_named(name)
     focus, opened = request.GET.getlist("focus"), request.GET.getlist("open")
@@ -28,7 +29,10 @@ def application(request: HttpRequest, name: str) -> HttpResponse:
         return JsonResponse({"error": error}, status=400)
     try:
         view = requested_view(request, cluster)
-        document = document_of(view, Query(focus, set(opened), request.GET.get("namespace", "")))
+        if request.GET.get("level") == "traffic":
+            document = traffic_map(view, focus)
+        else:
+            document = document_of(view, Query(focus, set(opened), request.GET.get("namespace", "")))
     except Forgotten as forgotten:
         document = Document(notes=[retold(str(forgotten))])
     headers = {"Cache-Control": "private, no-cache"}

@@ -216,8 +216,8 @@ def test_no_document_has_a_secret_and_a_viewer_gets_no_file(world):
 
 
 def test_a_recording_has_the_cards_without_their_values(world):
-    documents = [each["application"] for each in content_of(period_of(world.cluster, "", ""))["parts"]]
-    assert {"settings", "db", "web", "api"} <= {card["name"] for card in documents[-1]["cards"]}
+    documents = [each["documents"] for each in content_of(period_of(world.cluster, "", ""))["explanations"]]
+    assert {"settings", "db", "web", "api"} <= {card["name"] for card in documents[-1]["application"]["cards"]}
     assert markers(documents) == set()
 
 

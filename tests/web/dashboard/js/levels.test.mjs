@@ -166,7 +166,8 @@ const OPENINGS = [
   // the query, what the browser remembers, whether the page is a lab or a demo, the level
   ['', null, false, 'components'],
   ['', 'overview', false, 'overview'],
-  ['level=objects', 'components', true, 'objects'],
+  ['level=objects', 'components', true, 'application'],
+  ['', 'objects', false, 'application'],
   ['level=nonsense', 'nonsense', false, 'components'],
   ['hide=messages', 'overview', false, 'internals'],
   ['zoom=2,400,400', null, false, 'internals'],

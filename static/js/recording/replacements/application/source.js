@@ -1,20 +1,36 @@
 // @ts-check
-// A recording stores the whole document of the Application view at some times (core/web/dashboard/recording/parts.py).
+// A recording stores whole documents at its turning points (core/web/dashboard/recording/application.py). This selects from them.
 /** @import {Document} from '../../../application/types.js' */
 import { timeText } from '../../../history/markup.js';
 import { tr } from '../../../language.js';
-import { recording } from '../../content.js';
+import { explanationAt } from '../../content.js';
 
-export const takesQueries = false;
-
-const documents = recording.parts.map(({ at, application }) => {
-  const note = tr('This view is from {time}.', { time: timeText(at) });
-  const cards = application.cards.map((card) => ({ ...card, can_open: false }));
-  const edges = application.edges.map((edge) => ({ ...edge, request: '' }));
-  return { ...application, at, cards, edges, notes: [note, ...application.notes] };
-});
+/** @type {{key: string, content: Document} | null} */
+let last = null;
 
 /** @type {(address: string, query: URLSearchParams) => Promise<Document>} */
 export async function loadDocument(address, query) {
-  return documents.findLast(({ at }) => at <= Number(query.get('at'))) ?? documents[0];
+  const { at, documents } = explanationAt(Number(query.get('at')));
+  const key = String([at, [...query].filter(([name]) => name !== 'at')]);
+  if (key === last?.key) return last.content;
+  const whole = query.get('level') === 'traffic' ? documents.traffic : documents.application;
+  const cards = focused(whole, query.get('focus') ?? '').map((card) => {
+    const details = documents.details[card.id] ?? [];
+    const rows = query.getAll('open').includes(card.id) ? [...card.rows, ...details] : card.rows;
+    return { ...card, rows, can_open: details.length > 0 };
+  });
+  const notes = [tr('This view is from {time}.', { time: timeText(at) }), ...whole.notes];
+  last = { key, content: { ...whole, cards, notes, namespaces: [], omitted: whole.cards.length - cards.length } };
+  return last.content;
+}
+
+/**
+ * The subject's card and its neighbors. If it has no card, all cards.
+ * @type {(whole: Document, subject: string) => Document['cards']}
+ */
+function focused({ cards, edges }, subject) {
+  const own = cards.find(({ subjects }) => subjects.includes(subject))?.id;
+  if (!own) return cards;
+  const near = edges.map(({ source, target }) => [source, target]).filter((ends) => ends.includes(own));
+  return cards.filter(({ id }) => id === own || near.flat().includes(id));
 }

@@ -38,7 +38,7 @@ def lab_with_inspector(page: Page) -> None:
     for _ in range(2):
         post(page, f"{url}do/on")
     page.goto(url)
-    page.locator('#traffic-map [data-inspect="service/default/storefront"]').first.press("Enter", timeout=MEASURING)
+    page.locator('#application [data-inspect="service/default/storefront"]').first.press("Enter", timeout=MEASURING)
     expect(page.locator("#inspector h2")).to_contain_text("storefront")
 
 

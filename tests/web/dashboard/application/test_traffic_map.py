@@ -1,0 +1,76 @@
+"""Zoomed out, the Application view shows who calls whom."""
+
+from dataclasses import replace
+
+import pytest
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.journal.events import EdgeCount, RequestsCounted
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import CARDS_MAX, traffic_map
+from tests.support.builders import make_service
+from tests.support.linux.kernel.load.shop import shop
+from tests.support.traffic import failures
+from tests.support.traffic.clusters import blocked_database, view_of
+
+pytestmark = pytest.mark.django_db
+
+
+def call(source: str, target: str, failed: int = 0) -> EdgeCount:
+    return EdgeCount(source and f"Service/default/{source}", "", f"Service/default/{target}", 10, failed, 5.0)
+
+
+def with_calls(view: ClusterView, *calls: EdgeCount, ended: tuple[EdgeCount, ...] = ()) -> ClusterView:
+    """Return a view in which the calls have repeated each second, and those in `ended` until 15 seconds ago."""
+    entries = [
+        RequestsCounted(view.now - age - 1, view.now - age, (), (), calls + ended * (age >= 15))
+        for age in reversed(range(20))
+    ]
+    return replace(view, traffic=lambda since: entries)
+
+
+def test_a_request_through_an_ingress_has_two_lines_and_a_drill_hides_its_cause() -> None:
+    blocked = call("", "web", 10)._replace(via="Ingress/default/site", policy="default/deny", retries=5)
+    view = with_calls(view_of(blocked_database()), blocked)
+    lines = {edge.source: edge.label.splitlines() for edge in traffic_map(view).edges}
+    assert lines["users"] == ["10/s", "5.0 ms", "100 % fail", "50 % retries"]
+    assert lines["Ingress/default/site"][2:] == ["100 % fail", "dropped by deny"]
+    drill = repr(traffic_map(replace(view, hidden={EXPLANATIONS: "hidden"})))
+    assert "100 % fail" in drill
+    assert not [text for text in ("deny", "retries", "ready", "pod/") if text in drill]
+
+
+def test_a_call_that_has_ended_keeps_its_line_and_loses_its_rate() -> None:
+    view = with_calls(view_of(blocked_database()), call("", "web"), ended=(call("web", "db", 10),))
+    assert [(edge.label, edge.state) for edge in traffic_map(view).edges][1] == ("idle", "unknown")
+    assert traffic_map(replace(view, now=view.now + 15)).edges[0].label.startswith("0/s")
+
+
+def test_of_200_services_the_failing_one_is_drawn_and_any_other_can_be_the_focus() -> None:
+    view = with_calls(view_of(blocked_database()), *(call(f"s{n}", f"s{n + 1}", n == 98) for n in range(200)))
+    document = traffic_map(view)
+    assert len(document.cards) == CARDS_MAX
+    assert document.notes == [f"{200 - len(document.edges)} more connections are not shown."]
+    assert [card.name for card in document.cards if card.tone] == ["s99"]
+    assert {"s69", "s70", "s71"} <= {card.name for card in traffic_map(view, ["service/default/s70"]).cards}
+
+
+def test_a_second_service_of_the_same_pods_leads_to_their_calls() -> None:
+    world = blocked_database()
+    world.create("services", make_service("external").selects(app="web").port(80).obj())
+    world.run(1)
+    view = with_calls(view_of(world), call("", "external"), call("api", "web"), call("web", "db"), call("db", "db"))
+    document = traffic_map(view, ["service/default/external"])
+    assert sorted(card.name for card in document.cards) == ["Users", "db", "db", "external", "web"]
+    assert [edge.target for edge in document.edges if edge.label == "same Pods"] == ["Service/default/web"]
+
+
+def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_cause() -> None:
+    world = shop()
+    assert "queue" not in repr(traffic_map(view_of(world)))
+    failures.throttling(world)
+    view = view_of(world)
+    for document in (traffic_map(view), document_of(view, Query())):
+        assert any(row.id == "queue" and row.filled for card in document.cards for row in card.rows)
+    assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
