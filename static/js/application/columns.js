@@ -15,6 +15,7 @@ import { FRAME, STACK, cardSize, portOffset, wrap } from './measure.js';
 
 const GAP = { cards: 16, lines: 5, columns: 44, label: 14, steep: 36 };
 const [LABEL_MAX, LOOP, SWEEPS, CELL] = [150, 16, 8, 100];
+const CALL_LABEL = 64; // has room for the share of failures, so that a failure moves nothing
 
 const GRIDS_MAX = 200;
 /** @type {Map<string, Grid>} dagre is slow, and most documents differ from the last one only in their text. */
@@ -87,6 +88,7 @@ export function layOutConnected({ cards, edges, groups }) {
     const width = Math.max(size.width, textWidth(titles.get(card.group) ?? '', 'strong'));
     return { ...size, width, x: 0, y, column, card, group: titles.has(card.group) ? card.group : '', links: [] };
   });
+  splitGroups(cardSlots, titles);
   const routes = routesOf(edges, cardSlots);
   const slots = [...new Set([...cardSlots, ...routes.flatMap(({ ports }) => ports.map(({ slot }) => slot))])];
   slots.sort((one, other) => one.column - other.column || one.y - other.y);
@@ -101,6 +103,22 @@ export function layOutConnected({ cards, edges, groups }) {
   const frames = framed.map((members) => ({ ...frameAround(members), label: titles.get(members[0].group) ?? '' }));
   const bounds = boundsOf([...slots, ...frames, ...lines.map(({ mark }) => ({ ...mark, width: 0, height: 0 }))]);
   return { ...bounds, cards: cardSlots.map((slot) => ({ ...boxOf(slot), card: slot.card })), lines, labels, frames };
+}
+
+/**
+ * Starts another frame for a group after each column that has none of its cards, so that a chain through several groups stays level.
+ * @type {(cardSlots: Slot[], titles: Map<string, string>) => void}
+ */
+function splitGroups(cardSlots, titles) {
+  for (const [group, title] of [...titles]) {
+    const members = cardSlots.filter((slot) => slot.group === group);
+    const columns = ascending(members.map(({ column }) => column));
+    for (const slot of members) {
+      const skipped = slot.column - 2 * columns.indexOf(slot.column);
+      slot.group = `${group}\n${skipped}`;
+      titles.set(slot.group, title);
+    }
+  }
 }
 
 /**
@@ -124,6 +142,7 @@ function routesOf(edges, cardSlots) {
     const passed = columns.filter((column) => column > from.slot.column && column < to.slot.column);
     const between = passed.map((column) => {
       const text = wrap(column === to.slot.column - 1 ? label : '', LABEL_MAX);
+      if (text.width && typeof edge.rate === 'number') text.width = Math.max(text.width, CALL_LABEL);
       const surrounds = (/** @type {string} */ group) =>
         [-1, 1].every((side) => cardSlots.some((slot) => slot.group === group && side * (slot.column - column) >= 0));
       const group = [from.slot.group, to.slot.group].filter(Boolean).find(surrounds) ?? '';

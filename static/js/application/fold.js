@@ -3,18 +3,20 @@
 /** @import {Card, Edge, Graph, Row} from './types.js' */
 import { groupBy } from './columns.js';
 
-/** What each step leaves out, in addition to the steps before it. */
-export const FOLD = { nothing: 0, unlinkedRows: 1, labels: 2, rows: 3, statuses: 4 };
+/** What each step leaves out, in addition to the steps before it. The subjects of a focus keep their rows the longest. */
+export const FOLD = { nothing: 0, unlinkedRows: 1, labels: 2, rows: 3, statuses: 4, unlinkedSubjectRows: 5, subjectRows: 6 };
 
 /** @type {(edge: Edge) => boolean} */
 export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 
 /** @type {(graph: Graph, step: number) => Graph} */
 export function fold(graph, step) {
-  const shownEdges = graph.edges.filter((edge) => step < FOLD.rows || !isQuiet(edge));
-  const cards = graph.cards.map((card) =>
-    step && !card.is_open && !card.isEdited ? foldCard(card, shownEdges, step) : card,
-  );
+  const unmet = graph.edges.filter((edge) => !isQuiet(edge));
+  const cards = graph.cards.map((card) => {
+    const [some, all] = card.is_subject ? [FOLD.unlinkedSubjectRows, FOLD.subjectRows] : [FOLD.unlinkedRows, FOLD.rows];
+    if (step < some || card.is_open || card.isEdited) return card;
+    return foldCard(card, step < all ? graph.edges : unmet, step);
+  });
   const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));
   const edges = graph.edges.map((edge) => ({
     ...edge,

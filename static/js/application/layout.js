@@ -1,7 +1,8 @@
 // @ts-check
 // Fits a graph into a pane: lays out its connected components, packs them, and folds rows until the text is readable. Pure.
-/** @import {Box, Graph, Layout, Point, Size} from './types.js' */
+/** @import {Box, Fitted, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
+import { clamp } from '../words.js';
 import { boundsOf, frameAround, groupBy, layOutConnected } from './columns.js';
 import { FOLD, fold } from './fold.js';
 import { FRAME, wrap } from './measure.js';
@@ -10,39 +11,56 @@ import { withPairs } from './pairs.js';
 const [MARGIN, GAP, SCALE_MAX] = [12, 24, 1.25];
 const MESSAGE = { count: 3, width: 460, widthMin: 240, gap: 6 };
 const SHELF_WIDTHS = [1, 0.8, 0.6]; // as parts of the pane's width
+const KEEPS_SUBJECTS = 0.85; // if this much is in sight, the pane scrolls and the subjects keep their rows
 const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this many times as much into sight
 
 /**
  * Returns the most detailed layout that fits, and its scale. The scale is never below 1: the pane scrolls instead.
- * @type {(graph: Graph, pane: Size) => Layout & {scale: number, folding: number, fits: boolean}}
+ * If the layout `before` has the same cards, they keep their widths, scale and place as far as the pane allows.
+ * @type {(graph: Graph, pane: Size, before?: Fitted | null) => Fitted}
  */
-export function layOut(graph, pane) {
-  const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
-  const components = componentsOf(graph);
-  const groups = soleGroup(graph) ? [] : graph.groups;
-  let best = { layout: merged([]), folding: 0, inSight: -Infinity };
-  for (const folding of Object.values(FOLD)) {
-    const parts = components.map((component) => {
-      const group = soleGroup({ ...component, groups });
-      const layout = layOutWithin(
-        fold({ ...component, groups: group ? [] : groups }, folding),
+export function layOut(graph, pane, before) {
+  const fresh = leastFolded(graph, pane);
+  const widths = new Map(before?.cards.map(({ card, width }) => [card.id, width]));
+  const hasSameCards = widths.size === graph.cards.length && graph.cards.every(({ id }) => widths.has(id));
+  if (!before?.fits || before.folding !== fresh.folding || !hasSameCards) return fresh;
+  const cards = graph.cards.map((card) => ({ ...card, widthMin: widths.get(card.id) }));
+  const steady = fitted({ ...graph, cards }, pane, fresh.folding, before);
+  return steady.fits ? steady : fresh;
+}
 
-        space.width,
-      );
-      return { group, layout: withMessages(layout) };
-    });
-    const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
-      const layouts = members.map(({ layout }) => layout);
-      return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
-    });
-    const layout = pack(blocks, space);
-    const inSight = Math.min(1, space.width / layout.width) * Math.min(1, space.height / layout.height);
-    if (inSight === 1 || inSight > best.inSight * WORTH_FOLDING) best = { layout, folding, inSight };
-    if (inSight === 1) break;
+/** @type {(graph: Graph, pane: Size) => Fitted} */
+function leastFolded(graph, pane) {
+  const inSight = (/** @type {Size} */ { width, height }) => Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
+  const hasSubjects = graph.cards.some((card) => card.is_subject);
+  let best = fitted(graph, pane, FOLD.nothing);
+  for (const folding of Object.values(FOLD).slice(1)) {
+    if (best.fits || (folding > FOLD.statuses && (!hasSubjects || inSight(best) >= KEEPS_SUBJECTS))) break;
+    const next = fitted(graph, pane, folding);
+    if (next.fits || inSight(next) > inSight(best) * WORTH_FOLDING) best = next;
   }
-  const size = { width: best.layout.width + 2 * MARGIN, height: best.layout.height + 2 * MARGIN };
-  const scale = Math.max(1, Math.floor(scaleOf(size, pane) * 20) / 20);
-  return { ...moved(best.layout, MARGIN, MARGIN), ...size, scale, folding: best.folding, fits: best.inSight === 1 };
+  return best;
+}
+
+/** @type {(graph: Graph, pane: Size, folding: number, before?: Fitted) => Fitted} */
+function fitted(graph, pane, folding, before) {
+  const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
+  const groups = soleGroup(graph) ? [] : graph.groups;
+  const parts = componentsOf(graph).map((component) => {
+    const group = soleGroup({ ...component, groups });
+    const folded = fold({ ...component, groups: group ? [] : groups }, folding);
+    return { group, layout: withMessages(layOutWithin(folded, space.width)) };
+  });
+  const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
+    const layouts = members.map(({ layout }) => layout);
+    return members[0].group ? [framed(layouts, members[0].group.label, space)] : layouts;
+  });
+  const layout = pack(blocks, space);
+  const size = { width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };
+  const scale = clamp(Math.floor(scaleOf(size, pane) * 20) / 20, 1, before?.scale ?? SCALE_MAX);
+  const free = { x: Math.max(0, pane.width - size.width * scale), y: Math.max(0, pane.height - size.height * scale) };
+  const [x, y] = [Math.min(free.x, before?.offset.x ?? free.x / 2), Math.min(free.y, before?.offset.y ?? free.y / 2)];
+  return { ...moved(layout, MARGIN, MARGIN), ...size, scale, folding, fits: scaleOf(size, pane) >= 1, offset: { x, y } };
 }
 
 /** @type {(graph: Graph, width: number) => Layout} */

@@ -54,7 +54,7 @@ export function cardSize({ below, ...card }) {
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, row.tone)),
   );
   return {
-    width: Math.max(WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),
+    width: Math.max(card.widthMin ?? WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),
     height: TITLE + (card.rows.length ? card.rows.length * ROW + FOOT : 0),
   };
 }

@@ -37,6 +37,8 @@ export class ApplicationView {
   layout = null;
   /** @type {import('./fields.js').Cursor | null} */
   cursor = null;
+  /** The size of the pane and the user's choices. While they stay the same, the cards keep their places. */
+  setting = '';
   scale = 1;
   problem = '';
   isShown = false;
@@ -98,7 +100,10 @@ export class ApplicationView {
       isEdited: this.rowsAtCursor(card).length > 0,
     }));
     const before = this.layout;
-    this.layout = layOut({ ...this.content, cards }, { width: width / zoom, height: height / zoom });
+    const setting = String([width, height, zoom, this.content.cards.map((card) => [card.is_open, card.is_subject]), ...this.opened]);
+    this.layout = layOut({ ...this.content, cards }, { width: width / zoom, height: height / zoom }, setting === this.setting ? before : null);
+    this.setting = setting;
+    this.svg.style.margin = `${Math.floor(this.layout.offset.y * zoom)}px 0 0 ${Math.floor(this.layout.offset.x * zoom)}px`;
     this.scale = this.layout.scale * zoom;
     this.draw();
     const problem = this.layout.fits ? undefined : firstProblem(this.layout);

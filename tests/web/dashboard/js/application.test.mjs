@@ -139,6 +139,34 @@ test('healthy rows fold before the pane scrolls, except on a card that the user 
   assert.equal(firstProblem(opened).y, opened.lines[0].mark.y);
 });
 
+test('a subject keeps its rows while folding its neighbors is enough', () => {
+  const { cards, fits } = layOut(graph([card('a', 5, { is_subject: true }), card('b', 12)], [edge('a', 'b')]), LAB);
+  assert.deepEqual([fits, ...cards.map(({ card }) => card.rows.length)], [true, 5, 1]);
+});
+
+test('a chain that leaves a namespace and returns to it stays level', () => {
+  const cards = times(3, (index) => card(`c${index}`, 1, { group: `g${index % 2}` }));
+  const groups = times(2, (index) => ({ id: `g${index}`, label: `g${index}` }));
+  const layout = layOut(graph(cards, [edge('c0', 'c1'), edge('c1', 'c2')], groups), HUGE);
+  assert.equal(new Set(layout.cards.map(({ y }) => y)).size, 1);
+});
+
+test('a shorter status, a failing call and its message move no card in the pane', () => {
+  const at = (status, call) => graph([card('a', 1, { status }), card('b', 1)], [edge('a', 'b', { rate: 9, ...call })]);
+  const before = layOut(at('ContainerCreating', { label: '9.5/s\n4.0 ms' }), LAB);
+  const failing = { state: 'broken', label: '900/s\n2.0 s\n100 % fail', message: 'It fails.' };
+  const after = layOut(at('Running', failing), LAB, before);
+  assert.deepEqual([places(after), after.offset, after.scale], [places(before), before.offset, before.scale]);
+});
+
+test('a small traffic map has its figures on the cards, labels its failures, and finds where they start', () => {
+  const cards = times(6, (index) => card(`c${index}`, 0, { figures: '10/s', status: '2 of 2 ready' }));
+  const call = (index) => (index < 3 ? { label: '10/s' } : { label: '50 % fail', state: 'broken' });
+  const layout = layOut(graph(cards, times(5, (index) => edge(`c${index}`, `c${index + 1}`, call(index)))), LAB);
+  assert.deepEqual(layout.labels.flatMap(({ lines }) => lines), ['50 % fail', '50 % fail']);
+  assert.deepEqual([layout.fits, layout.cards[0].card.kind, firstProblem(layout).id], [true, '10/s', 'c4 c5']);
+});
+
 test('the view sends one request at a time, and none without a change', () => {
   const schedule = new Schedule();
   assert.ok(schedule.begin('', 0));

@@ -16,8 +16,9 @@ export async function loadDocument(address, query) {
   const whole = query.get('level') === 'traffic' ? documents.traffic : documents.application;
   const cards = focused(whole, query.get('focus') ?? '').map((card) => {
     const details = documents.details[card.id] ?? [];
-    const rows = query.getAll('open').includes(card.id) ? [...card.rows, ...details] : card.rows;
-    return { ...card, rows, can_open: details.length > 0 };
+    const isOpen = query.getAll('open').includes(card.id);
+    const rows = isOpen ? [...card.rows, ...details] : card.rows;
+    return { ...card, rows, is_open: isOpen, can_open: details.length > 0 };
   });
   const notes = [tr('This view is from {time}.', { time: timeText(at) }), ...whole.notes];
   last = { key, content: { ...whole, cards, notes, namespaces: [], omitted: whole.cards.length - cards.length } };
