@@ -279,5 +279,10 @@ function lineOf({ edge, ports }) {
   const isLoop = edge.source === edge.target;
   const points = isLoop ? [sides[1], sides[3]] : sides.slice(1, -1);
   const [from, to] = points;
-  return { edge, points, isReversed: ports[0].slot.card?.id !== edge.source, mark: { x: mean([from.x, to.x]) + (isLoop ? LOOP : 0), y: mean([from.y, to.y]) } };
+  return {
+    edge,
+    points,
+    isReversed: ports[0].slot.card?.id !== edge.source,
+    mark: { x: mean([from.x, to.x]) + (isLoop ? LOOP : 0), y: mean([from.y, to.y]) },
+  };
 }

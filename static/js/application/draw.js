@@ -119,7 +119,16 @@ function drawRow(card, row, width, isSelected) {
     { ...button(classes, row.key, row.value, row.note), transform, 'data-row': row.id, 'data-tone': row.tone },
     element('rect', { x: 0.75, width: width - 1.5, height: ROW, class: 'app-area' }),
     element('path', { d: `M1 0H${width - 1}`, class: 'rule' }),
-    row.filled ? element('rect', { x: PADDING, y: ROW - 3, width: row.filled * (width - 2 * PADDING), height: 4, rx: 2, class: 'app-bar' }) : '',
+    row.filled
+      ? element('rect', {
+          x: PADDING,
+          y: ROW - 3,
+          width: row.filled * (width - 2 * PADDING),
+          height: 4,
+          rx: 2,
+          class: 'app-bar',
+        })
+      : '',
     ...content,
     text(withSign(row.note, row.tone), width - PADDING, 17, 'small end app-note'),
   );
@@ -135,7 +144,9 @@ function drawLine({ edge, points, mark, isReversed }, names) {
   const cross = [element('circle', { r: 9 }), element('path', { d: 'M-3-3l6 6m0-6l-6 6', class: 'app-cross' })];
   const d = `M${points[0].x} ${points[0].y}${curves.join('')}`;
   const title = `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`;
-  const role = edge.subject ? { ...button('app-line'), 'data-opens': edge.subject } : { class: 'app-line', role: 'img' };
+  const role = edge.subject
+    ? { ...button('app-line'), 'data-opens': edge.subject }
+    : { class: 'app-line', role: 'img' };
   const weight = edge.rate ? Math.min(WEIGHT_MAX, Math.round(Math.log10(edge.rate))) : '';
   const [start, end] = isReversed ? [points[points.length - 1], points[0]] : [points[0], points[points.length - 1]];
   const back = end.x + (end.x > start.x ? -ARROW : ARROW);
@@ -148,7 +159,7 @@ function drawLine({ edge, points, mark, isReversed }, names) {
     element('path', { d }),
     edge.subject ? element('path', { d, class: 'app-target' }) : '',
     dot(start),
-    typeof edge.rate === 'number' ? arrow() : dot(end),
+    typeof edge.rate === 'number' && start.x !== end.x ? arrow() : dot(end),
     edge.state === 'broken' ? element('g', { transform: `translate(${mark.x} ${mark.y})` }, ...cross) : '',
   );
 }

@@ -4,7 +4,15 @@
 import { groupBy } from './columns.js';
 
 /** What each step leaves out, in addition to the steps before it. The subjects of a focus keep their rows the longest. */
-export const FOLD = { nothing: 0, unlinkedRows: 1, labels: 2, rows: 3, statuses: 4, unlinkedSubjectRows: 5, subjectRows: 6 };
+export const FOLD = {
+  nothing: 0,
+  unlinkedRows: 1,
+  labels: 2,
+  rows: 3,
+  statuses: 4,
+  unlinkedSubjectRows: 5,
+  subjectRows: 6,
+};
 
 /** @type {(edge: Edge) => boolean} */
 export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
@@ -15,13 +23,16 @@ export function fold(graph, step) {
   const cards = graph.cards.map((card) => {
     const [some, all] = card.is_subject ? [FOLD.unlinkedSubjectRows, FOLD.subjectRows] : [FOLD.unlinkedRows, FOLD.rows];
     if (step < some || card.is_open || card.isEdited) return card;
+    if (card.figures?.length) return step < FOLD.labels ? card : withFigures(card, card.figures);
     return foldCard(card, step < all ? graph.edges : unmet, step);
   });
   const rows = new Map(cards.map((card) => [card.id, card.rows.map(({ id }) => id)]));
+  const hasFigures = new Set(cards.filter(({ figures }) => figures?.length).map(({ id }) => id));
   const edges = graph.edges.map((edge) => ({
     ...edge,
     source_row: rows.get(edge.source)?.includes(edge.source_row) ? edge.source_row : '',
     target_row: rows.get(edge.target)?.includes(edge.target_row) ? edge.target_row : '',
+    ...(step >= FOLD.labels && hasFigures.has(edge.target) && { label: '' }),
     ...(step >= FOLD.labels && isQuiet(edge) && { label: '', message: edge.message || edge.label }),
   }));
   const visible = edges.filter(
@@ -29,6 +40,20 @@ export function fold(graph, step) {
   );
   const equal = groupBy(visible, (edge) => JSON.stringify(isQuiet(edge) ? { ...edge, message: '' } : edge));
   return { ...graph, cards, edges: equal.map(([edge]) => edge) };
+}
+
+/** @type {(card: Card, figures: string[]) => Card} */
+function withFigures(card, [kind, ...problems]) {
+  const rows = problems.map((key) => ({
+    id: key,
+    key,
+    value: '',
+    note: '',
+    tone: card.tone,
+    is_heading: true,
+    path: [],
+  }));
+  return { ...card, kind, rows: [...rows, ...card.rows] };
 }
 
 /** @type {(card: Card, edges: Edge[], step: number) => Card} */
@@ -41,6 +66,5 @@ function foldCard(card, edges, step) {
   const kept = card.rows.filter((row) => row.is_heading || matters(row));
   const rows = kept.filter((row, index) => matters(row) || (kept[index + 1] && !kept[index + 1].is_heading));
   const status = step >= FOLD.statuses && !card.tone ? '' : card.status;
-  const figures = step >= FOLD.labels && card.figures && !card.tone && { kind: card.figures, status: '' };
-  return { ...card, rows, status, ...figures, isFolded: rows.length < card.rows.length };
+  return { ...card, rows, status, isFolded: rows.length < card.rows.length };
 }

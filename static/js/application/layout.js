@@ -31,7 +31,8 @@ export function layOut(graph, pane, before) {
 
 /** @type {(graph: Graph, pane: Size) => Fitted} */
 function leastFolded(graph, pane) {
-  const inSight = (/** @type {Size} */ { width, height }) => Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
+  const inSight = (/** @type {Size} */ { width, height }) =>
+    Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
   const hasSubjects = graph.cards.some((card) => card.is_subject);
   let best = fitted(graph, pane, FOLD.nothing);
   for (const folding of Object.values(FOLD).slice(1)) {
@@ -60,7 +61,14 @@ function fitted(graph, pane, folding, before) {
   const scale = clamp(Math.floor(scaleOf(size, pane) * 20) / 20, 1, before?.scale ?? SCALE_MAX);
   const free = { x: Math.max(0, pane.width - size.width * scale), y: Math.max(0, pane.height - size.height * scale) };
   const [x, y] = [Math.min(free.x, before?.offset.x ?? free.x / 2), Math.min(free.y, before?.offset.y ?? free.y / 2)];
-  return { ...moved(layout, MARGIN, MARGIN), ...size, scale, folding, fits: scaleOf(size, pane) >= 1, offset: { x, y } };
+  return {
+    ...moved(layout, MARGIN, MARGIN),
+    ...size,
+    scale,
+    folding,
+    fits: scaleOf(size, pane) >= 1,
+    offset: { x, y },
+  };
 }
 
 /** @type {(graph: Graph, width: number) => Layout} */
@@ -185,7 +193,11 @@ function merged(placed) {
 function moved({ width, height, cards, lines, labels, frames }, dx, dy) {
   /** @type {<Item extends Point>(item: Item) => Item} */
   const move = (item) => ({ ...item, x: item.x + dx, y: item.y + dy });
-  const movedLines = lines.map(({ points, mark, ...line }) => ({ ...line, points: points.map(move), mark: move(mark) }));
+  const movedLines = lines.map(({ points, mark, ...line }) => ({
+    ...line,
+    points: points.map(move),
+    mark: move(mark),
+  }));
   return {
     width,
     height,

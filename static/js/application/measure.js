@@ -18,10 +18,12 @@ export const withSign = (text, tone) => `${SIGNS[tone] ?? ''} ${text}`.trim();
  * Every number gets the room of three digits, so that a changing figure moves nothing. A ratio, as in `2 of 3`, needs none.
  * @type {(text: string) => number}
  */
-const steadyWidth = (text) => width(/\d \w+ \d/.test(text) ? text.replace(/\d/g, '4') : text.replace(/\d[.,]\d\b|\d{1,3}/g, '444'), 'small');
+const steadyWidth = (text) =>
+  width(/\d \w+ \d/.test(text) ? text.replace(/\d/g, '4') : text.replace(/\d[.,]\d\b|\d{1,3}/g, '444'), 'small');
 
 /** @type {(text: string, tone: string) => number} */
-const noteWidth = (text, tone) => (withSign(text, tone) ? GAP + steadyWidth(withSign(text, tone)) : 0);
+const noteWidth = (text, tone) =>
+  (text ? GAP : 0) + steadyWidth(withSign(text, tone)) + (!text && SIGNS[tone] ? GAP / 2 : 0);
 
 /** @type {(card: Card) => boolean} */
 export const hasToggle = (card) => Boolean(card.can_open || card.is_open || card.isFolded);
@@ -49,7 +51,8 @@ export function cardSize({ below, ...card }) {
       ? width(`${row.key} ${row.value}`, 'small strong')
       : valueOffset(card, row) + width(row.value, 'mono small');
   const widest = Math.max(
-    (card.kind === card.figures ? steadyWidth(card.kind) : width(card.kind, 'small')) + noteWidth(card.status, card.tone),
+    (card.kind === card.figures?.[0] ? steadyWidth(card.kind) : width(card.kind, 'small')) +
+      noteWidth(card.status, card.tone),
     width(card.name, 'strong') + (hasToggle(card) ? TOGGLE : 0),
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, row.tone)),
   );

@@ -100,8 +100,18 @@ export class ApplicationView {
       isEdited: this.rowsAtCursor(card).length > 0,
     }));
     const before = this.layout;
-    const setting = String([width, height, zoom, this.content.cards.map((card) => [card.is_open, card.is_subject]), ...this.opened]);
-    this.layout = layOut({ ...this.content, cards }, { width: width / zoom, height: height / zoom }, setting === this.setting ? before : null);
+    const setting = String([
+      width,
+      height,
+      zoom,
+      this.content.cards.map((card) => [card.is_open, card.is_subject]),
+      ...this.opened,
+    ]);
+    this.layout = layOut(
+      { ...this.content, cards },
+      { width: width / zoom, height: height / zoom },
+      setting === this.setting ? before : null,
+    );
     this.setting = setting;
     this.svg.style.margin = `${Math.floor(this.layout.offset.y * zoom)}px 0 0 ${Math.floor(this.layout.offset.x * zoom)}px`;
     this.scale = this.layout.scale * zoom;
@@ -132,8 +142,7 @@ export class ApplicationView {
   drawBar() {
     const { subject } = this.inspector;
     const selected = this.selectedCard ?? (OBJECT_SUBJECT.test(subject) ? { subject } : undefined);
-    if (this.content)
-      this.bar.draw(this.content, this.scope, selected, Boolean(this.chosen && presented.focus.length));
+    if (this.content) this.bar.draw(this.content, this.scope, selected, Boolean(this.chosen && presented.focus.length));
   }
 
   get selectedCard() {

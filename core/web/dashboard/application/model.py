@@ -37,7 +37,8 @@ class Card:
     can_open  whether `?open=ID` shows more
     is_open   whether the card is one that `?open=` asked for; to close it, remove its id
     request   the value for `?request=` that the card offers
-    figures   what the card shows in place of its kind if the labels of its lines do not fit
+    figures   the lines that the card shows if the labels of its calls do not fit; the first replaces its kind
+    is_subject  whether the focus names it
     """
 
     id: str
@@ -55,7 +56,8 @@ class Card:
     subjects: list[str] = field(default_factory=list)
     object: str = ""
     request: str = ""
-    figures: str = ""
+    figures: list[str] = field(default_factory=list)
+    is_subject: bool = False
 
 
 @dataclass(slots=True)

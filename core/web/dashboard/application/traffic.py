@@ -182,16 +182,22 @@ def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
 
 
 def call_edge(view: ClusterView, source: str, target: str, flow: Flow) -> Edge:
-    """Return the line for some requests. A drill gets neither their retries nor the policy that drops them."""
+    """Return the line for some requests."""
     count, rate = flow
     state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
-    words = [rate_text(rate), tr("slow") if state == State.WAITING else _failure_text(count)]
+    label = " · ".join([rate_text(rate), *call_problems(view, count)])
+    return Edge(source, target, state=state, label=label, rate=round(rate))
+
+
+def call_problems(view: ClusterView, count: EdgeCount) -> Iterator[str]:
+    """Yield what is wrong with some requests. A drill gets neither their retries nor the policy that drops them."""
+    if is_troubled(count):
+        yield _failure_text(count) or tr("slow")
     if EXPLANATIONS not in view.hidden:
         if count.retries > RETRIES_SHOWN * count.requests:
-            words.append(tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %"))
+            yield tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %")
         if count.policy:
-            words.append(tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2])))
-    return Edge(source, target, state=state, label=" · ".join(filter(None, words)), rate=round(rate))
+            yield tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2]))
 
 
 def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]:
@@ -208,14 +214,14 @@ def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]
         yield Row("queue", tr("queue"), note=latency_text(wait), tone="wait", filled=filled)
 
 
-def flows_of(view: ClusterView) -> list[Flow]:
-    """Return the recent requests by caller and target, failing ones first. Calls that have ended follow, without any."""
+def flows_of(view: ClusterView, seconds: float = LATE_MAX) -> list[Flow]:
+    """Return the recent requests by caller and target, failing ones first. Calls that ended within `seconds` follow."""
     recent = {edge[:3]: edge for edge in view.recent_traffic.edges}
     reports: dict[tuple[str, str, str], list[tuple[RequestsCounted, int]]] = defaultdict(list)
-    for entry in view.traffic(view.now - LATE_MAX) if recent else ():
+    for entry in view.traffic(view.now - seconds) if recent else ():
         for edge in edges_of(entry):
-            reports[edge[:3]].append((entry, edge.requests))
-    flows = [(edge, _rate(view, reports[ends])) for ends, edge in recent.items() if ends in reports]
+            reports[edge[:3]] += [(entry, edge.requests)] if entry.end >= view.now - LATE_MAX else []
+    flows = [(edge, _rate(view, reports[ends])) for ends, edge in recent.items() if reports[ends]]
     return flows + [(EdgeCount(*ends, 0, 0, 0.0), 0.0) for ends in reports if ends not in recent]
 
 

@@ -7,12 +7,12 @@ from itertools import pairwise
 from math import log10
 
 from core.analysis.incidents.detection import failing
-from core.analysis.incidents.tones import edge_tone, tones_of
+from core.analysis.incidents.tones import tones_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import State
-from core.journal.traffic import is_failing, is_troubled
+from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready
@@ -22,10 +22,20 @@ from core.web.dashboard.application.cards import NAME_MAX
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Card, Document, Edge
 from core.web.dashboard.application.objects import subject_of
-from core.web.dashboard.application.traffic import RESOURCES, Flow, call_edge, flows_of, queue_rows, rate_text, total_of
+from core.web.dashboard.application.traffic import (
+    RESOURCES,
+    Flow,
+    call_edge,
+    call_problems,
+    flows_of,
+    queue_rows,
+    rate_text,
+    total_of,
+)
 from core.web.dashboard.parts.names import KINDS
 
 CARDS_MAX, EDGES_MAX = 30, 50
+IDLE_SHOWN = 120  # virtual seconds for which a call that a failure has stopped stays on the map
 USERS, CLUSTER_DNS = "users", "Service/kube-system/kube-dns"
 PEERS = "/peers"  # ends the id of a second card for a group whose Pods call each other
 
@@ -38,7 +48,10 @@ def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
     calls = _calls(view)
     cards = {group: _card(view, group) for group in sorted({end for call in calls for end in call})}
     shared = _shared_pods(cards, calls)
-    subjects = [each for each in cards if any(fnmatchcase(own, one) for own in cards[each].subjects for one in focus)]
+    patterns = [each.partition("#")[0] for each in focus]
+    subjects = [
+        each for each in cards if any(fnmatchcase(own, one) for own in cards[each].subjects for one in patterns)
+    ]
     distances = _distances([*calls, *shared], subjects) if subjects else dict.fromkeys(calls, 0)
     relevant = {call: flow for call, flow in calls.items() if call in distances}
     chosen = _most_important(relevant, distances)
@@ -52,9 +65,13 @@ def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
     for card in shown.values():
         states = {edge.state for edge in edges if edge.target == card.id}
         card.tone = "bad" if State.BROKEN in states else "wait" if State.WAITING in states else ""
-        if flows := [flow for (_, target), flow in calls.items() if target == card.id and flow[1]]:
+        if flows := [flow for (_, target), flow in calls.items() if target == card.id and flow[0].requests]:
             count, rate = total_of(flows)
-            card.figures = f"{rate_text(rate)} · {latency_text(count.millis)}"
+            card.figures = [
+                f"{rate_text(rate)} · {latency_text(count.millis)}",
+                *call_problems(view, count),
+                *card.figures,
+            ]
             card.rows += queue_rows(view, card.id, count)
         if has_namespaces and card.id != USERS:
             card.kind += f" · {shortened(card.id.split('/')[1])}"
@@ -68,7 +85,8 @@ def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
 def _calls(view: ClusterView) -> dict[Call, Flow]:
     """A request through a proxy counts twice: with its retries up to the proxy, and with its policy from there."""
     calls: dict[Call, list[Flow]] = defaultdict(list)
-    for count, rate in flows_of(view):
+    has_problem = any(map(is_troubled, view.recent_traffic.edges))
+    for count, rate in flows_of(view, IDLE_SHOWN if has_problem else LATE_MAX):
         if count.target == CLUSTER_DNS and not is_failing(count):
             continue
         for source, target in pairwise(filter(None, (count.source or USERS, count.via, count.target))):
@@ -86,12 +104,13 @@ def _card(view: ClusterView, group: str) -> Card:
     subject = subject_of((resource, namespace, name)) if resource else "workloads/"
     card = Card(group, shortened(kind), shortened(name, NAME_MAX), subject, subjects=[subject])
     if peers:
-        card.status = tr("its own Pods")
+        card.kind = tr("its own Pods")
     elif EXPLANATIONS not in view.hidden:
         pods = pods_in(view, group)
         card.subjects += [f"pod/{key_of(pod)}" for pod in pods]
         if pods and kind == "Service":
-            card.status = tr("{ready} of {total} ready", ready=sum(map(is_ready, pods)), total=len(pods))
+            card.kind = tr("{ready} of {total} ready", ready=sum(map(is_ready, pods)), total=len(pods))
+            card.figures = [] if all(map(is_ready, pods)) else [card.kind]
     return card
 
 
@@ -134,9 +153,9 @@ def _edge(view: ClusterView, call: Call, flow: Flow, target: Card, tones: dict[s
     if not count.requests:
         return Edge(*call, state=State.UNKNOWN, label=tr("idle"), rate=0)
     edge = call_edge(view, *call, flow)
-    edge.label = "\n".join([rate_text(rate), latency_text(count.millis), *edge.label.split(" · ")[1:]])
+    edge.label = "\n".join([rate_text(rate), latency_text(count.millis), *call_problems(view, count)])
     if tones is not None and target.subject.startswith("service/") and tones.get(target.subject) != "bad":
-        is_amber = is_failing(count) or (edge_tone(count) and target.subject in tones)
+        is_amber = is_failing(count) or (is_troubled(count) and target.subject in tones)
         edge.state = State.WAITING if is_amber else State.MET
     if count.policy and EXPLANATIONS not in view.hidden:
         edge.subject = f"object/{POLICIES}/{count.policy.rpartition(',')[2]}"

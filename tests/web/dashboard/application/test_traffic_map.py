@@ -44,7 +44,7 @@ def test_a_request_through_an_ingress_has_two_lines_and_a_drill_hides_its_cause(
 def test_a_call_that_has_ended_keeps_its_line_and_loses_its_rate() -> None:
     view = with_calls(view_of(blocked_database()), call("", "web"), ended=(call("web", "db", 10),))
     assert [(edge.label, edge.state) for edge in traffic_map(view).edges][1] == ("idle", "unknown")
-    assert traffic_map(replace(view, now=view.now + 15)).edges[0].label.startswith("0/s")
+    assert {edge.label for edge in traffic_map(replace(view, now=view.now + 15)).edges} == {"idle", "0/s\n5.0 ms"}
 
 
 def test_of_200_services_the_failing_one_is_drawn_and_any_other_can_be_the_focus() -> None:

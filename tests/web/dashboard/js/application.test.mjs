@@ -159,11 +159,17 @@ test('a shorter status, a failing call and its message move no card in the pane'
   assert.deepEqual([places(after), after.offset, after.scale], [places(before), before.offset, before.scale]);
 });
 
-test('a small traffic map has its figures on the cards, labels its failures, and finds where they start', () => {
-  const cards = times(6, (index) => card(`c${index}`, 0, { figures: '10/s', status: '2 of 2 ready' }));
+test('a small traffic map has its figures and failures on the cards, and finds where they start', () => {
+  const cards = times(6, (index) => card(`c${index}`, 0, { figures: ['10/s', '50 % fail'] }));
   const call = (index) => (index < 3 ? { label: '10/s' } : { label: '50 % fail', state: 'broken' });
-  const layout = layOut(graph(cards, times(5, (index) => edge(`c${index}`, `c${index + 1}`, call(index)))), LAB);
-  assert.deepEqual(layout.labels.flatMap(({ lines }) => lines), ['50 % fail', '50 % fail']);
+  const layout = layOut(
+    graph(
+      cards,
+      times(5, (index) => edge(`c${index}`, `c${index + 1}`, call(index))),
+    ),
+    LAB,
+  );
+  assert.deepEqual([layout.labels, layout.cards[5].card.rows[0].key], [[], '50 % fail']);
   assert.deepEqual([layout.fits, layout.cards[0].card.kind, firstProblem(layout).id], [true, '10/s', 'c4 c5']);
 });
 

@@ -62,4 +62,3 @@ test('the mean latency leaves out refusals', () => {
   ];
   assert.equal(serviceRates(edgeRates(entries(rows), 12)).get('default/web').millis, 1000);
 });
-
