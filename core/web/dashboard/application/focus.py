@@ -34,7 +34,8 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
         fits = new_width <= max(width, WIDTH) and (has_open or new_height <= max(height, HEIGHT))
         if fits or (index == 0 and link.is_unmet):
             shown.append(card)
-    return graph.draw(shown, subjects)
+    document = graph.draw(shown, subjects)
+    return replace(document, cards=[replace(card, is_subject=card.id in subjects) for card in document.cards])
 
 
 def _neighbors(links: Sequence[Link], subjects: Sequence[str], visible: Collection[str]) -> Iterator[tuple[str, Link]]:

@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from core.analysis.references.model import Field, Kind, Reference, State
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_ready
 from core.lib.language import marked, tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import named_row
@@ -88,9 +90,18 @@ def _link(cards: Cards, reference: Reference, field: Field) -> Link:
     edge = Edge(source.id, target.id, state=reference.state, message=shortened(reference.message, MESSAGE_MAX))
     if reference.state == State.STALE:
         edge.label = tr(STALE_LABELS.get(reference.kind, ""))
+    if reference.state == State.MET and _is_unready_endpoint(cards, reference, field):
+        edge.state = State.WAITING
     if reference.kind in TARGET_FIRST:
         return Link(replace(edge, source=target.id, target=source.id), reference.kind, found, own)
     return Link(edge, reference.kind, own, found)
+
+
+def _is_unready_endpoint(cards: Cards, reference: Reference, field: Field) -> bool:
+    if (reference.source.resource, field.resource) != ("services", "pods") or field.address not in cards.objects:
+        return False
+    service, pod = cards.objects[reference.source.address], cards.objects[field.address]
+    return not service["spec"].get("publishNotReadyAddresses") and (is_deleting(pod) or not is_ready(pod))
 
 
 def _source_row(reference: Reference) -> Row | None:

@@ -127,6 +127,18 @@ def test_a_probe_of_the_wrong_port_shows_both_ports_on_one_card(world):
     assert document.notes == ["lone: The Pod listens on 80, not on 81."]
 
 
+def test_the_line_from_a_service_to_an_unready_pod_waits(world):
+    kubectl(world, "expose deployment web --name=front --port=80")
+    kubectl(world, "run unready --image=nginx:missing --labels=app=web")
+    run(world, 5)
+    document = drawn(world, "service/default/front", "pod/default/*")
+    edges = [
+        edge for edge in document.edges if edge.source == "service/default/front" and "selector" in edge.source_row
+    ]
+    assert {(edge.target == "pod/default/unready", edge.state) for edge in edges} == {(True, "waiting"), (False, "met")}
+    assert [card.name for card in drawn(world, "service/default/front").cards if card.is_subject] == ["front"]
+
+
 def test_equal_pods_are_a_stack_until_they_differ(world):
     (stack,) = pods_in(drawn(world))
     assert (stack.kind, stack.name) == ("3 Pods of Deployment", "web")
