@@ -193,8 +193,11 @@ function labelPosition({ links }) {
   return yOf(other) - own.offset;
 }
 
-/** @type {(slot: Slot) => number} */
-const middleOf = ({ y, height, card }) => y + (card ? height / 2 : height);
+/**
+ * The middle of the points where lines end, so that a card keeps its rank in its column when it gains a row.
+ * @type {(slot: Slot) => number}
+ */
+const middleOf = ({ y, links }) => Math.round(links.length ? mean(links.map(([own]) => yOf(own))) : y);
 
 /** @type {(slot: Slot, direction: number) => number} */
 function levelPosition(slot, direction) {

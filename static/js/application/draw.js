@@ -3,7 +3,19 @@
 /** @import {Card, CardBox, Frame, Label, Layout, Line, Point, Row} from './types.js' */
 import { tr } from '../language.js';
 import { updateChildren } from '../update-dom.js';
-import { FRAME, LINE, PADDING, ROW, STACK, TITLE, TOGGLE, hasToggle, valueOffset, withSign } from './measure.js';
+import {
+  FRAME,
+  LINE,
+  PADDING,
+  ROW,
+  STACK,
+  TITLE,
+  TOGGLE,
+  hasToggle,
+  signedTone,
+  valueOffset,
+  withSign,
+} from './measure.js';
 
 const RADIUS = 10;
 const [ARROW, WEIGHT_MAX] = [9, 3];
@@ -130,7 +142,7 @@ function drawRow(card, row, width, isSelected) {
         })
       : '',
     ...content,
-    text(withSign(row.note, row.tone), width - PADDING, 17, 'small end app-note'),
+    text(withSign(row.note, signedTone(row)), width - PADDING, 17, 'small end app-note'),
   );
 }
 

@@ -14,6 +14,8 @@ export const FOLD = {
   subjectRows: 6,
 };
 
+const JOINED_MAX = 26; // characters of a card's problems that share one row
+
 /** @type {(edge: Edge) => boolean} */
 export const isQuiet = ({ state }) => state === 'met' || state === 'unknown';
 
@@ -44,7 +46,8 @@ export function fold(graph, step) {
 
 /** @type {(card: Card, figures: string[]) => Card} */
 function withFigures(card, [kind, ...problems]) {
-  const rows = problems.map((key) => ({
+  const joined = problems.join(' · ');
+  const rows = (joined && joined.length <= JOINED_MAX ? [joined] : problems).map((key) => ({
     id: key,
     key,
     value: '',

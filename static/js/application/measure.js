@@ -15,6 +15,12 @@ const SIGNS = { bad: '✕', wait: '!' };
 export const withSign = (text, tone) => `${SIGNS[tone] ?? ''} ${text}`.trim();
 
 /**
+ * A heading without a note says what is wrong itself, and needs no sign.
+ * @param {Row} row
+ */
+export const signedTone = (row) => (row.is_heading && !row.note ? '' : row.tone);
+
+/**
  * Every number gets the room of three digits, so that a changing figure moves nothing. A ratio, as in `2 of 3`, needs none.
  * @type {(text: string) => number}
  */
@@ -54,7 +60,7 @@ export function cardSize({ below, ...card }) {
     (card.kind === card.figures?.[0] ? steadyWidth(card.kind) : width(card.kind, 'small')) +
       noteWidth(card.status, card.tone),
     width(card.name, 'strong') + (hasToggle(card) ? TOGGLE : 0),
-    ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, row.tone)),
+    ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, signedTone(row))),
   );
   return {
     width: Math.max(card.widthMin ?? WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),

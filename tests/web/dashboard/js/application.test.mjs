@@ -139,6 +139,21 @@ test('healthy rows fold before the pane scrolls, except on a card that the user 
   assert.equal(firstProblem(opened).y, opened.lines[0].mark.y);
 });
 
+test('a card that gains rows keeps its rank in its column', () => {
+  const calls = times(3, (index) => edge('a', `c${index}`, { target_row: '' }));
+  const order = (grown) => {
+    const { cards } = layOut(
+      graph([card('a'), ...times(3, (index) => card(`c${index}`, index === grown ? 3 : 0))], calls),
+      HUGE,
+    );
+    return cards
+      .slice(1)
+      .sort((one, other) => one.y - other.y)
+      .map(({ card }) => card.id);
+  };
+  for (const grown of [0, 1, 2]) assert.deepEqual(order(grown), order(-1));
+});
+
 test('a subject keeps its rows while folding its neighbors is enough', () => {
   const { cards, fits } = layOut(graph([card('a', 5, { is_subject: true }), card('b', 12)], [edge('a', 'b')]), LAB);
   assert.deepEqual([fits, ...cards.map(({ card }) => card.rows.length)], [true, 5, 1]);
