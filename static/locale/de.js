@@ -88,32 +88,23 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Pod failure": "Pod-Ausfall",
 "slow disk": "langsame Platte",
 "between a number and its tenths\u0004.": ",",
-"Namespace {name}": "Namespace {name}",
 "Budget spent": "Verbraucht",
 "Copy": "Kopieren",
-"not found": "nicht gefunden",
 "{count} Pod": [
 "{count} Pod",
 "{count} Pods"
 ],
 "and {count} more": "und {count} weitere",
-"scaled to 0": "auf 0 skaliert",
 "{ready} of {total} ready": "{ready} von {total} bereit",
 "API server": "API-Server",
-"Users": "Nutzer",
-"slow": "langsam",
 "{percent} fail": "{percent} Fehler",
-"{percent} retries": "{percent} Retries",
+"idle": "untätig",
 "quorum lost": "Quorum verloren",
 "Pods": "Pods",
 "machine {state}": "Maschine {state}",
 "wrote {count} change": [
 "{count} Änderung geschrieben",
 "{count} Änderungen geschrieben"
-],
-"{count} object": [
-"{count} Objekt",
-"{count} Objekte"
 ],
 "Clear": "Aufheben",
 "not registered": "nicht registriert",
@@ -141,7 +132,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "no Pods": "keine Pods",
 "During a drill, this list does not name failing objects. Use kubectl to find them.": "Während eines Drills nennt diese Liste keine fehlerhaften Objekte. Suche sie mit kubectl.",
 "Details of {name}": "Details zu {name}",
-"Follow a request": "Einer Anfrage folgen",
 "The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
 "The action failed because of a server error. See the server log for details.": "Die Aktion ist an einem Serverfehler gescheitert. Einzelheiten stehen im Server-Log.",
@@ -199,7 +189,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "does not fit": "passt nicht",
 "failed: {error}": "gescheitert: {error}",
 "a queue\u0004gated": "zurückgehalten",
-"idle": "untätig",
 "a queue\u0004in flight": "in Arbeit",
 "last decision": "letzte Entscheidung",
 "last decision: {equals} nodes tied": "letzte Entscheidung: {equals} Nodes gleichauf",
@@ -456,41 +445,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Service",
 "{count} Services"
 ],
-"a group\u0004Collapse": "Zuklappen",
-"a group\u0004Expand": "Aufklappen",
-"default backend": "Standard-Backend",
-"revision {revision}": "Revision {revision}",
-"{count} key": [
-"{count} Schlüssel",
-"{count} Schlüssel"
-],
-"{ready} of {count} endpoint": [
-"{ready} von {count} Endpoint",
-"{ready} von {count} Endpoints"
-],
-"Cluster-scoped custom objects": "Clusterweite Custom Resources",
-"Volumes without a claim": "Volumes ohne Claim",
-"Warnings · {count}": "Warnungen · {count}",
-"a link\u0004broken": "unterbrochen",
-"a link\u0004owns": "besitzt",
-"a link\u0004sends traffic to": "sendet Anfragen an",
-"a link\u0004uses": "verwendet",
-"+{count} older ReplicaSet": [
-"+{count} älteres ReplicaSet",
-"+{count} ältere ReplicaSets"
-],
-"No endpoints": "Keine Endpoints",
-"No volume": "Kein Volume",
-"no selector": "kein Selektor",
-"selector {labels}": "Selektor {labels}",
-"the claim is not bound": "Claim nicht gebunden",
-"No workloads yet.": "Noch keine Workloads.",
-"No workloads yet. To create one, run: {command}": "Noch keine Workloads. Dieser Befehl erstellt einen: {command}",
-"Objects by ownership and traffic. Press Tab to move between namespaces and the arrow keys to move within one.": "Objekte nach Besitz und Netzwerkverkehr. Tab wechselt zwischen Namespaces, die Pfeiltasten bewegen den Fokus innerhalb eines Namespace.",
-"{count} more object is not drawn. Use kubectl to list it.": [
-"{count} weiteres Objekt wird nicht gezeichnet. kubectl listet es auf.",
-"{count} weitere Objekte werden nicht gezeichnet. kubectl listet sie auf."
-],
 "After a failure, see here what happens next.": "Nach einem Ausfall steht hier, wie es weitergeht.",
 "Skip ahead": "Vorspulen",
 "Skipping…": "Spult vor…",
@@ -595,22 +549,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "+{count} Watches"
 ],
 "etcd {together} of {total}": "etcd {together} von {total}",
-"Clients outside the cluster": "Clients außerhalb des Clusters",
-"NetworkPolicy {policy} blocks requests from {source} to {target}": "NetworkPolicy {policy} blockiert Anfragen von {source} an {target}",
-"Requests from {source} to {target}": "Anfragen von {source} an {target}",
-"Pods of {service}": "Pods von {service}",
-"external": "extern",
-"its own Pods": "eigene Pods",
-"All Services": "Alle Services",
-"Choose a Service to see the figures of each connection.": "Wähle einen Service, um die Werte jeder Verbindung zu sehen.",
-"No recent requests. Send load from the panel of a Service, or call it from a Pod.": "Keine aktuellen Anfragen. Erzeuge Last im Panel eines Service, oder rufe ihn aus einem Pod auf.",
-"Requests per second and mean latency, as each caller sees them.": "Anfragen pro Sekunde und mittlere Latenz aus Sicht des Aufrufers.",
-"Show the callers and dependencies of a Service": "Aufrufer und Abhängigkeiten eines Service anzeigen",
-"Traffic map. Press the arrow keys to move between Services and connections.": "Traffic-Karte. Mit den Pfeiltasten wechselst du zwischen Services und Verbindungen.",
-"{count} more connection is not drawn. Choose a Service to see its own.": [
-"{count} weitere Verbindung ist nicht gezeichnet. Wähle einen Service, um seine zu sehen.",
-"{count} weitere Verbindungen sind nicht gezeichnet. Wähle einen Service, um seine zu sehen."
-],
 "Replace the existing files ({count})?": "Die vorhandenen Dateien ersetzen ({count})?",
 "The course kit {name} is in /kit. To get your own copy, enter: git clone /kit": "Das Kurs-Kit {name} liegt in /kit. Eine eigene Kopie erhältst du mit: git clone /kit",
 "You can upload {count} files at a time.": "Du kannst {count} Dateien auf einmal hochladen.",
