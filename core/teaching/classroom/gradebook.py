@@ -1,5 +1,6 @@
 """The grades of a class: a row for each student and a column for each assignment, read with three queries."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import compress
@@ -91,27 +92,26 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     stored = only.students.all() if only else AssignmentWork.objects.filter(classroom__course=course)
     works = _works_in(stored)
     is_counted = [not course.is_weighted or (column.assignment.opens or 0) <= now for column in columns]
+    by_id = {column.assignment.pk: column.assignment for column in columns}
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
-        grades = [
-            grade_in(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment, now)
-            for column in columns
-        ]
+        own = works[enrollment.pk]
+        grades = [grade_in(own.get(key, NO_WORK), assignment, now) for key, assignment in by_id.items()]
         pairs = list(compress(zip(columns, grades, strict=True), is_counted))
         maximum = sum(column.maximum_of(grade) for column, grade in pairs if not grade.work.is_excused)
         rows.append(Row(enrollment, grades, sum(grade.points or 0 for _, grade in pairs), maximum))
     return Gradebook(course, columns, rows)
 
 
-def _works_in(stored: QuerySet[AssignmentWork]) -> dict[tuple[int, int], Work]:
+def _works_in(stored: QuerySet[AssignmentWork]) -> dict[int, dict[int, Work]]:
     """Return the work by the IDs of its person and assignment. The fields' own JSON decoder is too slow for a class."""
     columns = [Cast(name, TextField()) if name in JSON_COLUMNS else name for name in Work._fields]
     indexes = [Work._fields.index(name) for name in JSON_COLUMNS]
-    works = {}
+    works: dict[int, dict[int, Work]] = defaultdict(dict)
     for person, assignment, *values in stored.values_list("enrollment", "classroom", *columns):
         for index in indexes:
             values[index] = load_json(values[index])
-        works[person, assignment] = Work._make(values)
+        works[person][assignment] = Work._make(values)
     return works
 
 

@@ -189,7 +189,7 @@ def collected(work: Work) -> Work:
 
 def minutes_late(time: float, due: float | None) -> int:
     """The due minute itself is on time: 23:59:40 meets a due date of 23:59."""
-    return 0 if due is None else max(0, int((time - due) // 60))
+    return 0 if due is None or time < due else int((time - due) // 60)
 
 
 def grade_of(work: Work, due: float | None, now: float) -> Grade:
@@ -206,16 +206,23 @@ def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
     """An extension counts only while it is later than the assignment's due date."""
     if due is not None and work.extension is not None:
         due = max(due, work.extension)
-    is_started = work.joined is not None
-    status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
-    seconds = work.seconds if is_started else None
+    seconds = None if work.joined is None else work.seconds
     history = work.point_history or [(each["time"], each["points"]) for each in work.submissions]
     if not history:
-        return Grade(work, status, due, seconds)
+        return Grade(work, _open_status(work, due, now), due, seconds)
     time, points = history[-1] if work.point_history else next(pair for pair in history if pair[1] == history[-1][1])
     late = minutes_late(time, due)
     on_time = max((each for gained, each in history if not minutes_late(gained, due)), default=0) if late else points
-    if work.submissions:
-        status = Status.LATE if late else Status.ON_TIME
-        seconds = next((each["seconds"] for each in work.submissions if each["points"] == points), seconds)
-    return Grade(work, status, due, seconds, points, on_time, time, late)
+    if not work.submissions:
+        return Grade(work, _open_status(work, due, now), due, seconds, points, on_time, time, late)
+    for submission in work.submissions:
+        if submission["points"] == points:
+            seconds = submission["seconds"]
+            break
+    return Grade(work, Status.LATE if late else Status.ON_TIME, due, seconds, points, on_time, time, late)
+
+
+def _open_status(work: Work, due: float | None, now: float) -> Status:
+    if minutes_late(now, due):
+        return Status.OVERDUE
+    return Status.NOT_STARTED if work.joined is None else Status.STARTED
