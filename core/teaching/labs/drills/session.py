@@ -110,9 +110,9 @@ class DrillSession:
         """Whether the run is a student's work for a class."""
         return AssignmentWork.owning(self.run.cluster_id) is not None
 
-    def store_files(self) -> None:
+    def store_files(self, home: Tree | None = None) -> None:
         """Keep the learner's files for a check that runs later, such as after an exam."""
-        if files := self.current_files():
+        if files := self.current_files(home):
             with self._locked():
                 self.run.steps[Repair.kind]["files"] = encode_files(files)
 
@@ -123,9 +123,9 @@ class DrillSession:
         baseline = frozenset(Setting(*each) for each in record.baseline)
         return replace(self.drill.expectations(record.began.time, baseline), files=files)
 
-    def current_files(self) -> Tree:
-        """Return the learner's files that the goals read, as they are now."""
-        return checked_files(learner_files(self.run), self.drill.repair.criteria)
+    def current_files(self, home: Tree | None = None) -> Tree:
+        """Return the learner's files that the goals read, as they are now or in `home`."""
+        return checked_files(learner_files(self.run) if home is None else home, self.drill.repair.criteria)
 
     def record(self, kind: str) -> Record:
         """Return the record of the ticket, the cause or the repair."""

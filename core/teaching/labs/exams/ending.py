@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import F, Min, QuerySet
 from django.db.models.functions import Least
 
+from core.linux.kernel.inodes import Tree
 from core.models import Cluster, Exam, ExamTask, FrozenSubmission
 from core.models.refusals import refusal
 from core.models.turns import turn
@@ -157,14 +158,16 @@ def _freeze(task_id: int) -> None:
             grading.announce(task.exam_id)
         return
     lab, state = lab_of(run), early_checks.snapshot_of(run.cluster)
-    submission = _submission_of(task, state)
+    home = learner_files(run)
+    submission = _submission_of(task, state, home)
+    is_diagnosed = lab.drill is not None and result_of(run).is_diagnosed
     with turn(), transaction.atomic():
         if not row.update(outcome=Outcome.WAITING if lab.drill else _broken_outcome(task)):
             return
         if lab.drill:
             waiting = ExamTask.objects.filter(pk=task_id)
-            waiting.update(state=None if submission else state, is_diagnosed=result_of(run).is_diagnosed)
-            DrillSession(run, lab).store_files()
+            waiting.update(state=None if submission else state, is_diagnosed=is_diagnosed)
+            DrillSession(run, lab).store_files(home)
         else:
             grading.announce(task.exam_id)
         if submission:
@@ -174,12 +177,12 @@ def _freeze(task_id: int) -> None:
         suspension.suspend(run.cluster)  # leaves the processor to the checks
 
 
-def _submission_of(task: ExamTask, state: bytes) -> FrozenSubmission | None:
+def _submission_of(task: ExamTask, state: bytes, home: Tree) -> FrozenSubmission | None:
     """Return the unsaved submission of a student's task. A practice exam has none."""
     if task.run is None or task.exam.student is None:
         return None
     submission = capture(task.exam.student, task.run.cluster, task.run, task)
-    add_home(submission, learner_files(task.run))
+    add_home(submission, home)
     submission.reason, submission.cluster = FrozenSubmission.Reason.EXAM, state
     submission.time = submission.copied = task.exam.ended or submission.time  # the cluster has been locked since
     return submission
