@@ -4,6 +4,7 @@ import csv
 import io
 import json
 import os
+import re
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -15,7 +16,7 @@ from tests.support.machine import Machine
 
 STUDENTS = int(os.environ.get("EXAM_STUDENTS", "100"))
 UNCHECKED = int(os.environ.get("EXAM_UNCHECKED", "2"))  # of each student's tasks changed too late for an early check
-POLL = 5.0  # seconds, as on the page
+POLL = re.compile(r'progress" hx-trigger="every (\d+)s"')
 WAIT_MAX = 3600.0
 
 
@@ -36,9 +37,9 @@ class Student:
         """End the exam, and wait until the page shows the result."""
         deadline = time.monotonic() + WAIT_MAX
         self.browser.press(f"{self.page}end")
-        while "tasks graded" in self.browser.look(f"{self.page}?progress").text:
+        while poll := POLL.search(self.browser.look(f"{self.page}?progress").text):
             assert time.monotonic() < deadline, "the exam was not graded"
-            time.sleep(POLL)
+            time.sleep(int(poll[1]))
 
 
 def figures(machine: Machine) -> Iterator[tuple[str, float]]:

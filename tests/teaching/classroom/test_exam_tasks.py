@@ -5,6 +5,7 @@ from math import inf
 
 import pytest
 
+from bench.exams import POLL
 from core.models import Assignment, Exam
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.classroom import assignments
@@ -104,6 +105,8 @@ def test_an_early_verdict_counts_only_for_unchanged_work_and_a_busy_server_only_
         outcomes()
     progress = f"{1 if is_changed else 2} of 3 tasks graded"
     assert progress in work.browser.get(f"{page}?progress").text
+    monkeypatch.setattr("core.teaching.labs.exams.views.TASKS_PER_SECOND", 1)
+    assert POLL.findall(work.browser.get(f"{page}?progress").text) == ["4" if is_changed else "3"]
     assert progress in work.teacher.get(f"{work.base}gradebook/").text
     write_answer("too late")
     ending.end_due_exams()

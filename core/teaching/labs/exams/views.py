@@ -25,6 +25,7 @@ from core.teaching.labs.drills.goal_points import CheckedGoals
 from core.teaching.labs.drills.starting import SEED_MAX, parse_seed
 from core.teaching.labs.exams import ending, plans
 from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.grading import UNDECIDED
 from core.teaching.labs.exams.results import counted_points, points_of_task, result_of_exam
 from core.teaching.labs.exams.review import review_of
 from core.teaching.labs.exams.running import open_task, start_exam
@@ -37,6 +38,8 @@ from core.web.common.access.student_sessions import works_of
 from core.web.common.access.visitor import visitor_of
 
 EXAMS_SHOWN = 5
+POLL_MIN, POLL_MAX = 2, 20  # seconds between two requests for the progress of grading
+TASKS_PER_SECOND = 15  # more than a server grades, so that a page asks again before the queue is empty
 
 
 @ensure_csrf_cookie
@@ -78,14 +81,14 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
     exam = _own_exam(request, exam_id)
     jobs.prepare()
     result, now, is_host = result_of_exam(exam), WallClock().wall(), visitor_of(request).is_host
+    progress = {"exam": exam, "result": result, "poll_seconds": _poll_seconds}
     if "progress" in request.GET and not result.is_final:  # a whole class polls this
-        return render(request, "drills/exam_results.html", {"exam": exam, "result": result})
+        return render(request, "drills/exam_results.html", progress)
     is_held = policy_of(exam.student).holds_debrief(now) and not is_host
     assignment = exam.student.classroom if exam.student else None
     context: dict[str, Any] = {
-        "exam": exam,
+        **progress,
         "title": (assignment and assignment.title) or result.title,
-        "result": result,
         "grade": counted_points(exam, result.total),
         "pass_percent": PASS_PERCENT if plans.is_weighted(assignment) else None,
         "version": VERSION,
@@ -102,6 +105,12 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
         context["study_plan"] = study_plan(tasks, progress_of(request))
         context["shows_seed"] = assignment is None and _is_repeatable(exam, tasks)
     return render(request, "drills/exam.html", context)
+
+
+def _poll_seconds() -> int:
+    """Return how long the page waits. The requests of a class would otherwise slow down its grading."""
+    queued = ExamTask.objects.filter(outcome__in=UNDECIDED, exam__ended__isnull=False).count()
+    return min(POLL_MIN + queued // TASKS_PER_SECOND, POLL_MAX)
 
 
 def _is_repeatable(exam: Exam, tasks: list[ExamTask]) -> bool:
