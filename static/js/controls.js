@@ -1,14 +1,19 @@
 // What a hand does on the stage: clicks and keys, each bound to what answers it.
 import { press } from './guide.js';
 import { listenEverywhere, listenInPicture } from './keys.js';
-import { cycleLevel } from './level-switch.js';
+import { cycleLevel } from './top-bar/view-switch.js';
 import { asked, keepAsked, linkLanguages } from './address.js';
 import { resizeInspector, togglePane } from './panes/page.js';
 import { closeDetail } from './parts/controls.js';
 import { openDetail } from './parts/open.js';
 
-const CLOSES_MENU = '[data-inspect], #reset, #find-button, .item:not([data-copy], [data-theme-button])';
+const CLOSES_MENU = '[data-inspect], #reset, #find-button, #levels, #speeds, .item:not(summary, [data-copy], [data-theme-button])';
 const openMenus = () => [...document.querySelectorAll('.menu[open]')];
+
+function closeSuggestions() {
+  document.getElementById('tries').remove();
+  keepAsked('start', null);
+}
 
 /** Bind the page's buttons, links and keys to the play, the inspector, the zoom and the time bar. */
 export function bind(page, play, inspector, zoom, room) {
@@ -37,11 +42,12 @@ export function bind(page, play, inspector, zoom, room) {
 
   const clicks = [
     ['[data-close]', (button) => inspector.close(button)],
+    ['[data-close-tries]', closeSuggestions],
     ['[data-help]', () => help.showModal()],
     ['[data-big-button]', big],
     ['[data-catch-up]', () => play.catchUp()],
     ['dialog [data-done]', (button) => button.closest('dialog').close()],
-    ['[data-inspect]', (link) => link.closest('#picture') || open(link.dataset.inspect, link)],
+    ['[data-inspect]', (link) => link.closest('#picture') || open(link.dataset.inspect, link.closest('#menu')?.firstElementChild ?? link)],
   ];
   document.addEventListener('click', (event) => {
     const link = event.target.closest('a[href^="?at="]'); // a moment, and what to look at then: no need for another page
@@ -51,7 +57,7 @@ export function bind(page, play, inspector, zoom, room) {
       room.past.follow();
       inspector.follow();
     }
-    event.target.closest('.action-list .item')?.closest('.menu').firstElementChild.focus(); // the item is about to be hidden
+    event.target.closest('.action-list .item, #speeds, #menu :is(#levels, #reset)')?.closest('.menu').firstElementChild.focus(); // the item is about to be hidden
     for (const menu of openMenus()) menu.open = menu.contains(event.target) && !event.target.closest(CLOSES_MENU);
     for (const [selector, answer] of clicks) {
       const found = event.target.closest(selector);

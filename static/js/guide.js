@@ -1,14 +1,10 @@
 // The guide: leads through what can be played, one thing at a time: the diagram shows it, the words stand large below it, and the
 // panel marks its row. Arrow keys go on and back. It has the pace of the cluster's clock (see director.js).
-import { tr } from './language.js';
 import { subjectsOfStep } from './lines.js';
-import { keep, kept } from './memory.js';
 import { dim, light } from './spotlight.js';
 import { parse, seen, still } from './tour.js';
 
 const WHO = 'guide';
-const KNOWN = 'cluster-viz.steps'; // whoever has stepped once, or did not want to, is not offered it again
-const OFFER = [tr('The clock is paused.'), tr('Each time you press the period key (.), one component performs one action.')];
 
 export class Guide {
   /** `redraw` asks for frames. */
@@ -58,19 +54,17 @@ export class Guide {
     this.box.dataset.leads = String(this.stop !== null);
   }
 
-  /** While the clock stands: what a step did, who acted, and what comes next. A clock that stands for the first time offers it. */
+  /** While the clock stands: what a step did, who acted, and what comes next. */
   narrate({ paused, step }) {
     const isNew = step !== this.step;
-    const isPause = paused && !this.isPaused;
     Object.assign(this, { step, isPaused: paused });
     if (!paused) {
       if (this.isOpen && !this.stop) this.end();
     } else if (isNew && step) {
-      keep(KNOWN, 'yes');
       this.leave();
       this.say(step.say, step.then);
       light(subjectsOfStep(step), WHO);
-    } else if (isPause && !this.stop && !kept(KNOWN)) this.say(...OFFER);
+    }
   }
 
   /** To the next or the one before; answers whether there is one. */
@@ -87,7 +81,6 @@ export class Guide {
   }
 
   end() {
-    if (this.isPaused && !this.stop) keep(KNOWN, 'yes');
     this.leave();
     this.box.hidden = true;
     dim(WHO);
@@ -165,6 +158,5 @@ const ACTIONS = {
   end: (guide) => guide.end(),
   pause: (guide) => guide.pause(),
   step: () => press('step'),
-  try: () => ['pause', 'step'].forEach(press),
   play: (guide) => (guide.isOver ? guide.go(1, true) : guide.show(guide.row, true)),
 };

@@ -82,6 +82,7 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
   if (isNew || hasNewLayout) arrangePanes();
   if (hasNewLayout) document.getElementById('experiment')?.scrollIntoView();
   if (!isNew) return;
+  column.querySelector('header details')?.removeAttribute('open');
   column.scrollTop = 0;
   heading().focus();
 });

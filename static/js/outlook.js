@@ -53,19 +53,12 @@ export class OutlookLine {
   tick(state, now) {
     const isSecret = hidesOutlook(state);
     this.outlook = (isSecret ? null : report()) ?? {};
-    this.draw(now, isSecret);
+    this.draw(now);
   }
 
-  /**
-   * @param {number} now
-   * @param {boolean} isSecret
-   */
-  draw(now, isSecret) {
-    const { subject, headline = '', due, event, skip_to: skipTo, is_skipping: isSkipping } = this.outlook;
-    const idle = isSecret
-      ? tr('This exercise hides what happens next.')
-      : tr('After a failure, see here what happens next.');
-    const detail = this.outlook.detail ?? idle;
+  /** @param {number} now */
+  draw(now) {
+    const { subject, headline = '', detail = '', due, event, skip_to: skipTo, is_skipping: isSkipping } = this.outlook;
     const next = due ? tr('In {span}: {what}.', { span: span(due - now), what: event }) : (this.outlook.next ?? '');
     const signature = [subject, headline, detail, next, skipTo, isSkipping].join();
     if (signature === this.drawn) return;

@@ -13,7 +13,7 @@ import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
 import { bindQuickAction } from './quick-action.js';
-import { Bar } from './bar.js';
+import { Bar } from './top-bar/overflow.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
 import { follow } from './spotlight.js';

@@ -24,6 +24,9 @@ let tell = null; // who waits for it
 
 const isWaiting = () => box.querySelector('.told').hasAttribute('data-waits');
 
+/** A caption points at its subjects with the spotlight, so it needs no links to them. */
+const unlink = (root) => root.querySelectorAll('[data-points]').forEach((link) => link.removeAttribute('href'));
+
 /** A press that comes too early takes effect as soon as it can. Only *Skip* leaves out the rest of a scene's actions. */
 function press(action) {
   if (!isAsking && !(action === 'on' && isWaiting())) {
@@ -59,6 +62,7 @@ async function ask(deed) {
 async function show(text) {
   const fresh = document.createElement('template');
   fresh.innerHTML = text;
+  unlink(fresh.content);
   if (fresh.innerHTML === box.innerHTML) return;
   const { end, clockState } = fresh.content.querySelector('.told').dataset;
   const isShown = fresh.content.querySelector('.say').textContent === box.querySelector('.say').textContent;
@@ -109,4 +113,14 @@ box.addEventListener('click', (event) => {
   if (turn) press(turn);
 });
 
+const inspector = document.getElementById('inspector');
+
+/** A panel that the script opened is only for reading, so its links become text. */
+function simplifyPanel() {
+  if (!inspector.toggleAttribute('data-scripted', inspector.dataset.here === opened)) return;
+  for (const link of inspector.querySelectorAll('button.link, a:not(.button, .proof)')) link.replaceWith(...link.childNodes);
+}
+new MutationObserver(simplifyPanel).observe(inspector, { attributeFilter: ['data-here'], childList: true, subtree: true });
+
+unlink(box);
 goOn();

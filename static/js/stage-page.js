@@ -7,7 +7,7 @@ import { bindHistory } from './history/dashboard.js';
 import { IncidentPane } from './incidents/pane.js';
 import { ReportSource } from './incidents/source.js';
 import { Inspector } from './inspector.js';
-import { bindLevelSwitch } from './level-switch.js';
+import { bindLevelSwitch } from './top-bar/view-switch.js';
 import { isApplication, isMatrix } from './level.js';
 import { hidesOutlook, OutlookLine } from './outlook.js';
 import { bindParts } from './parts/controls.js';

@@ -2,9 +2,11 @@
 import { RAFT_ELECTION, WRITE } from './events.gen.js';
 import { tr, trn } from './language.js';
 import { chapters, counted } from './lines.js';
+import { keep, kept } from './memory.js';
 import { clock } from './words.js';
 
 const SHOWN = 60; // lines
+const MEMORY = 'cluster-viz.log-details';
 
 /** Kind of a chapter → what is folded under it. */
 const FOLDED = { [WRITE]: tr('result'), [RAFT_ELECTION]: tr('election steps') };
@@ -14,11 +16,23 @@ export class Story {
     this.list = list;
     this.items = new WeakMap(); // list → its items by the id of their line
     this.turned = new Map(); // chapters that somebody folded or unfolded by hand
+    this.toggle = document.getElementById('log-details');
+    this.toggle.addEventListener('click', () => this.showAll(!this.showsAll));
+    this.showAll(kept(MEMORY) === 'true');
+  }
+
+  showAll(showsAll) {
+    this.showsAll = showsAll;
+    keep(MEMORY, String(showsAll));
+    this.toggle.ariaPressed = String(showsAll);
+    if (this.state) this.draw(this.state);
   }
 
   draw(state) {
-    const told = chapters(state.story.slice(-SHOWN));
-    const newest = told.find((line) => line.kind === WRITE)?.id;
+    this.state = state;
+    const all = chapters(state.story.slice(-SHOWN));
+    const newest = all.find((line) => line.kind === WRITE)?.id;
+    const told = this.showsAll ? all : all.map((line) => brief(line, line.id === newest));
     const items = this.update(this.list, told, (line) => (FOLDED[line.kind] ? this.chapter(line, state) : this.item(line, state)));
     for (const line of told.filter(({ kind, after }) => FOLDED[kind] && after.length)) {
       this.update(items.get(line.id).querySelector('ul'), line.after, (one) => this.item(one, state));
@@ -31,7 +45,7 @@ export class Story {
   update(list, lines, make) {
     const before = this.items.get(list) ?? new Map();
     const items = new Map(lines.map((line) => {
-      const words = JSON.stringify([line.at, line.text, line.about, line.names, line.tails, line.many, Boolean(line.after?.length)]);
+      const words = JSON.stringify([line.at, line.text, line.about, line.names, line.tails, line.many, line.isPlain, Boolean(line.after?.length)]);
       const item = before.get(line.id)?.dataset.words === words ? before.get(line.id) : make(line);
       if (!item.dataset.words) item.dataset.words = words;
       return [line.id, item];
@@ -47,7 +61,7 @@ export class Story {
     const item = this.item(line, state);
     item.classList.add('chapter');
     item.dataset.folded = FOLDED[line.kind];
-    if (line.kind === WRITE) item.append(followLink(line));
+    if (line.kind === WRITE && !line.isPlain) item.append(followLink(line));
     if (!line.after.length) return item;
     const fold = document.createElement('button');
     fold.type = 'button';
@@ -98,6 +112,11 @@ export class Story {
     item.append(time, words);
     return item;
   }
+}
+
+/** A line as plain text. Only the newest write keeps its results and its buttons. */
+function brief(line, isNewest = false) {
+  return { ...line, subject: '', isPlain: !isNewest, after: isNewest ? line.after.map((one) => brief(one)) : [] };
 }
 
 /** To the page that follows a write to all that it caused. */

@@ -4,7 +4,7 @@ import { Scene } from './scene.js';
 import { nextMark } from './timeline.js';
 import { clamp, clock } from './words.js';
 
-const LEFT = 96; // pixels before the oldest moment, for the choice of how much is shown
+const LEFT = 96; // pixels before the oldest moment, for the names of the plots
 const STATE = 96; // and behind the present, for the words: LIVE, PAUSED, AS IT WAS
 const SIGN = 24; // what a mark takes: as wide as a finger needs
 const LIVES = [60, 120, 300, 600, 1200, 1800, 3600, 5400, 7200]; // virtual seconds shown, the shortest that holds the cluster's life
@@ -40,28 +40,6 @@ export function ticks([from, to], started, width) {
   return list;
 }
 
-const BARS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
-const BAR_WIDE = 3; // pixels, the least
-
-/** Changes as bars: [{x, w, h, asked}], `asked` the height of those that people made. Heights are of 0 to 1. Pure. */
-export function bars(counts, [from, to], width) {
-  const each = BARS.find((seconds) => (seconds * width) / (to - from) >= BAR_WIDE) ?? BARS.at(-1);
-  const sums = new Map();
-  for (const [second, [every, asked]] of counts) {
-    if (second < from - each || second > to) continue;
-    const start = Math.floor(second / each) * each;
-    const [before, askedBefore] = sums.get(start) ?? [0, 0];
-    sums.set(start, [before + every, askedBefore + asked]);
-  }
-  const most = Math.max(8, ...[...sums.values()].map(([every]) => every));
-  const height = (count) => (count ? 0.12 + 0.88 * Math.sqrt(count / most) : 0);
-  const scale = width / (to - from);
-  return [...sums].map(([start, [every, asked]]) => {
-    const x = Math.max(0, (start - from) * scale);
-    return { x, w: Math.max(2, (start + each - from) * scale - x - 1), h: height(every), asked: height(asked) };
-  });
-}
-
 const GRAVEST = ['bad', 'etcd', 'ok', ''];
 
 /** Marks that would touch share one spot. The spot stands at the time of the mark that names it: the gravest, then the newest. Pure. */
@@ -82,7 +60,6 @@ export function placeMarks(marks, [from, to], width) {
   const spots = groupMarks(marks.filter(({ at }) => from <= at && at <= to), ({ at }) => ((at - from) / (to - from)) * width);
   const taken = spots.map(({ x }) => [x - SIGN / 2, x + SIGN / 2]);
   for (const spot of spots.toReversed()) {
-    if (spot.marks.length > 1) spot.say += ` +${spot.marks.length - 1}`;
     const room = spot.say.length * 6.4 + 16;
     const ways = [[spot.x + SIGN / 2, spot.x + room, false], [spot.x - room, spot.x - SIGN / 2, true]];
     const way = ways.find(([left, right]) => left >= -20 && right <= width && taken.every(([a, b]) => right <= a || b <= left));
@@ -103,7 +80,7 @@ export class TimeBar {
     this.svg = root.querySelector('svg');
     this.hand = root.querySelector('[role="slider"]');
     this.list = root.querySelector('.marks');
-    this.spans = root.querySelector('.spans');
+    this.spans = document.getElementById('spans');
     this.scene = new Scene(this.svg);
     this.span = 0;
     this.held = null; // the ends while a finger is down: the bar does not move away under it
@@ -131,10 +108,6 @@ export class TimeBar {
     this.scene.region('time', (pen) => {
       const top = this.drawLanes(pen, timeline, now, xOf);
       pen.path('base', `M${LEFT} ${base + 0.5}H${LEFT + wide}`, 'rule');
-      const boxes = bars(timeline.counts, range, wide).filter(({ x }) => x + LEFT < xOf(now));
-      const path = (list, part) => list.filter((bar) => bar[part]).map((bar) => `M${LEFT + bar.x} ${base}v${-bar[part] * (base - top)}h${bar.w}V${base}z`).join('');
-      pen.path('every', path(boxes, 'h'), 'bar');
-      pen.path('asked', path(boxes, 'asked'), 'bar asked');
       for (const { x, say } of ticks(range, timeline.started, wide)) pen.text(`tick-${say}`, LEFT + x, height - 6, say, 'tiny mute middle');
       const x = xOf(at ?? now);
       if (at !== null) pen.path('present', `M${xOf(now)} ${top}V${base}`, 'present');
@@ -152,7 +125,7 @@ export class TimeBar {
     return { range: this.range, left: LEFT, wide: this.wide };
   }
 
-  /** When something was broken, elected or stopped: a strip each, right under the marks; answers where the bars may begin. */
+  /** When something was broken, elected or stopped: a strip each, right under the marks; answers where they end. */
   drawLanes(pen, { lanes }, now, xOf) {
     let y = 26;
     for (const [lane, list] of Object.entries(lanes)) {
@@ -176,29 +149,21 @@ export class TimeBar {
   drawMarks(spots) {
     const keep = new Map();
     for (const spot of spots) {
-      const button = this.kept.get(spot.s) ?? this.list.appendChild(document.createElement('button'));
+      const label = this.kept.get(spot.s) ?? this.list.appendChild(document.createElement('span'));
       const says = spot.marks.map((mark) => `${clock(mark.at - this.timeline.started, 1)} ${mark.full || mark.say}`).join('\n');
       const signature = [spot.sign, spot.tone, spot.worded, spot.end, says].join();
-      if (button.dataset.drawn !== signature) {
-        Object.assign(button, { type: 'button', className: `${spot.tone}${spot.end ? ' end' : ''}`, title: says });
-        button.setAttribute('aria-label', says.replaceAll('\n', '; '));
-        button.replaceChildren(...[spot.sign, ...(spot.worded ? [spot.say] : [])].map((text) => Object.assign(document.createElement('span'), { textContent: text })));
-        button.dataset.drawn = signature;
+      if (label.dataset.drawn !== signature) {
+        Object.assign(label, { role: 'img', className: `${spot.tone}${spot.end ? ' end' : ''}`, title: says });
+        label.setAttribute('aria-label', says.replaceAll('\n', '; '));
+        label.replaceChildren(...[spot.sign, ...(spot.worded ? [spot.say] : [])].map((text) => Object.assign(document.createElement('span'), { textContent: text })));
+        label.dataset.drawn = signature;
       }
-      button.dataset.at = spot.at;
-      button.style.left = `${LEFT + spot.x}px`;
-      keep.set(spot.s, button);
+      label.dataset.at = spot.at;
+      label.style.left = `${LEFT + spot.x}px`;
+      keep.set(spot.s, label);
     }
-    for (const [s, button] of this.kept) if (!keep.has(s)) button.remove();
+    for (const [s, label] of this.kept) if (!keep.has(s)) label.remove();
     this.kept = keep;
-    this.rove();
-  }
-
-  /** One tab stop for all marks: the one last used, or the newest. */
-  rove(to = null) {
-    const all = [...this.kept.values()];
-    const stop = to ?? all.find((one) => one === document.activeElement || one.tabIndex === 0) ?? all.at(-1);
-    for (const one of all) one.tabIndex = one === stop ? 0 : -1;
   }
 
   // -- what a hand does -----------------------------------------------------------------------------------------------------
@@ -206,19 +171,11 @@ export class TimeBar {
   listen() {
     this.hand.addEventListener('keydown', (event) => this.press(event));
     this.list.addEventListener('click', (event) => {
-      const mark = event.target.closest('button');
+      const mark = event.target.closest('.marks > *');
       if (mark) this.on.go(Number(mark.dataset.at));
     });
-    this.list.addEventListener('keydown', (event) => {
-      const all = [...this.kept.values()];
-      const next = all[all.indexOf(event.target) + { ArrowLeft: -1, ArrowRight: 1 }[event.key]];
-      if (!next) return;
-      event.preventDefault();
-      this.rove(next);
-      next.focus();
-    });
     this.root.addEventListener('pointerdown', (event) => {
-      if (!this.range || event.button || event.target.closest('button')) return;
+      if (!this.range || event.button || event.target.closest('.marks > *')) return;
       this.held = this.range;
       this.root.setPointerCapture(event.pointerId);
       this.hand.focus({ preventScroll: true });

@@ -1,4 +1,4 @@
-// What is kept of a cluster's life, for the time bar: how much changed when, what is marked, what was broken from when to when,
+// What is kept of a cluster's life, for the time bar: what is marked, what was broken from when to when,
 // and the requests to Services. It follows the live feed whichever moment the picture shows. Pure: each function gives a new timeline.
 import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, RAFT_ROLE, ROLES, STATES, UNDO_VERBS } from './events.gen.js';
 import { virtualNow } from './model/clock.js';
@@ -8,7 +8,7 @@ import * as series from './series.js';
 const SIGNED = { breaks: { sign: '✕', tone: 'bad' }, heals: { sign: '+', tone: 'ok' }, changes: { sign: '●', tone: '' } };
 
 const MARKED = {
-  [RAFT_ROLE]: ({ role, term }) => (role === ROLES.LEADER ? { sign: '▲', tone: 'etcd', say: tr('election · term {term}', { term }) } : null),
+  [RAFT_ROLE]: ({ role, member }) => (role === ROLES.LEADER ? { sign: '▲', tone: 'etcd', say: tr('{member} elected leader', { member }) } : null),
   [ETCD_QUORUM]: ({ has }) => (has ? { sign: '●', tone: 'ok', say: tr('quorum restored') } : { sign: '○', tone: 'bad', say: tr('quorum lost') }),
   [FAULT]: ({ verb, target }) => ({ ...SIGNED[verb === 'load' ? 'changes' : EFFECTS[verb]], say: `${target.replace(/^node\//, '')} ${DEEDS[verb]}` }),
 };
@@ -42,25 +42,23 @@ const LANES = {
 const TURNS = Object.entries(LANES);
 const NOTHING = Object.freeze(Object.fromEntries(Object.keys(LANES).map((lane) => [lane, []])));
 
-export function begin({ at, started, first, now, clock, journal, counts, traffic = {}, traffic_details: details = {} }, wall) {
+export function begin({ at, started, first, now, clock, journal, traffic = {}, traffic_details: details = {} }, wall) {
   const services = Object.entries(traffic).map(([name, rows]) => [name, series.withDetails(rows, details[name])]);
-  const bare = { at, started, first, now, wall, ...clock, counts: new Map(), marks: [], lanes: NOTHING, traffic: new Map(services) };
-  return { ...tell(bare, journal), counts: added(bare.counts, counts) };
+  const bare = { at, started, first, now, wall, ...clock, marks: [], lanes: NOTHING, traffic: new Map(services) };
+  return tell(bare, journal);
 }
 
 /** The timeline that a snapshot gives: only the clock. */
 export function withoutHistory({ at, started, now, status }, wall) {
-  return begin({ at, started, first: started, now, clock: status.clock, journal: [], counts: [] }, wall);
+  return begin({ at, started, first: started, now, clock: status.clock, journal: [] }, wall);
 }
 
 /** After a batch of the live feed; `wall` is the browser's clock when it came. */
-export function extend(timeline, { at, now = timeline.now, journal = [], counts = [], traffic = [], status }, wall) {
+export function extend(timeline, { at, now = timeline.now, journal = [], traffic = [], status }, wall) {
   const news = journal.filter(({ s }) => s > timeline.at[1]);
-  const isNew = at[0] > timeline.at[0];
   return {
     ...tell(timeline, news), now, wall, ...status?.clock,
     at: [Math.max(at[0], timeline.at[0]), Math.max(at[1], timeline.at[1])],
-    counts: isNew && counts.length ? added(timeline.counts, counts) : timeline.counts,
     traffic: series.added(timeline.traffic, traffic.filter(({ s }) => s > timeline.at[1])),
   };
 }
@@ -83,15 +81,6 @@ function follow(lanes, entry) {
     }
   }
   return next;
-}
-
-function added(known, counts) {
-  const sums = new Map(known);
-  for (const [second, every, asked] of counts) {
-    const [before, askedBefore] = sums.get(second) ?? [0, 0];
-    sums.set(second, [before + every, askedBefore + asked]);
-  }
-  return sums;
 }
 
 /** The cluster's time at the browser's time `wall`. */

@@ -76,6 +76,7 @@ export class TopBar {
     const other = this.pace.querySelector('[data-other]'); // a speed set from elsewhere
     other.hidden = this.pace.querySelector(`[data-clock][data-speed="${state.speed}"]`) !== null;
     other.textContent = `${decimal(state.speed)}×`;
+    setText(this.pace.querySelector('#speed > summary'), other.textContent);
     this.fitTexts();
   }
 

@@ -2,6 +2,7 @@
 // it is drawn anew, with more in it, when the hand rests.
 import { asked, keepAsked } from './address.js';
 import { level, setLevel } from './level.js';
+import { chooseLevel, zoomedLevel } from './top-bar/view-switch.js';
 import { MOVES, closer, fromReleased, fromTexts, isReleasedZoom, layersToText, moved, next, switched, zoomToText } from './view.js';
 
 const REST = 160; // milliseconds after which a hand rests
@@ -18,7 +19,7 @@ export class Zoom {
     this.hand = null; // where a hand has the picture now
     this.fingers = new Map();
     this.stop = 0; // of the tour
-    this.bar = document.getElementById('view');
+    this.bar = document.querySelector('.top');
     this.listen(picture.viewport);
     document.addEventListener('levelchange', () => {
       this.stop = 0;
@@ -58,7 +59,8 @@ export class Zoom {
     room.addEventListener('focusin', ({ target }) => this.reveal(target));
     this.bar.addEventListener('click', ({ target }) => {
       const { move, layer } = target.closest('button')?.dataset ?? {};
-      if (move) this.move(move);
+      if (move && this.view.zoom === 1 && zoomedLevel(move)) chooseLevel(zoomedLevel(move));
+      else if (move) this.move(move);
       if (layer) this.turn(layer);
     });
   }
@@ -156,7 +158,8 @@ export class Zoom {
   tell() {
     const { zoom, layers } = this.view;
     this.bar.querySelector('[data-move="all"]').textContent = `${Math.round(100 * zoom)} %`;
-    this.bar.querySelector('[data-move="out"]').disabled = zoom <= 1;
+    this.bar.querySelector('[data-move="all"]').hidden = zoom === 1;
+    this.bar.querySelector('[data-move="out"]').ariaDisabled = String(zoom === 1 && !zoomedLevel('out'));
     for (const button of this.bar.querySelectorAll('[data-layer]')) button.setAttribute('aria-pressed', String(layers[button.dataset.layer]));
   }
 }

@@ -2,7 +2,7 @@
 // The line above the Application view: what is shown, and the links that change it.
 /** @import {Card, Document} from './types.js' */
 import { setText } from '../dom.js';
-import { chooseLevel } from '../level-switch.js';
+import { chooseLevel } from '../top-bar/view-switch.js';
 import { level } from '../level.js';
 import { soleGroup } from './layout.js';
 

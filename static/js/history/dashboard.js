@@ -22,7 +22,7 @@ export function bindHistory(past) {
   const close = () => {
     element.hidden = true;
     keepAsked('history', null);
-    document.getElementById('open-history')?.focus();
+    document.getElementById('diagram')?.focus();
   };
   document.addEventListener('click', ({ target, detail }) => {
     const action = /** @type {Element} */ (target).closest('[data-history]')?.getAttribute('data-history');

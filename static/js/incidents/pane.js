@@ -13,7 +13,17 @@ export class IncidentPane {
     this.tabs = /** @type {HTMLElement[]} */ ([...root.querySelectorAll('button[data-tab]')]);
     this.html = '';
     this.count = 0;
-    for (const tab of this.tabs) tab.addEventListener('click', () => this.select(tab));
+    for (const tab of this.tabs) {
+      tab.addEventListener('click', () => {
+        this.select(tab);
+        this.focusButton();
+      });
+    }
+  }
+
+  /** Only the button of the other list is visible. */
+  focusButton() {
+    this.tabs.find((tab) => tab.ariaPressed === 'false')?.focus();
   }
 
   /** @param {HTMLElement} selected */
@@ -36,7 +46,7 @@ export class IncidentPane {
     setText(this.tabs[0], incidents ? tr('Incidents · {count}', { count: incidents }) : tr('Impact report'));
     updateHtml(this.list, pane);
     if (hadFocus && !pane) this.root.parentElement?.focus();
-    else if (hadFocus && !this.root.contains(document.activeElement)) this.tabs[0].focus();
+    else if (hadFocus && !this.root.contains(document.activeElement)) this.focusButton();
     Reflect.get(window, 'htmx')?.process(this.list);
   }
 }

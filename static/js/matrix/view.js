@@ -1,7 +1,7 @@
 // @ts-check
 // Shows an access matrix, keeps it current, and moves the selection with the keys of an ARIA grid.
 import { tr } from '../language.js';
-import { chooseLevel } from '../level-switch.js';
+import { chooseLevel } from '../top-bar/view-switch.js';
 import { isMatrix, level } from '../level.js';
 import { pauseAfter } from '../parts/detail.js';
 import { updateHtml } from '../update-dom.js';

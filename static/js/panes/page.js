@@ -69,6 +69,7 @@ function render() {
   }
   for (const button of document.querySelectorAll('[data-pane-toggle], [data-pane-open]')) {
     button.setAttribute('aria-pressed', String((button.dataset.paneToggle ?? button.dataset.paneOpen) in visible));
+    button.toggleAttribute('data-is-open', state.open.includes(button.dataset.paneOpen));
   }
 }
 
@@ -108,7 +109,7 @@ function close(detail) {
 /** Close a pane and put the focus on the button that opens it again. */
 function collapse(name) {
   close({ name });
-  [...document.querySelectorAll(`[data-pane-open="${name}"], [data-pane-toggle="${name}"]`)].find((button) => button.checkVisibility())?.focus();
+  [...document.querySelectorAll(`[data-pane-open="${name}"], [data-pane-toggle="${name}"]`), document.querySelector('#menu > summary')].find((button) => button.checkVisibility())?.focus();
 }
 
 export const togglePane = (name) => (name in visible ? close({ name }) : open({ name }));

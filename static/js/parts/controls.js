@@ -48,7 +48,7 @@ export function bindParts(play, room, time) {
 
 export function closeDetail() {
   closePart(openDetail());
-  element('#parts-menu > summary').focus();
+  element('#diagram').focus();
 }
 
 /** @param {Element} button */
@@ -56,7 +56,8 @@ function toggle(button) {
   const part = button.getAttribute('data-open-part') ?? '';
   if (button.getAttribute('aria-expanded') === 'true') closePart(part);
   else openPart(part);
-  if (button.closest('#side')) document.dispatchEvent(new CustomEvent('pane:open', { detail: { name: 'diagram' } }));
+  if (button.closest('#side, #menu'))
+    document.dispatchEvent(new CustomEvent('pane:open', { detail: { name: 'diagram' } }));
   if (isDetail(part)) return element('#part-close').focus();
   const refocus = () => element(`#picture [data-open-part="${CSS.escape(part)}"]`)?.focus();
   document.addEventListener('diagram:drawn', refocus, { once: true });

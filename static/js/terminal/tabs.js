@@ -114,6 +114,7 @@ export class Tabs {
   }
 
   leave() {
-    this.pane.querySelector('[data-leave]').focus();
+    const close = this.pane.querySelector('[data-leave]');
+    (close.checkVisibility() ? close : document.querySelector('#menu > summary')).focus();
   }
 }

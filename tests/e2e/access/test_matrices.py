@@ -12,6 +12,7 @@ from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.traffic.clusters import blocked_database, kubectl
 from tests.support.web.dashboard.geometry import overlapping_panes
+from tests.support.web.dashboard.menus import choose_level, revealed
 from tests.support.web.dashboard.recorded_site import Feed, in_virtual_time, recorded_site, responses_of
 
 pytestmark = pytest.mark.django_db
@@ -112,6 +113,5 @@ def test_the_keyboard_leads_to_a_policy_and_the_focus_survives_an_update():
         responses["/clusters/demo/matrix.json"] = later
         expect(selected).to_have_accessible_name("all ports", timeout=60_000)
         expect(selected).to_be_focused()
-        page.locator("#levels").get_by_role("button", name="Internals").press("Enter")
-        expect(page.locator("#layers")).to_be_visible()
-        expect(page.locator("#view")).to_have_js_property("offsetHeight", 34)  # the widest toolbar keeps to one row
+        choose_level(page, "internals")
+        expect(revealed(page.locator("#layers"))).to_be_visible()

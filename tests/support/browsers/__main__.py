@@ -33,14 +33,15 @@ def break_a_node(visit: Visit) -> None:
 
 
 def change_views(visit: Visit) -> None:
-    drawings = {
-        "internals": "#picture .lane",
-        "application": "#application-graph .hit",
-        "traffic": "#application-graph polygon",
-        "overview": "#picture .pod",
-    }
-    for level, drawing in drawings.items():
-        visit.click(f':is(#levels, #application-bar) [value="{level}"]')
+    steps = [
+        ('[data-move="in"]', "internals", "#picture .lane"),
+        ('#levels [value="application"]', "application", "#application-graph .hit"),
+        ('#application-bar [value="traffic"]', "traffic", "#application-graph polygon"),
+        ('#levels [value="components"]', "components", "#picture .pod"),
+        ('[data-move="out"]', "overview", "#picture .pod"),
+    ]
+    for button, level, drawing in steps:
+        visit.click(button)
         visit.expect(f'body[data-level="{level}"] {drawing}')
         visit.check(level)
     for width, height in ((1024, 768), (1920, 1080), (1280, 800)):
@@ -54,7 +55,8 @@ def use_the_terminal_and_the_editor(visit: Visit) -> None:
     visit.type("kubectl get nodes", Keys.ENTER)
     visit.expect("#shell .xterm-rows", "NotReady")
     visit.check("terminal")
-    visit.click('#pane-bar [data-pane-open="editor"]')
+    visit.click("#menu > summary")
+    visit.click('#menu [data-pane-toggle="editor"]')
     visit.click("#editor [data-example]")
     visit.expect("#editor .cm-content", "apiVersion")
     visit.check("editor")

@@ -18,7 +18,6 @@ COLLECT_ERRORS = """
   window.errors = [];
   addEventListener('error', (event) => window.errors.push(event.message));
   addEventListener('unhandledrejection', (event) => window.errors.push(String(event.reason)));
-  localStorage.setItem('cluster-viz.pointers', 'yes');
 """
 
 

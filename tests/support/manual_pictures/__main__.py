@@ -74,7 +74,6 @@ def write_page(browser: Browser, name: str) -> None:
         Machine("--no-demo") as machine,
         browser.new_page(base_url=f"http://127.0.0.1:{machine.port}", **options) as page,
     ):
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         PAGES[name](page)
         image = image_of(screenshot(page))
     with_one_palette([image])[0].save(FOLDER / name, optimize=True)

@@ -28,7 +28,6 @@ def opened(browser: Browser, recording: Recording, level: str, width: int, heigh
     """The recording's page, at its first moment."""
     size = {"width": width, "height": height}
     with recorded_site(recording.responses) as origin, browser.new_page(viewport=size, color_scheme="light") as page:
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         page.clock.install(time=START)
         page.clock.pause_at(PAUSE)
         feed = Feed(page)

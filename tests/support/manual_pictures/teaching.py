@@ -2,6 +2,8 @@
 
 from playwright.sync_api import Page, expect
 
+from tests.support.web.dashboard.menus import choose_level
+
 LAB = "why-three"
 
 
@@ -29,7 +31,7 @@ def lab(page: Page) -> None:
     post(page, f"{url}do/answer", answer="lost")
     post(page, f"{url}do/on")
     page.goto(url)
-    page.locator('#levels [value="components"]').click()
+    choose_level(page, "components")
     page.locator("#picture .member.leader").click()
     page.locator("#action-bar > [data-verb=kill]").click()
     expect(page.locator("#outlook")).to_contain_text("still has a quorum")

@@ -23,7 +23,7 @@ SAMPLES = (
     "tests/teaching/labs/drills/test_proofs_*.py::test_drill_is_proven[37-service-unreachable-0]",
     "tests/teaching/labs/drills/test_proofs_*.py::test_drill_is_proven[100-publish-a-web-server-0]",
     "tests/teaching/labs/game_days/test_proofs.py::test_game_day_is_proven_and_no_scale_command_wins_it[3-bad-rollout-0]",
-    "tests/e2e/scenarios/test_gallery.py::test_recording_is_what_happens[quorum]",
+    "tests/e2e/scenarios/test_scenarios.py::test_scenario[killed-leader]",
     "tests/e2e/readers/test_readers.py::test_every_reader_works[file-6d0b96d3-why-three-run]",
 )
 """What `make test` runs at any cost: a real instance, a lab, a drill, a task, a game day, a scenario and the readers."""

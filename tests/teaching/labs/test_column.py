@@ -38,9 +38,20 @@ def view_of(player):
     return clusters.view_of(PlayedWorld(player.cluster))
 
 
-def test_lab_that_names_no_controls_has_all(tmp_path):
+def test_lab_that_names_no_controls_starts_with_none(tmp_path):
     with playing(write_lab(tmp_path)) as player:
-        assert 'data-hidden-controls=""' in column(player)
+        assert 'data-hidden-controls="clock health find levels timeline panes terminal"' in column(player)
+
+
+def test_a_named_control_appears_for_its_step_and_a_listed_one_stays(tmp_path):
+    folder = write_lab(tmp_path)
+    (folder / "lesson.md").write_text(
+        "---\nkind: explain\ntitle: One\ncontrols: [find]\n---\nSet the speed to 10×.\n\n"
+        "---\nkind: explain\ntitle: Two\n---\nLook at the timeline.\n"
+    )
+    with playing(folder) as player:
+        assert 'data-hidden-controls="health levels timeline panes terminal"' in column(player)
+        assert 'data-hidden-controls="clock health levels panes terminal"' in column(player, "next")
 
 
 def test_unknown_control_is_rejected():
@@ -58,8 +69,6 @@ def test_first_lab_says_each_thing_once_and_when_it_matters():
         page = column(player, "kubectl delete pod db", "kubectl run db --image=postgres:17")
         assert page.count('class="goal-reason"') == 1
         assert " download>" in column(player, "open summary")
-        player.session.go_to(0)
-        assert 'data-hidden-controls="clock find levels timeline"' in column(player)
 
 
 @pytest.mark.parametrize("is_late", [False, True])

@@ -24,6 +24,7 @@ from core.teaching.labs.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.soak import IS_SOAK
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
+from tests.support.web.dashboard.panes import visible_controls
 
 pytestmark = pytest.mark.slow
 
@@ -141,6 +142,8 @@ def problems_in_a_low_window(page: Page) -> Iterator[str]:
         expect(page.locator("#shell .xterm-rows > div").nth(11)).to_be_in_viewport(ratio=0.9)
         if (height := page.locator(PICTURE).evaluate("(picture) => picture.clientHeight")) < 250:
             yield f"the picture is {height} pixels high"
+    if len(controls := visible_controls(page, outside="#stage, .prose, .question")) > 12:
+        yield f"too many controls besides the step's text and answers: {controls}"
 
 
 @pytest.mark.parametrize("name", CHOSEN | FOR_AXE)

@@ -7,6 +7,7 @@ import pytest
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.model.step import Step
+from core.teaching.labs.parsing.controls import mentioned_controls
 
 NEEDS = {
     # words in a step → what shows them; any one is enough
@@ -45,6 +46,6 @@ def test_each_step_shows_what_its_text_names(folder):
         controls.update(step.controls)
         text = "\n".join([GOALS.sub("", step.text), *step.hints])
         for words, needed in NEEDS.items():
-            if (found := re.search(words, text)) and not needed & shown_by(step, controls):
+            if (found := re.search(words, text)) and not needed & shown_by(step, controls | mentioned_controls(text)):
                 missing.append(f"{step.id}: {found[0]!r} needs {' or '.join(sorted(needed))}")
     assert not missing, "\n".join(missing)

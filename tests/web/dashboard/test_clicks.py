@@ -11,7 +11,7 @@ from bench.manifests import config_map
 from tests.support.builders import make_pod
 from tests.support.machine import Machine
 from tests.support.volumes import make_claim
-from tests.support.web.dashboard.menus import action
+from tests.support.web.dashboard.menus import action, from_menu
 from tests.support.web.dashboard.staging import keep_event_log_open
 
 pytestmark = pytest.mark.slow
@@ -160,7 +160,7 @@ def test_what_is_broken_is_healed_from_the_menu_and_the_open_panel_shows_it(page
 
 def test_workers_are_found_from_the_story_and_can_be_killed_as_it_says(machine: Machine, page: Page) -> None:
     keep_event_log_open(page)
-    page.get_by_role("link", name="Workers").click()
+    from_menu(page, "Workers").click()
     panel = page.locator("#inspector")
     expect(panel.locator("h2")).to_have_text("Worker processes")
     pid = machine.children()["worker"]

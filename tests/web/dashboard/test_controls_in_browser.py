@@ -56,7 +56,7 @@ def test_a_node_is_found_broken_and_followed_with_the_keyboard(open_page: Page) 
         press("s")
     assert skip.value.ok
     expect(page.locator("#outlook")).to_contain_text("the next Pod is evicted")
-    expect(page.locator('#pace [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
+    expect(page.locator('#speeds [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
     assert page.locator("#stage").evaluate("(stage) => stage.offsetTop") == top
 
     press("/")
@@ -103,7 +103,7 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     page.get_by_role("button", name="Undo this change").press("Enter")
     expect(page.locator("#faults")).to_have_text("Healthy")
     expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")
-    expect(page.get_by_role("button", name="Impact report")).to_be_focused()
+    expect(page.get_by_role("button", name="Event log")).to_be_focused()
     assert not violations(page)
 
 
@@ -169,7 +169,7 @@ def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Lose the quorum":
         if before == "What if a second member fails?":
-            expect(page.locator("#outlook")).to_contain_text("This exercise hides what happens next.")
+            expect(page.locator("#outlook")).to_be_hidden()
             page.locator("#lab [value=takes]").check()
             page.get_by_role("button", name="Save prediction").click()
             expect(page.locator("#lab-on")).to_have_text("Continue")

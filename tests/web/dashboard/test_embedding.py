@@ -10,6 +10,7 @@ from playwright.sync_api import Browser, Page, Request, expect
 
 from core.lib.instance.public import EMBED_ORIGINS
 from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.menus import choose_level
 from tests.support.web.dashboard.recorded_site import web_server
 
 pytestmark = pytest.mark.slow
@@ -91,7 +92,7 @@ def test_saved_diagram_looks_like_the_page(
 
 def test_saved_diagram_has_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
     open_page.emulate_media(reduced_motion="reduce")  # the requests of the demo's clients are then lines that stay
-    open_page.get_by_role("button", name="Internals", exact=True).click()
+    choose_level(open_page, "internals")
     open_page.locator("#picture [data-inspect='service/default/web']").click()
     is_painted = (
         "(canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)"

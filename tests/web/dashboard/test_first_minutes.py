@@ -30,7 +30,6 @@ class Hand:
 @pytest.fixture
 def hand(machine: Machine, browser: Browser) -> Iterator[Hand]:
     page = browser.new_page(viewport={"width": 1440, "height": 900})
-    page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
     expect(page.locator("#picture .member.leader")).to_have_count(1)
     expect(page.locator("#picture .pod.ok")).to_have_count(6, timeout=60_000)
@@ -75,12 +74,14 @@ def past(hand: Hand, machine: Machine) -> None:
 
 
 def fork(hand: Hand, machine: Machine) -> None:
+    hand.click("#menu > summary")
     hand.press("Checkpoints")
     hand.press("Fork now")
     eventually(lambda: len(machine.control("GET")["clusters"]) > 1, 30)
 
 
 def applied(hand: Hand, machine: Machine) -> None:
+    hand.click("#menu > summary")
     hand.click(hand.page.get_by_role("link", name="Apply").first)
     hand.click("[data-example]")
     hand.click("#editor [data-main]")
@@ -96,6 +97,7 @@ def packet(hand: Hand, machine: Machine) -> None:
 
 
 def reset(hand: Hand, machine: Machine) -> None:
+    hand.click("#menu > summary")
     hand.press("Reset")
     expect(hand.page.locator("#said")).not_to_be_empty()
 
@@ -114,10 +116,10 @@ TASKS: dict[str, tuple[Callable[[Hand, Machine], None], int]] = {
     "kill the leader": (killed, 2),
     "see why a Pod is pending": (pending, 1),
     "view the past": (past, 1),
-    "fork the cluster": (fork, 2),
-    "apply a manifest": (applied, 3),
+    "fork the cluster": (fork, 3),
+    "apply a manifest": (applied, 4),
     "trace a packet": (packet, 2),
-    "reset the cluster": (reset, 1),
+    "reset the cluster": (reset, 2),
     "start a lab": (lab, 2),
 }
 

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.machine import Machine
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +21,7 @@ def write_over(page: Page, line: str, text: str) -> None:
 
 
 def test_manifest_is_applied_by_three_clicks(page: Page) -> None:
-    page.get_by_role("link", name="Apply", exact=True).click()
+    from_menu(page, "Apply").click()
     page.get_by_role("button", name="Deployment", exact=True).click()
     page.get_by_role("button", name="Apply", exact=True).click()
     expect(page.locator(".outcome")).to_contain_text("deployment.apps/hello created")

@@ -47,7 +47,7 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(machine: M
 
 
 def test_the_dashboard_leads_to_the_manual_and_its_search(page: Page) -> None:
-    page.locator("#menu summary").press("Enter")
+    page.locator("#menu > summary").press("Enter")
     page.get_by_role("link", name="Help for this page").press("Enter")
     expect(page.get_by_role("heading", level=1)).to_have_text("The dashboard")
     page.wait_for_load_state()

@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
+from tests.support.web.dashboard.menus import choose_level
 
 pytestmark = pytest.mark.slow
 
@@ -19,19 +20,19 @@ DRAWN = {
 }
 NEW_VISITOR = """
 if (!sessionStorage.visited) localStorage.removeItem('cluster-viz.level');
-sessionStorage.visited = localStorage['cluster-viz.pointers'] = 'yes';
+sessionStorage.visited = 'yes';
 """
 FITS_ITS_PANE = """() => {
-  const [pane, toolbar, picture] = ['drawing', 'view', 'picture'].map((id) => document.getElementById(id));
+  const [pane, stage, picture] = ['drawing', 'stage', 'picture'].map((id) => document.getElementById(id));
   const [box, drawn] = [pane, picture].map((one) => one.getBoundingClientRect());
   const { width, height } = picture.viewBox.baseVal;
   const isFilled = Math.abs(drawn.width - box.width) < 1 && Math.abs(width / height - drawn.width / drawn.height) < 0.01;
-  return isFilled && box.bottom <= toolbar.getBoundingClientRect().top + 0.5;
+  return isFilled && box.bottom <= stage.getBoundingClientRect().bottom + 0.5;
 }"""
 
 
 def choose(page: Page, level: str) -> None:
-    page.locator("#levels").get_by_role("button", name=level).click()
+    choose_level(page, level.lower())
     expect(page.locator(DRAWN[level]).first).to_be_visible()
 
 
@@ -67,7 +68,6 @@ def test_a_new_visitor_starts_at_components_and_every_level_fits(machine: Machin
 def test_two_clicks_kill_a_member_or_a_node_at_every_level(machine: Machine, page: Page) -> None:
     cluster = machine.create_cluster("empty", profile="instant")
     page.set_viewport_size(VIEWPORTS["laptop"])
-    page.evaluate("localStorage['cluster-viz.pointers'] = 'yes'")
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/empty/")
     for level in DRAWN:
         choose(page, level)

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.staging import wait_for_the_demos_plot
 
 pytestmark = pytest.mark.slow
@@ -26,7 +27,6 @@ def machine(machine: Machine) -> Machine:
 def look(machine: Machine, browser: Browser, path: str = "", width: int = 1280, height: int = 800) -> Page:
     """The demo's stage in a window of this size, where nobody needs first steps any more."""
     page = browser.new_page(viewport={"width": width, "height": height})
-    page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/{path}")
     expect(page.locator("#picture .pod").first).to_be_attached()
     return page
@@ -56,7 +56,7 @@ def test_wheel_leads_closer_and_the_link_leads_there_again(machine: Machine, bro
 
 def test_layers_can_be_switched_off(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser)
-    page.locator("#layers").get_by_role("button", name="components").click()
+    revealed(page.locator("#layers")).get_by_role("button", name="components").click()
     expect(page.locator("#picture .member")).to_have_count(0)
     expect(page.locator("#picture .pod")).not_to_have_count(0)
     page.keyboard.press("1")  # something is always shown: what was off comes back

@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import overlapping_panes
+from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.staging import scripts_held, stage, wait_for_the_demos_plot
 
 pytestmark = pytest.mark.slow
@@ -96,7 +97,7 @@ def test_tile_of_a_large_cluster_can_be_clicked_while_the_pointer_is_over_it(ope
 
 def test_time_bar_works_without_its_history_and_requests_it_again(machine, browser):
     with stage(machine, browser) as (page, _):
-        marks = page.locator("#timeline .marks button")
+        marks = page.locator("#timeline .marks > span")
         expect(marks.first).to_be_visible()
         page.route("**/timeline.json", lambda route: route.fulfill(status=503))
         with page.expect_response("**/timeline.json"):
@@ -123,7 +124,7 @@ def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) 
 def test_what_is_pressed_in_the_first_moment_waits_and_is_done(machine: Machine, page: Page) -> None:
     with scripts_held(page):
         page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/", wait_until="commit")
-        moments = page.get_by_role("button", name="Checkpoints")
+        moments = from_menu(page, "Checkpoints")
         moments.click()
         expect(moments).to_have_attribute("aria-busy", "true")
     expect(page.locator("#inspector .kick")).to_have_text("cluster history")
@@ -198,7 +199,7 @@ def test_text_twin_says_the_same(page: Page) -> None:
 
 def test_everything_in_it_is_two_clicks_away(page: Page) -> None:
     panel = page.locator("#inspector")
-    page.get_by_role("link", name="All objects").click()
+    from_menu(page, "All objects").click()
     panel.get_by_role("button", name="Namespace", exact=True).click()
     panel.get_by_role("button", name="kube-system", exact=True).click()
     expect(panel.locator(".kick")).to_have_text("Namespace")

@@ -1,15 +1,14 @@
 """The panes in a browser. tests/web/dashboard/js/panes.test.mjs tests the layout model."""
 
-from collections.abc import Iterator
-
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine
 from tests.support.web.dashboard.geometry import VIEWPORTS
+from tests.support.web.dashboard.menus import from_menu, revealed
 from tests.support.web.dashboard.panes import PANES, expect_panes
-from tests.support.web.dashboard.staging import stage
+from tests.support.web.dashboard.staging import wait_for_the_demos_plot
 
 pytestmark = pytest.mark.slow
 
@@ -67,9 +66,9 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     assert width_of(side) == pytest.approx(default, abs=2)
 
     drag(page, separator, 300)
-    page.get_by_role("button", name="Collapse the diagram").click()
+    revealed(page.locator("#menu [data-pane-toggle=diagram]")).click()
     expect_panes(page, "terminal")
-    page.locator("#menu summary").click()
+    page.locator("#menu > summary").click()
     page.get_by_role("button", name="Restore the default layout").click()
     expect_panes(page, "diagram", "inspector")
     assert width_of(side) == pytest.approx(default, abs=2)
@@ -81,47 +80,21 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     expect_panes(page, "diagram", "inspector")
 
 
-@pytest.fixture
-def first_visit(machine: Machine, browser: Browser) -> Iterator[Page]:
-    with stage(machine, browser, has_hints=True) as (page, problems):
-        yield page
-        assert not problems, problems
-
-
-def test_hints_come_one_at_a_time_at_every_level(first_visit: Page) -> None:
-    page = first_visit
-    hints = page.locator("#pointers p:visible")
-    for level in ("Overview", "Components", "Objects", "Internals"):
-        page.locator("#levels").get_by_role("button", name=level).click()
-        expect(hints).to_have_text(
-            ["Click anything in the diagram to see what it is doing and why, or to make it fail."]
-        )
-    expect(page.locator("#picture .lane").first).to_be_visible()
-    page.locator("#picture .pod").first.hover()  # the hint is beside the last one
+def test_a_tooltip_is_accessible(page: Page) -> None:
+    wait_for_the_demos_plot(page)
+    page.locator("#picture .pod").first.hover()
     expect(page.locator("#tip")).to_be_visible()
-    assert violations(page, "#tip, #pointers") == []
-
-    page.set_viewport_size(VIEWPORTS["phone"])
-    for text in ("Choose how much detail", "Open the terminal", "Pause the clock"):
-        page.get_by_role("button", name="Next hint").click()
-        expect(hints).to_contain_text(text)
-        expect(page.locator("#pointers")).to_be_in_viewport(ratio=1)
-    page.get_by_role("button", name="Got it").click()
-    expect(hints).to_have_count(0)
-    assert page.evaluate("localStorage.getItem('cluster-viz.pointers')")
+    assert violations(page, "#tip") == []
 
 
-def test_two_incidents_are_in_sight_and_no_hint_covers_them(machine: Machine, first_visit: Page) -> None:
-    page = first_visit
+def test_two_incidents_are_in_sight(machine: Machine, page: Page) -> None:
     page.set_viewport_size({"width": 1366, "height": 650})
-    expect(page.locator("#pointers")).to_be_visible()
     cluster = machine.cluster(page.url.split("/")[4])
     services = f"{cluster.url}/api/v1/namespaces/default/services"
     for name in ("one", "two"):
         service = {"metadata": {"name": name}, "spec": {"selector": {"app": name}, "ports": [{"port": 80}]}}
         cluster.session.post(services, json=service).raise_for_status()
     expect(page.locator(".incident-cause").nth(1)).to_be_in_viewport(ratio=1, timeout=60_000)
-    expect(page.locator("#pointers")).to_be_hidden()
     page.locator(".incident summary").first.press("Enter")
     duration = page.locator(".incident > .mute").first
     expect(duration).not_to_have_text(duration.inner_text())
@@ -129,7 +102,6 @@ def test_two_incidents_are_in_sight_and_no_hint_covers_them(machine: Machine, fi
     assert violations(page, "#incidents") == []
     for name in ("one", "two"):
         cluster.session.delete(f"{services}/{name}").raise_for_status()
-    expect(page.locator("#pointers")).to_be_visible()
 
 
 def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Browser) -> None:
@@ -153,7 +125,7 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     expect_panes(page, "lesson", "diagram", "editor", "inspector")
     page.get_by_role("button", name="Close the editor").click()
 
-    page.get_by_role("button", name="Terminal", exact=True).click()
+    from_menu(page, "Terminal").click()
     page.get_by_role("separator", name="Lesson width").press("ArrowRight")
     resized = width_of(page.locator("#lab"))
     page.reload()  # the same step does not undo the learner's changes
@@ -171,8 +143,8 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
         page.locator("#pane-bar").get_by_role("button", name=name).click()
         expect_panes(page, name)
     assert page.locator(".top").evaluate("(bar) => bar.scrollHeight < 60 && bar.scrollWidth <= bar.clientWidth")
-    page.locator("#menu summary").click()
-    speed = page.locator("#menu").get_by_role("button", name="¼×")
+    page.locator("#menu > summary").click()
+    speed = page.locator("#menu").get_by_role("button", name="¼×", include_hidden=True)
     speed.click()
     expect(speed).to_have_attribute("aria-pressed", "true")
     assert not problems

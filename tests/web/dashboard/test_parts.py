@@ -25,10 +25,11 @@ def test_workload_shows_revisions_and_bounds_now_in_the_past_and_as_text() -> No
     for path in ("part?name=workload/default/api", "text/?parts=workload/default/api"):
         text = page(world, path)
         assert "Revision 2 · busybox:1.37" in text
-        assert "keeps 3 available (maxUnavailable) and at most 5" in text
+        assert "at least 3 must be available, and at most 5" in text
     earlier = page(world, "part?name=workload/default/api&at=12")
     assert "4 ready, 0 not ready" in earlier
     assert "Revision 2" not in earlier
+    assert "must be available" not in earlier
 
 
 def test_scheduler_shows_the_scores_and_the_selected_node() -> None:

@@ -85,7 +85,6 @@ def presented(browser: Browser, responses: Responses, path: str, viewport: str) 
         recorded_site(responses) as origin,
         browser.new_page(viewport=VIEWPORTS[viewport], reduced_motion="reduce") as page,
     ):
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         feed = Feed(page)
         page.goto(origin + CLUSTER + path)
         feed.wait_for_connection()
@@ -141,7 +140,7 @@ def test_past_state_and_panels_can_be_read(failed_node: Responses, browser: Brow
             expect(page.locator("#picture")).to_contain_text("NotReady")
             problems += [f"{subject}: {problem}" for problem in problems_of(page, viewport)]
         page.locator("#inspector [data-close]").click()
-        page.locator("#timeline .marks button").last.click()
+        page.locator("#timeline .marks > span").last.click()
         expect(page.locator("#was")).to_be_visible()
         problems += problems_of(page, viewport)
     assert not problems, "\n".join(problems)

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from bench.manifests import deployment
 from tests.support.machine import Machine
-from tests.support.web.dashboard.menus import action
+from tests.support.web.dashboard.menus import action, from_menu, revealed
 from tests.support.web.dashboard.staging import keep_event_log_open
 
 pytestmark = pytest.mark.slow
@@ -17,9 +17,9 @@ def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: P
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
     expect(page.locator("#faults")).to_contain_text("Incidents · 1")
-    page.get_by_role("button", name="Reset").click()
+    from_menu(page, "Reset").click()
     expect(page.locator("#faults")).to_contain_text("Healthy")
-    page.get_by_role("button", name="Checkpoints").click()
+    from_menu(page, "Checkpoints").click()
     page.get_by_role("button", name="Fork now").click()
     expect(page.locator("#differing")).to_contain_text("Differences")
     for number in range(2):
@@ -113,10 +113,10 @@ def test_picture_that_is_behind_says_so_and_catches_up(machine: Machine, page: P
 
 
 def test_speed_is_set_by_a_click(page: Page) -> None:
-    page.locator('#pace [data-speed="10"]').click()
-    expect(page.locator('#pace [data-speed="10"]')).to_have_attribute("aria-pressed", "true")
-    page.locator('#pace [data-speed="1"]').click()
-    expect(page.locator('#pace [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
+    revealed(page.locator('#speeds [data-speed="10"]')).click()
+    expect(page.locator('#speeds [data-speed="10"]')).to_have_attribute("aria-pressed", "true")
+    revealed(page.locator('#speeds [data-speed="1"]')).click()
+    expect(page.locator('#speeds [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
 
 
 def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine: Machine, page: Page) -> None:
@@ -126,7 +126,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
     assert old
     machine.cluster("demo").fault("kill", old.removeprefix("member/"))
     expect(page.locator(f'#picture .member.leader:not([data-inspect="{old}"])')).to_have_count(1)
-    page.locator("#timeline .marks button").last.focus()
+    page.locator("#timeline .marks > span").last.wait_for()
     hand, bar = page.get_by_role("slider"), page.locator("#timeline").bounding_box()
     assert bar
     hand.hover()
@@ -172,7 +172,7 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
 
 
 def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
-    expect(page.locator("#timeline .marks button").first).to_be_visible()
+    expect(page.locator("#timeline .marks > span").first).to_be_visible()
     with page.expect_request(re.compile(r"snapshot\.json\?at=")) as present:  # its response names the previous change
         page.get_by_role("slider", name="Time shown").press("ArrowLeft")
     now = float(present.value.url.partition("?at=")[2])
@@ -181,7 +181,7 @@ def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     expect(page).to_have_url(re.compile(r"\?at=.*#scheduler/"))
     address = page.url
-    page.locator("#menu summary").click()
+    page.locator("#menu > summary").click()
     page.locator("#menu").get_by_role("link", name="Deutsch").click()
     expect(page.locator("#was")).to_contain_text("RÜCKBLICK")
     expect(page).to_have_url(address)

@@ -17,6 +17,7 @@ from django.utils.text import slugify
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.objects import Obj
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
+from core.teaching.labs import kinds
 from core.teaching.labs.loading.format import Format, formats, kind_of
 from core.teaching.labs.loading.images import read_descriptions
 from core.teaching.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
@@ -116,7 +117,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         kind=kind_of(steps),
         pictures=reader.pictures,
         release=read_release(card),
-        controls=read_controls(card, default=CONTROLS),
+        controls=read_controls(card, default=() if kind_of(steps) == kinds.LAB.name else CONTROLS),
         requires=read_requirements(card),
     )
     problems += _unknown_parts(card, lab)

@@ -41,7 +41,7 @@ from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.page import page_of
 from core.teaching.labs.pages.step_state import StepState
 from core.teaching.labs.pages.study import study_links
-from core.teaching.labs.parsing.controls import CONTROLS
+from core.teaching.labs.parsing.controls import CONTROLS, mentioned_controls
 from core.teaching.labs.parsing.pictures import picture_urls
 from core.teaching.labs.parsing.text import html
 from core.teaching.labs.records import Fact, has_passed
@@ -319,9 +319,10 @@ def _has_missed_objective(session: LabSession, state: StepState) -> bool:
 
 
 def _hidden_controls(session: LabSession) -> list[str]:
-    """Return the controls that no step has needed yet. Going back a step hides none again."""
+    """Return the controls that neither the lab nor a begun step lists, and that the current step does not name."""
     begun = (step for step in session.lab.steps if step.id in session.run.steps)
     needed = {*session.lab.controls, *(name for step in begun for name in step.controls)}
+    needed |= mentioned_controls(session.step.text, *session.step.hints)
     return [name for name in CONTROLS if name not in needed]
 
 

@@ -1,9 +1,26 @@
 """The groups of controls that a lab can hold back until a step needs them. `static/css/activities.css` hides them."""
 
+import re
+
 from core.teaching.labs.parsing.fields import Fields
 
 FIELD = "controls"
 CONTROLS = ("clock", "health", "find", "levels", "timeline", "panes", "terminal")
+MENTIONS = {
+    # group → how a lesson names one of its controls, in English or German
+    "clock": r"[\d¼]×|\b(the speed|clock|Geschwindigkeit|Tempo|Uhr)\b|\*(Step|Schritt|Pause)\*",
+    "health": r"\*(Healthy|Incidents|Faults|Chaos)",
+    "find": r"\*(Find|Suchen)\*",
+    "levels": r"\*(Cluster|Application|Access|Overview|Components|Internals|Objects|Traffic|Anwendung)\*|Ebene \*",
+    "timeline": r"\b(timeline|Zeitleiste)\b",
+    "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b|\b([Uu]pload|hochladen)\b",
+}
+
+
+def mentioned_controls(*texts: str) -> set[str]:
+    """Return the groups that a step's text or hints name."""
+    words = " ".join(" ".join(texts).split())
+    return {name for name, pattern in MENTIONS.items() if re.search(pattern, words)}
 
 
 def read_controls(fields: Fields, default: tuple[str, ...] = ()) -> tuple[str, ...]:

@@ -1,11 +1,8 @@
 """The example clusters on the home page.
 
 Each example is a YAML file in `starts/`, and `STARTS` orders them. The first document is the card: title, description,
-cluster size, suggestions and the script of its recording. The other documents are the cluster's initial objects. The
+cluster size and suggestions. The other documents are the cluster's initial objects. The
 card's texts are translated when they are shown.
-
-The animation on a card is a recording of that example. `make scenarios REWRITE=1` records it, and the scenario tests
-compare it with a fresh run.
 
 Start with: `starts/guestbook.yaml`.
 """
@@ -15,7 +12,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
-from typing import Any, Protocol
+from typing import Protocol
 
 import yaml
 
@@ -47,7 +44,7 @@ class Try:
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """A starting point: its card, what can be tried, the script of its recording, and what is in it."""
+    """A starting point: its card, what can be tried, and what is in it."""
 
     slug: str
     title: str
@@ -56,7 +53,6 @@ class Start:
     workers: int
     profile: str
     tries: tuple[Try, ...]
-    recording: dict[str, Any]
     objects: tuple[Obj, ...]
     layout: str = "managed"
     leniencies: frozenset[str] = frozenset()

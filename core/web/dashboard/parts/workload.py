@@ -136,11 +136,12 @@ def _replicas(view: ClusterView, resource: str, obj: Obj, pods: Sequence[Obj]) -
     ready = sum(map(is_ready, active))
     unready = len(active) - ready
     bounds, note = [], ""
-    if facts.kind == "Deployment" and obj["spec"].get("strategy", {}).get("type") != "Recreate":
+    is_rolling_out = len(active) > obj.get("status", {}).get("updatedReplicas", 0)
+    if facts.kind == "Deployment" and is_rolling_out and obj["spec"].get("strategy", {}).get("type") != "Recreate":
         replicas, surge, unavailable = limits(obj)
         bounds = [replicas - unavailable, replicas + surge]
         note = tr(
-            "A rollout keeps {least} available (maxUnavailable) and at most {most} in all (maxSurge).",
+            "During this rollout, at least {least} must be available, and at most {most} can exist.",
             least=bounds[0],
             most=bounds[1],
         )

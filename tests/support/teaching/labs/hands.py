@@ -4,6 +4,8 @@ from typing import ClassVar
 
 from playwright.sync_api import Locator, Page, Position
 
+from tests.support.web.dashboard.menus import revealed
+
 STOPS_MAX = 400
 
 SEEN = """(goal) => {
@@ -50,7 +52,8 @@ class Mouse:
         """Bring back a pane that is collapsed, or that is another tab."""
         button = self.page.locator(f'#pane-bar [data-pane-open="{pane}"]')
         if button.get_attribute("aria-pressed") == "false":
-            self.press(button if button.is_visible() else self.page.locator(f'.top > [data-pane-toggle="{pane}"]'))
+            item = self.page.locator(f'#menu [data-pane-toggle="{pane}"]')
+            self.press(button if button.is_visible() else revealed(item, self.press))
 
     def open_terminal(self) -> None:
         self.show("terminal")

@@ -19,7 +19,7 @@ from core.teaching.labs.solutions.placeholders import Seen, named
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs.hands import Mouse
-from tests.support.web.dashboard.menus import revealed
+from tests.support.web.dashboard.menus import choose_level, revealed
 
 FAST, PATIENCE = 60, 5.0
 """The clock's speed while a script waits for longer than so many seconds."""
@@ -124,13 +124,11 @@ class Player:
         if self.page.locator("#side[data-open]").is_visible():
             self.hand.close_panel()
         self.hand.show("diagram")
-        if self.page.locator("#show-cluster").is_visible():
-            self.hand.press(self.page.locator("#show-cluster"))
         if (
             self.page.locator("body").get_attribute("data-level") != "internals"
             or self.page.locator("#part").is_visible()
         ):
-            self.hand.press(self.page.locator("#levels").get_by_role("button", name="Internals"))
+            choose_level(self.page, "internals", self.hand.press)
         expect(self.page.locator("#picture .lane").first).to_be_attached()
         thing = self.page.locator(f'#picture .hit[data-inspect="{subject}"]')
         if not thing.count():

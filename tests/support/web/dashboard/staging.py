@@ -10,14 +10,10 @@ from tests.support.machine import Machine
 
 
 @contextmanager
-def stage(machine: Machine, browser: Browser, *, has_hints: bool = False) -> Iterator[tuple[Page, list[str]]]:
-    """The demo's stage in a browser, and what the browser complains of.
-
-    The hints of a first visit are dismissed, because what their buttons cover depends on where the Pods are scheduled.
-    """
+def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
+    """The demo's stage in a browser with the event log's details, and what the browser complains of."""
     page = browser.new_page(viewport={"width": 1440, "height": 900})
-    if not has_hints:
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+    page.add_init_script("localStorage.setItem('cluster-viz.log-details', 'true')")
     problems: list[str] = []
     page.on("pageerror", lambda error: problems.append(str(error)))
     page.on(

@@ -63,6 +63,7 @@ def test_link_shows_a_phone_what_its_owner_does(machine: Machine, browser: Brows
 
     ada.locator('#picture [data-inspect="member/etcd-1"]').first.click()
     ada.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
+    phone.locator("#log-details").dispatch_event("click")
     expect(phone.locator("#story-list")).to_contain_text("etcd-1 was killed by ada")
     phone.locator('#picture [data-inspect="member/etcd-1"]').first.click()
     expect(phone.locator("#inspector .why")).to_contain_text("Why is it not responding?")

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.history.incident import MARKUP, incident
+from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
@@ -38,6 +39,7 @@ def follow_a_cause(page: Page) -> None:
     expect(details).to_contain_text("Changed by kubernetes-admin")
     expect(details).to_contain_text("env[</script>].value+ •••")
     expect(page.locator("#clock")).to_have_text("00:01:00.0")
+    page.locator("#log-details").dispatch_event("click")
     expect(page.locator("#story-list")).to_contain_text(MARKUP)
     details.get_by_role("button", name="ReplicaSet").first.click()
     expect(details).to_contain_text("deployment-controller")
@@ -50,7 +52,7 @@ def ask_why(page: Page) -> None:
     page.get_by_label("Table", exact=True).check()
     page.locator("#history tr", has_text="NotReady").first.get_by_role("button").click()
     expect(page.locator("#outlook")).to_contain_text(re.compile(r"worker-2.*In [45] min", re.DOTALL))
-    page.locator("#outlook-why").click()
+    page.locator(":is(#outlook-why, .incident h3 a):visible").first.click()
     expect(page.locator("#inspector .reasons")).to_contain_text("worker-2")
     page.get_by_role("button", name="Close History").click()
 
@@ -71,14 +73,12 @@ def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
             assert state_of(page.evaluate(SEEK, snapshot["now"])) == state_of(snapshot)
         follow_a_cause(page)
         ask_why(page)
-        page.locator("#parts-menu > summary").click()
+        from_menu(page, "Expand…").click()
         page.locator('[data-open-part="workload/default/web"]').click()
         expect(page.locator("#part")).to_contain_text("Revision 2")
         for level in page.locator("#levels button").all():
             level.click()
             expect(page.locator('#stage [data-inspect="service/default/web"]:visible').first).to_be_visible()
-        page.locator("#menu > summary").click()
-        page.get_by_role("button", name="Show the application").click()
         expect(page.locator('#application [data-inspect="service/default/web"]')).to_be_visible()
         page.locator('#application [data-inspect^="pod/default/web-"] + .app-toggle').first.press("Enter")
         expect(page.locator("#application .app-row", has_text="image:")).to_be_attached()

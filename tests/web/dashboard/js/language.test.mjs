@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { width } from '../../../../static/js/draw/letters.js';
 import { condition } from '../../../../static/js/draw/nodes.js';
 import { DEEDS } from '../../../../static/js/events.gen.js';
-import { told } from '../../../../static/js/miniature.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { clock } from '../../../../static/js/words.js';
 import { node, snapshot } from './pictures.mjs';
@@ -13,7 +12,6 @@ import { node, snapshot } from './pictures.mjs';
 test('the clock has a comma', () => assert.equal(clock(252.38), '00:04:12,3'));
 
 test('one and many', () => {
-  assert.equal(told({ m: 'L', n: '++', p: ['ok', 'bad'] }), '1 Mitglied, ein Leader; 2 Nodes; laufende Pods: 1 von 2');
 });
 
 test('a condition gets shorter, and keeps the word that Kubernetes has for it', () => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { width as widthOf } from '../../../../static/js/draw/letters.js';
 import { momentIn, named } from '../../../../static/js/past.js';
 import { Replay } from '../../../../static/js/replay.js';
-import { bars, ends, placeMarks, ticks } from '../../../../static/js/timebar.js';
+import { ends, placeMarks, ticks } from '../../../../static/js/timebar.js';
 import { begin, extend, markOf, nextMark, presentOf } from '../../../../static/js/timeline.js';
 
 const START = 1_767_225_600.4;
@@ -17,7 +17,6 @@ test('batches go on where the timeline began, and what was known is not told twi
   const known = timeline([fault(3, 20, 'kill', 'etcd-0')], [[7, 2, 1]]);
   const after = extend(known, { at: [12, 60], now: START + 110, journal: [fault(3, 20, 'kill', 'etcd-0'), fault(55, 105, 'restart', 'etcd-0')], counts: [[7, 1, 0]] }, 6000);
   assert.deepEqual(after.marks.map(({ sign }) => sign), ['✕', '+']);
-  assert.deepEqual(after.counts.get(7), [3, 1]);
   assert.equal(presentOf(after, 6500), START + 115);
   assert.equal(presentOf({ ...after, paused: true }, 6500), START + 110);
 });
@@ -34,7 +33,7 @@ test('lanes say from when to when', () => {
 
 test('only what a person did, elections and quorums are marked', () => {
   assert.equal(markOf(role(1, 1, 'etcd-0', 'follower')), null);
-  assert.equal(markOf(role(1, 1, 'etcd-0', 'leader', 3)).say, 'election · term 3');
+  assert.equal(markOf(role(1, 1, 'etcd-0', 'leader', 3)).say, 'etcd-0 elected leader');
   assert.deepEqual(['kill', 'restart'].map((verb) => markOf(fault(1, 1, verb, 'etcd-0')).tone), ['bad', 'ok']);
 });
 
@@ -76,17 +75,8 @@ test('marks are a finger apart, none is lost, and their words cover nothing', ()
 test('a group of marks stands at the time of the mark that names it', () => {
   const marks = [['quorum restored', 'ok', 100], ['election', 'etcd', 101], ['worker-3 killed', 'bad', 160]].map(([say, tone, at], s) => ({ say, tone, at, s }));
   const [spot, ...others] = placeMarks(marks, [0, 3600], 1080);
-  assert.deepEqual([spot.say, spot.at, spot.x, others], ['worker-3 killed +2', 160, 48, []]);
+  assert.deepEqual([spot.say, spot.at, spot.x, others], ['worker-3 killed', 160, 48, []]);
   assert.deepEqual(spot.marks, marks);
-});
-
-test('bars add up, however many seconds one stands for', () => {
-  const counts = new Map(Array.from({ length: 900 }, (_, second) => [Math.floor(START) + second, [second % 7 ? 0 : 2, 0]]));
-  for (const wide of [200, 900, 2500]) {
-    const list = bars(counts, [START, START + 900], wide);
-    assert.ok(list.every(({ x, w, h }) => x >= 0 && w >= 2 && h <= 1) && list.some(({ h }) => h > 0));
-    for (let i = 1; i < list.length; i += 1) assert.ok(list[i].x >= list[i - 1].x + list[i - 1].w - 1.01);
-  }
 });
 
 test('an address names a moment, or the present', () => {

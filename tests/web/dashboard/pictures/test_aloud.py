@@ -104,7 +104,7 @@ CAMPUS = [f"campus/{name}.html" for name in ("connect", "frame", "join", "linked
 class Visitor:
     """Somebody at a browser, who notes all that is wrong on the way."""
 
-    def __init__(self, browser: Browser, home: str, look: str, *, is_new: bool = False) -> None:
+    def __init__(self, browser: Browser, home: str, look: str) -> None:
         width, height, is_dark, self.language = LOOKS[look]
         self.page = browser.new_page(
             base_url=home,
@@ -115,8 +115,6 @@ class Visitor:
         )
         self.found: list[str] = []
         self.page.on("pageerror", lambda error: self.found.append(str(error)))
-        if not is_new:
-            self.page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
 
     def see(self, selector: str) -> None:
         expect(self.page.locator(selector).first).to_be_visible()
@@ -166,8 +164,8 @@ def visit(album: str, browser: Browser) -> Iterator[Visit]:
     """Lets visitors in; none of them may have found anything in the end."""
     visitors: list[Visitor] = []
 
-    def let_in(look: str, *, is_new: bool = False) -> Visitor:
-        visitors.append(Visitor(browser, album, look, is_new=is_new))
+    def let_in(look: str) -> Visitor:
+        visitors.append(Visitor(browser, album, look))
         return visitors[-1]
 
     yield let_in
@@ -234,6 +232,7 @@ def test_a_recording(visit: Visit, tmp_path: Path) -> None:
         one.page.locator("#record button").click()
     download.value.save_as(tmp_path / "eventful.html")
     one.enter((tmp_path / "eventful.html").as_uri())
+    one.page.click("#menu > summary")
     one.press("#open-history", "#history .lane")
     one.judge("recording/player.html")
 
@@ -277,16 +276,12 @@ def test_mishaps(visit: Visit) -> None:
 
 
 def test_what_opens_over_the_stage(visit: Visit) -> None:
-    one = visit("laptop", is_new=True)
-    one.enter("clusters/healthy/")  # hints wait during an incident
-    one.see("#pointers")
-    one.judge("the hints")
-    one.page.keyboard.press("Escape")
+    one = visit("laptop")
     one.enter()
     one.judge("dashboard/stage.html")
     for opener, opened in (
         ("#faults", "#faults + .sheet"),
-        ("#menu summary", "#menu .sheet"),
+        ("#menu > summary", "#menu .sheet"),
     ):
         one.press(opener, opened)
         one.judge(opener, opened)
@@ -314,7 +309,7 @@ def test_stage_mode_and_a_server_that_is_lost(visit: Visit) -> None:
     one.page.route_web_socket(re.compile("/ws/"), lambda line: lines.append(line))
     one.enter(f"{STAGE}?big=yes")
     one.judge("stage mode")
-    one.page.click("#menu summary")
+    one.page.click("#menu > summary")
     one.page.click("[data-big-button]")
     one.page.emulate_media(color_scheme="light")  # where what is pale is the harder to read
     lines[-1].close()

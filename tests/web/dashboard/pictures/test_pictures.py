@@ -78,7 +78,6 @@ def test_state_is_shown(
 ) -> None:
     state = STATES[name]
     with new_page(context, state.size, album) as page:
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         problems: list[str] = []
         page.on("pageerror", lambda error: problems.append(str(error)))
         page.goto(album + state.address.format(files[state.story].stem))

@@ -1,27 +1,69 @@
 """Each activity gives the room to what it needs, in a low window."""
 
+import re
+
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine
-from tests.support.web.dashboard.panes import expect_panes
-from tests.support.web.dashboard.scenes.activities import started
+from tests.support.manual_pictures.teaching import post
+from tests.support.web.dashboard.panes import expect_panes, visible_controls
+from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP, started
 
 pytestmark = pytest.mark.slow
 
-CONTROLS = "a[href], button, summary, input, select, textarea, [role=button], [role=slider], [role=separator]"
+
+def expect_controls(page: Page, most: int) -> None:
+    controls = visible_controls(page)
+    assert len(controls) <= most, controls
 
 
-def controls(page: Page) -> list[str]:
-    """Include disabled buttons, glossary terms and the parts of the diagram."""
-    visible = "(all) => all.filter((each) => each.checkVisibility()).map((each) => each.ariaLabel ?? each.textContent)"
-    return page.locator(CONTROLS).evaluate_all(visible)
+def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browser, empty_machine: Machine) -> None:
+    origin = f"http://127.0.0.1:{empty_machine.port}"
+    with browser.new_page(base_url=origin, viewport=SMALL_LAPTOP, reduced_motion="reduce") as page:
+        page.goto("/")
+        expect(page.locator("#gallery button")).to_have_count(1)
+        page.get_by_label("Start from an example").select_option("shop")
+        page.locator("#gallery button").click()
+        page.get_by_role("button", name="Done").click()
+        page.locator("#levels [value=components]").click()
+        expect(page.locator("#plots")).to_be_visible(timeout=90_000)
+        expect(page.locator("#faults")).to_have_text("Healthy", timeout=90_000)
+        expect_controls(page, 20)
+        expect(page.locator("#levels button")).to_have_text(["Cluster", "Application", "Access"])
+        expect(page.locator(".outlook-text")).to_have_text("")
+        expect(page.locator("#pointers, #timeline .bar")).to_have_count(0)
+
+        page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
+        expect(page.locator(".incident .reasons").first).to_be_visible()
+        expect_controls(page, 20)
+        expect(page.locator("#timeline .marks")).not_to_contain_text(re.compile(r"term|\+\d"))
+        page.get_by_role("button", name="Pause the clock").click()
+        expect(page.locator("[data-clock=step]")).to_be_visible()
+        expect(page.locator("#guide")).to_be_hidden()
+        page.locator("#menu > summary").click()
+        assert violations(page, ".top, #timebar") == []
+    empty_machine.delete_clusters()
 
 
-def test_first_lab_opens_with_few_controls_and_all_are_reachable(browser: Browser, empty_machine: Machine) -> None:
+def test_demo_has_at_most_5_controls_and_one_caption(browser: Browser, empty_machine: Machine) -> None:
+    with started(browser, empty_machine, "demo") as page:
+        expect_controls(page, 5)
+        for script in ("packet", "prevote"):
+            page.goto(post(page, f"/scripts/{script}/"))
+            for number in (2, 3):
+                page.locator("[data-turn=on]").click(timeout=90_000)
+                expect(page.locator("#caption .turn")).to_contain_text(f"{number} /")
+                expect(page.locator("[data-turn=on]")).to_be_visible(timeout=90_000)
+                expect_controls(page, 5)
+                expect(page.locator(":is(#guide, #levels, #speeds, #quorum):visible")).to_have_count(0)
+
+
+def test_first_lab_has_at_most_12_controls_and_all_are_reachable(browser: Browser, empty_machine: Machine) -> None:
     with started(browser, empty_machine, "first-lab") as page:
-        assert len(controls(page)) <= 20, "\n".join(controls(page))
+        expect_controls(page, 12)
+        expect(page.locator("#quorum")).to_be_hidden()
         expect(page.locator("#outlook")).to_be_hidden()
         assert violations(page) == []
         for is_shown in (True, False):
@@ -33,7 +75,13 @@ def test_first_lab_opens_with_few_controls_and_all_are_reachable(browser: Browse
         for place in range(1, 5):
             page.locator("#lab-on").click()
             expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
-            expect(page.locator("[data-new-tab]")).to_be_visible(visible=place == 4)
+            expect_controls(page, 12)
+        page.locator("#lab header summary").click()
+        page.locator(".steps button").first.click()
+        expect(page.locator("#lab header summary")).to_contain_text("Step 1 of")
+        page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
+        expect(page.locator("#outlook")).to_be_visible()
+        expect_controls(page, 12)
         page.locator('[data-clock="pause"]').dispatch_event("click")
         expect(page.get_by_role("button", name="Resume the clock")).to_be_visible()
 

@@ -8,7 +8,6 @@ misconceptions:
     step: predict-attach
 members: 1
 workers: 1
-controls: [health, panes, terminal, levels]
 layout: terminal
 level: traffic
 ---

@@ -8,7 +8,6 @@ misconceptions:
     step: predict-wait
 members: 3
 workers: 1
-controls: [health, panes, terminal, levels, clock]
 layout: terminal
 level: application
 ---

@@ -8,7 +8,6 @@ misconceptions:
     step: predict-failure
 members: 3
 workers: 2
-controls: [health, panes, terminal, levels, clock]
 layout: terminal
 level: application
 ---

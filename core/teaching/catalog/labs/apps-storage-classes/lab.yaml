@@ -8,7 +8,6 @@ misconceptions:
     step: predict-retain
 members: 3
 workers: 2
-controls: [health, panes, terminal, levels]
 layout: terminal
 level: application
 ---

@@ -12,7 +12,6 @@ misconceptions:
     step: decode
 members: 3
 workers: 2
-controls: [health, panes, terminal, levels]
 layout: terminal
 level: application
 ---

@@ -12,7 +12,6 @@ misconceptions:
     step: predict-update
 members: 3
 workers: 2
-controls: [health, panes, terminal]
 layout: terminal
 level: application
 highlight: [object/deployments.apps/default/hello]

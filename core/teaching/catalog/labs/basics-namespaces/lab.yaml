@@ -8,7 +8,6 @@ misconceptions:
     step: predict-image
 members: 1
 workers: 2
-controls: [panes, terminal, health]
 layout: terminal
 level: application
 ---

@@ -10,6 +10,5 @@ misconceptions:
     step: predict-delete
 members: 3
 workers: 2
-controls: []
 layout: terminal
 level: overview

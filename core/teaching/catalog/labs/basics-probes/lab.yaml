@@ -12,7 +12,6 @@ misconceptions:
     step: predict-limits
 members: 3
 workers: 2
-controls: [health, panes, terminal, levels, clock]
 layout: terminal
 level: overview
 highlight: [pod/default/web-*]

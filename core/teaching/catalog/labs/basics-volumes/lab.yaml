@@ -12,7 +12,6 @@ misconceptions:
     step: predict-move
 members: 3
 workers: 2
-controls: [health, panes, terminal, levels, clock]
 layout: terminal
 level: application
 highlight: [pod/default/notes-*]

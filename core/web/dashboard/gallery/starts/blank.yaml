@@ -13,4 +13,3 @@ tries:
   - do: Click the etcd leader (the filled circle) and kill it.
     see: The other members elect a new leader, and no committed write is lost.
     command: python manage.py fault NAME kill etcd-0
-recording: {seconds: 0, every: 1, pace: 1, acts: []}

@@ -12,14 +12,6 @@ tries:
   - do: Restart a member and click it.
     see: It rejoins as a follower, and the leader sends it the log entries that it missed.
     command: python manage.py fault NAME restart etcd-0
-recording:
-  seconds: 14
-  every: 0.25
-  pace: 2
-  acts:
-    - {at: 2, kill: leader}
-    - {at: 6, kill: leader}
-    - {at: 10, restart: all}
 ---
 apiVersion: apps/v1
 kind: Deployment

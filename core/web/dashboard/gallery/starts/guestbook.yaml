@@ -12,12 +12,6 @@ tries:
     command: kubectl delete pod -l tier=frontend --wait=false
   - do: Click the Service frontend and send a packet.
     see: The panel shows the iptables rules that kube-proxy wrote, and the Pod that they picked at random.
-recording:
-  seconds: 12
-  every: 0.25
-  pace: 2
-  acts:
-    - {at: 6, patch: deployments.apps, name: frontend, with: {spec: {replicas: 6}}}
 ---
 apiVersion: v1
 kind: Service

@@ -12,13 +12,6 @@ tries:
   - do: Restart the node.
     see: The kubelet starts, sees that its Pods were evicted, and cleans them up.
     command: python manage.py fault NAME restart node/worker-2
-recording:
-  seconds: 420
-  every: 5
-  pace: 60
-  acts:
-    - {at: 20, kill: node/worker-2}
-    - {at: 385, restart: all}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -13,14 +13,6 @@ tries:
   - do: Restart one of them, and write again.
     see: Two of three members are a quorum. They elect a leader, and the write succeeds.
     command: python manage.py fault NAME restart etcd-1
-recording:
-  seconds: 14
-  every: 0.25
-  pace: 2
-  acts:
-    - {at: 3, kill: follower}
-    - {at: 5, kill: leader}
-    - {at: 9, restart: all}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -13,19 +13,6 @@ tries:
   - do: Roll back.
     see: The old ReplicaSet is scaled up again, and the broken Pods are deleted.
     command: kubectl rollout undo deployment/shop
-recording:
-  seconds: 18
-  every: 0.25
-  pace: 2
-  acts:
-    - at: 6
-      patch: deployments.apps
-      name: shop
-      with: {spec: {template: {spec: {containers: [{name: shop, image: "nginx:1.288", ports: [{containerPort: 80}]}]}}}}
-    - at: 14
-      patch: deployments.apps
-      name: shop
-      with: {spec: {template: {spec: {containers: [{name: shop, image: "nginx:1.27", ports: [{containerPort: 80}]}]}}}}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -13,13 +13,6 @@ tries:
   - do: Send a spike of requests.
     see: The Pods reach their CPU limits. Latency grows until the users give up after one second.
     command: python manage.py fault NAME load service/default/storefront 600/30s,0
-recording:
-  seconds: 180
-  every: 3
-  pace: 25
-  acts:
-    - {at: 30, kill: node/worker-2}
-    - {at: 140, restart: all}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -12,13 +12,6 @@ tries:
   - do: Read the diary.
     see: The new Pod runs on another node and reads what the old one wrote.
     command: kubectl logs diary-0
-recording:
-  seconds: 800
-  every: 10
-  pace: 100
-  acts:
-    - {at: 20, kill: node/worker-1}
-    - {at: 700, restart: all}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

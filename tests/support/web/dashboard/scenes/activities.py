@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import drill, post, run_command
+from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.scenes.sheet import REDRAWN
 
 SMALL_LAPTOP: ViewportSize = {"width": 1366, "height": 650}
@@ -54,7 +55,7 @@ def lab_with_a_puzzle(page: Page) -> None:
     """The step shows an overload, and hides that the autoscaler is at its maximum."""
     url = post(page, "/labs/operations-resources/")
     page.goto(url)
-    page.locator('[data-clock][data-speed="10"]').click()
+    revealed(page.locator('[data-clock][data-speed="10"]')).click()
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Survive a sale":
         if before == "Create an autoscaler":
@@ -120,7 +121,6 @@ def started(browser: Browser, machine: Machine, name: str) -> Iterator[Page]:
     try:
         with browser.new_page(base_url=origin, viewport=SMALL_LAPTOP, reduced_motion="reduce") as page:
             page.on("pageerror", lambda error: problems.append(error))
-            page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
             page.goto("/labs/")
             ACTIVITIES[name](page)
             page.evaluate(REDRAWN)

@@ -115,7 +115,6 @@ def opened(browser: Browser, scene: Scene, responses: Responses) -> Iterator[Pag
         browser.new_page(viewport=VIEWPORTS["laptop"], reduced_motion="reduce") as page,
     ):
         page.emulate_media(color_scheme="dark" if scene.is_dark else "light")
-        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         page.add_init_script(FROZEN_TIME)
         feed = Feed(page)
         query = f"?parts={scene.part}" if scene.part else ""
