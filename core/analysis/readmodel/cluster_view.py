@@ -15,6 +15,7 @@ from typing import Any, Generic, Protocol, TypeVar, cast
 from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
+from core.analysis.readmodel.history import Objects as Objects
 from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
@@ -56,16 +57,6 @@ def resource_named(name: str, registry: Registry = BUILT_IN) -> Resource:
     if row is None:
         raise NothingThere(tr("unknown resource type {name!r}", name=name))
     return row
-
-
-class Objects(Protocol):
-    """Where the cluster's objects are found; the watch cache is one. They are shared: read only."""
-
-    def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """One object, if it is there."""
-
-    def all(self, resource: str, namespace: str = "") -> list[Obj]:
-        """Every object of `resource`, of one namespace if given, ordered by key."""
 
 
 EventT = TypeVar("EventT", bound=JournalEvent)

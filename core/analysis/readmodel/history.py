@@ -6,10 +6,10 @@ This includes versions that etcd has compacted. A caller that shows what an etcd
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
+from typing import Protocol
 
 import orjson
 
-from core.analysis.why.view import Objects
 from core.journal.events import Written
 from core.journal.sentences import DID
 from core.kubernetes.apiserver.server import ApiServer
@@ -20,6 +20,16 @@ from core.models import Cluster, Revision
 from core.simulator.engine.history.past import Forgotten
 
 ROOT = "/registry/"
+
+
+class Objects(Protocol):
+    """Where the cluster's objects are found; the watch cache is one. They are shared: read only."""
+
+    def get(self, resource: str, namespace: str, name: str) -> Obj | None:
+        """One object, if it is there."""
+
+    def all(self, resource: str, namespace: str = "") -> list[Obj]:
+        """Every object of `resource`, of one namespace if given, ordered by key."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,8 @@ from typing import NamedTuple
 from core.lib.kube.objects import Obj
 from core.lib.language import Phrase
 
+DNS_METRICS = ("kube-system", "kube-dns"), 9153  # closed only because CoreDNS's metrics are not simulated
+
 Path = tuple[str | int, ...]
 Address = tuple[str, str, str]
 """An object's resource, such as `deployments.apps`, its namespace and its name."""

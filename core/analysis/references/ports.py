@@ -4,8 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
-from core.analysis.references.model import Field, Kind, Reference, State
-from core.analysis.why.target_port import DNS_METRICS
+from core.analysis.references.model import DNS_METRICS, Field, Kind, Reference, State
 from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind, selector_of, target_port
 from core.kubernetes.kubelet.prober import KINDS, port_of
 from core.lib.kube.objects import Obj, key_of

@@ -1,5 +1,6 @@
 """Target port closed: a Service has ready Pods, but none of them listens on the port to which it forwards."""
 
+from core.analysis.references.model import DNS_METRICS
 from core.analysis.why.answer import Answer, answer, fails
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing
@@ -14,7 +15,6 @@ from core.linux.kernel.interfaces import TCP
 from core.linux.kernel.state import Listener
 
 REFUSES = Symptom(marked("Why are connections refused?"), marked("{subject} refuses connections"))
-DNS_METRICS = ("kube-system", "kube-dns"), 9153  # closed only because CoreDNS's metrics are not simulated
 PODS_MAX = 3  # that are examined, because each may need its node's disk
 
 
