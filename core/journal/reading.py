@@ -54,16 +54,16 @@ class RawEntry(NamedTuple):
         return Entry(self.seq, self.time, self.kind.from_wire(self.data))
 
 
-def raw_between(cluster_id: int, seq: int, until: int) -> list[RawEntry]:
-    """Return the entries after `seq` up to `until` that browsers receive, oldest first.
+def raw_between(cluster_id: int, seq: int, until: int, *also: str) -> list[RawEntry]:
+    """Return the entries after `seq` up to `until` that browsers receive, and those of the kinds `also`, oldest first.
 
     The fields are not checked, so use `after` for entries that another version may have written.
     """
     with prepared_cursor() as cursor:
         cursor.execute(BETWEEN, [cluster_id, seq, until])
         rows = cursor.fetchall()
-    parsed = ((last, time, kind, load_json(data)) for last, time, kind, data in rows if kind in SENT)
-    return [RawEntry(number, time, SENT[kind], data) for number, time, kind, data in unpack(parsed, seq)]
+    parsed = ((last, time, kind, load_json(data)) for last, time, kind, data in rows if kind in SENT or kind in also)
+    return [RawEntry(number, time, KINDS[kind], data) for number, time, kind, data in unpack(parsed, seq)]
 
 
 def after(cluster_id: int, seq: int, most: int | None = None) -> list[Entry[Any]]:

@@ -59,14 +59,9 @@ def pods_in(view: ClusterView, group: str) -> list[Obj]:
     return [pod for pod in pods if selector and selector.items() <= labels_of(pod).items() and not is_finished(pod)]
 
 
-def has_recent_failures(view: ClusterView, seconds: float = WINDOW) -> bool:
-    """Return whether the journal has counted a failed call in the last virtual seconds."""
-    return any(past.age < seconds for past in view.journal(FailuresCounted, most=1))
-
-
 def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCall]:
     """Return the failed calls of the last virtual seconds, the most frequent first. A drill or a recording has none."""
-    if not has_recent_failures(view, seconds):
+    if not any(past.age < seconds for past in view.journal(FailuresCounted, most=1)):
         return []
     counts: Counter[FailedCall] = Counter()
     for past in view.journal(FailuresCounted, most=ENTRIES_MAX):

@@ -16,6 +16,7 @@ from core.linux.kernel.task import ANY_ADDRESS
 
 Verdict = tuple[State, Phrase | None, list[Field]]
 START_SECONDS = 30  # after its start, a container that has no socket is taken to be starting
+STARTING = phrase("The container has not opened a port yet.")
 NOT_RUNNING = phrase("The container is not running.")
 
 
@@ -102,7 +103,7 @@ def _doubts(
     elif listeners is None:
         yield State.UNKNOWN, phrase("The open ports are not known here.")
     elif not listeners and (age < START_SECONDS or not container_statuses(pod)[name].get("started")):
-        yield State.WAITING, phrase("The container has not opened a port yet.")
+        yield State.WAITING, STARTING
 
 
 def _text(listener: Listener) -> str:

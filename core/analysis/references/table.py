@@ -1,6 +1,7 @@
 """The table that lists the kinds of reference, and the cache of its results."""
 
 from collections.abc import Callable, Collection, Iterable
+from math import inf
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
@@ -19,6 +20,7 @@ from core.analysis.references import (
 from core.analysis.references.calls import call_references
 from core.analysis.references.inputs import PODS, UNTRACKED, Inputs
 from core.analysis.references.model import Address, Kind, Reference, State
+from core.journal.events import FailuresCounted
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_finished
@@ -70,9 +72,18 @@ OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {Kind.CALL:
 """The kinds that come from the journal. They depend on the time, so they are not cached."""
 
 
-Results = dict[Row, tuple[object, tuple[Reference, ...]]]
+class Result(NamedTuple):
+    """A row's references, the version of its inputs, and the cluster time at which it must read the nodes again."""
+
+    references: tuple[Reference, ...]
+    version: object
+    expires: float
+
+
+MET_SECONDS, UNMET_SECONDS = 30, 0.5
+Results = dict[Row, Result]
 _results: WeakKeyDictionary[WatchCache, Results] = WeakKeyDictionary()
-"""The newest result of each row, with the version of its inputs. It is freed with the cluster's watch cache."""
+"""The newest result of each row. It is freed with the cluster's watch cache."""
 
 
 def references_of(
@@ -85,13 +96,15 @@ def references_of(
     kinds = kinds or tuple(Kind)
     inputs = Inputs(view, sources, reads_nodes=reads_nodes)
     results, stored = _cache_of(view) if sources is None else ({}, None)
-    volatile = (stored, view.cluster.journal_seq, int(view.now), view.is_past, reads_nodes, tuple(view.hidden))
+    rows = dict.fromkeys(TABLE[kind] for kind in kinds if kind in TABLE)
+    volatile = (stored, reads_nodes, _node_version(view)) if stored and any(row.is_volatile for row in rows) else None
     found: list[Reference] = []
-    for row in dict.fromkeys(TABLE[kind] for kind in kinds if kind in TABLE):
+    for row in rows:
         version, result = volatile if row.is_volatile else stored, results.get(row)
-        if result is None or result[0] != version:
-            result = results[row] = version, tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
-        found += result[1]
+        if result is None or result.version != version or view.now >= result.expires:
+            references = tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
+            result = results[row] = Result(references, version, view.now + _lifetime(row, references))
+        found += result.references
     for kind in OBSERVED.keys() & kinds:
         found += (each for each in OBSERVED[kind](view) if sources is None or each.source.address in sources)
     selected = frozenset(kinds)
@@ -102,9 +115,27 @@ def _cache_of(view: ClusterView) -> tuple[Results, object]:
     """Return a cluster's cached results, and a value that changes with its objects."""
     if not isinstance(objects := view.objects, WatchCache):
         return {}, None
+    return _results.setdefault(objects, {}), object_versions(objects)
+
+
+def object_versions(objects: WatchCache) -> dict[str, int]:
+    """Return a value that changes with each object other than an Event or Lease."""
     with objects.lock:
-        versions = {resource: version for resource, version in objects.versions.items() if resource not in UNTRACKED}
-        return _results.setdefault(objects, {}), versions
+        return {resource: version for resource, version in objects.versions.items() if resource not in UNTRACKED}
+
+
+def _node_version(view: ClusterView) -> object:
+    """Return a value that changes with each Event, fault and failed call."""
+    events = view.objects.versions.get("events") if isinstance(view.objects, WatchCache) else None
+    newest = [past.seq for past in view.journal(FailuresCounted, most=1)]
+    return events, view.cluster.topology, newest, view.is_past, tuple(view.hidden)
+
+
+def _lifetime(row: Row, references: Iterable[Reference]) -> float:
+    """A process can open or close a port, and a kubelet can update a file, without a journal event."""
+    if not row.is_volatile:
+        return inf
+    return MET_SECONDS if all(each.state in (State.MET, State.UNKNOWN) for each in references) else UNMET_SECONDS
 
 
 def _optional_if_ended(inputs: Inputs, reference: Reference) -> Reference:

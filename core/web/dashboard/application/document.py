@@ -6,6 +6,8 @@ from dataclasses import dataclass, replace
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.model import Address, Kind, Reference
+from core.analysis.references.ports import STARTING
+from core.analysis.references.table import TABLE
 from core.lib.language import tr, trn
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
@@ -14,7 +16,7 @@ from core.web.dashboard.application.links import Link, links_of
 from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.request_path import request_document
-from core.web.dashboard.application.traffic import add_traffic, is_changing
+from core.web.dashboard.application.traffic import add_traffic
 from core.web.dashboard.feed.compact import COMPACT
 from core.web.dashboard.feed.custom import is_custom
 from core.web.dashboard.inspect.disclosure import disclosed_references
@@ -39,8 +41,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
     if packet := next((each for each in query.focus if each.startswith("packet/")), ""):
         return request_document(view, packet.removeprefix("packet/"))
     objects = objects_of(view)
-    disclosed = disclosed_references(view, is_recording=query.is_recording)
-    references = [each for each in disclosed if each.kind != Kind.CALL]  # `add_traffic` draws those
+    references = disclosed_references(view, *TABLE, is_recording=query.is_recording)  # `add_traffic` draws the calls
     patterns = list(path_patterns(query.focus))
     subjects = [address for pattern in patterns for address in matching(objects, pattern) or _absent(view, pattern)]
     own = [address for address, obj in objects.items() if not is_system(address, obj, query.namespace)]
@@ -60,7 +61,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
 
     shown = {card.id for card in document.cards}
     document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0
-    document.is_changing = is_changing(view)
+    document.is_changing = not view.cluster.paused and any(each.reason == STARTING for each in references)
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
     if rest := len(wanted - shown):
         document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))

@@ -6,7 +6,7 @@ from math import floor
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.analysis.references.calls import LOOKUP_REASONS, failure_references, has_recent_failures, pods_in
+from core.analysis.references.calls import LOOKUP_REASONS, failure_references, pods_in
 from core.analysis.references.model import Reference, State
 from core.analysis.why.saturation import LONG_WAIT
 from core.journal.events import EdgeCount, Outcome, RequestsCounted
@@ -17,7 +17,6 @@ from core.lib.kube.gateways import GATEWAYS
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import key_of
 from core.lib.kube.services import has_virtual_ip
-from core.lib.kube.users import users_of
 from core.lib.language import decimal, tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.fields import HIDDEN, shortened
@@ -48,13 +47,6 @@ def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None
         card.rows += _count_rows(card, counts)
         if card.object.startswith("services/") and not view.is_past and EXPLANATIONS not in view.hidden:
             card.request = traffic.request_to(card)
-
-
-def is_changing(view: ClusterView) -> bool:
-    """Return whether calls fail, or users can start to get 404s. The feed reports neither."""
-    if view.is_past or view.cluster.paused:
-        return False
-    return has_recent_failures(view) or any(map(users_of, view.objects.all(INGRESSES)))
 
 
 class _Traffic:

@@ -10,6 +10,7 @@ from core.analysis.readmodel.hidden_components import hidden_in, is_told, status
 from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.secrecy import redacted
 from core.journal import reading
+from core.journal.events import FailuresCounted
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.resources import CHATTER
@@ -22,6 +23,7 @@ from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position, batch
 from core.web.dashboard.feed.clock import clock_of
 from core.web.dashboard.feed.lineage import Lineage, Link
 from core.web.dashboard.feed.store import drawn
+from core.web.dashboard.feed.traffic import call_ids
 
 BEHIND_MAX = 5000  # changes or entries a browser may be behind and still catch up; beyond, a snapshot is cheaper
 
@@ -38,14 +40,20 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, d
         raise TooOld  # this is another cluster of the same name
     if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
         raise TooOld
-    entries = reading.raw_between(cluster.pk, since.seq, cluster.journal_seq) if cluster.journal_seq > since.seq else []
+    has_entries = cluster.journal_seq > since.seq
+    entries = (
+        reading.raw_between(cluster.pk, since.seq, cluster.journal_seq, FailuresCounted.kind) if has_entries else []
+    )
     server.cache.catch_up(cluster.revision)
     changes = server.cache.since(since.revision)
     at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
-    if entries and (hidden := hidden_in(cluster.pk)):
+    if hidden := hidden_in(cluster.pk) if entries else {}:
         typed = (entry.typed() for entry in entries)
         entries = [reading.RawEntry.of(redacted(entry, hidden)) for entry in typed if is_told(entry.event, hidden)]
-    made = batch(changes, entries, at, lineage_of(server, changes), server.cache.registry, detail)
+    sent = [entry for entry in entries if not entry.kind.untold]
+    made = batch(changes, sent, at, lineage_of(server, changes), server.cache.registry, detail)
+    if calls := call_ids(cluster, entries, hides_causes=bool(hidden)):
+        made["failed_calls"] = calls
     return made | {"now": WallClock().now(cluster)}
 
 

@@ -1,13 +1,17 @@
 """The request counts that a browser starts with. Batches of the live feed continue them."""
 
+from collections.abc import Iterable
 from typing import Any
+
+from django.utils.crypto import salted_hmac
 
 from core.analysis.incidents.tones import edge_tone
 from core.analysis.readmodel.hidden_components import hidden_in
 from core.analysis.readmodel.secrecy import redacted
-from core.journal.events import Outcome, RequestsCounted
-from core.journal.reading import Entry, newest
+from core.journal.events import FailuresCounted, Outcome, RequestsCounted
+from core.journal.reading import Entry, RawEntry, newest
 from core.journal.traffic import counts_between, edges_of, is_refusal
+from core.lib.kube.failed_calls import Cause
 from core.models import Cluster
 
 RECENT = 12  # entries from which the diagram computes its first rates
@@ -27,6 +31,14 @@ def on_wire(entry: Entry[RequestsCounted]) -> dict[str, Any]:
         "edges": [list(edge[:EDGE_COLUMNS]) for edge in edges],
         "edge_details": [[*edge[EDGE_COLUMNS:], edge_tone(edge)] for edge in edges],
     }
+
+
+def call_ids(cluster: Cluster, entries: Iterable[RawEntry], *, hides_causes: bool) -> list[str]:
+    """Return an ID for each way in which calls have failed. It is a keyed hash, because a name can come from a Secret."""
+    events = (entry.typed().event for entry in entries if entry.kind is FailuresCounted)
+    calls = {call._replace(calls=0, pod="") for event in events for call in event.failures}
+    shown = (call for call in calls if not hides_causes or call.cause == Cause.NO_RULE)
+    return sorted(salted_hmac(f"failed-call/{cluster.pk}", repr(call)).hexdigest()[:8] for call in shown)
 
 
 def series_on_wire(services: Series) -> dict[str, Series]:

@@ -14,7 +14,7 @@ BY_NAME = frozenset({Kind.OWNER, Kind.SCALE_TARGET, Kind.BACKEND, Kind.VARIABLE,
 
 
 def disclosed_references(
-    view: ClusterView, *, is_recording: bool = False, sources: Collection[Address] | None = None
+    view: ClusterView, *kinds: Kind, is_recording: bool = False, sources: Collection[Address] | None = None
 ) -> tuple[Reference, ...]:
     """Return the references that the reader may see. For a visitor, `view` must come from `as_seen`.
 
@@ -28,10 +28,10 @@ def disclosed_references(
     if isinstance(objects, Veiled):
         view = replace(view, objects=objects.objects)  # a masked Secret would always look stale
     if EXPLANATIONS in view.hidden:
-        named = references_of(view, *sorted(BY_NAME), sources=sources, reads_nodes=False)
-        return tuple(link for link in map(_link, named) if link.found)
+        named = references_of(view, *sorted(BY_NAME.intersection(kinds or Kind)), sources=sources, reads_nodes=False)
+        return tuple(link for link in map(_link, named) if link.found and link.kind in BY_NAME)
     is_blind = "" in view.hidden.values()  # a disk could reveal which node a blind drill has stopped
-    references = references_of(view, sources=sources, reads_nodes=not is_blind)
+    references = references_of(view, *kinds, sources=sources, reads_nodes=not is_blind)
     if view.hidden:
         references = tuple(each for each in references if each.kind != Kind.CALL)
     if CAUSES in view.hidden:

@@ -17,8 +17,8 @@ VALUES_MAX, LENGTH_MAX = 100, 700
 @conditional_page
 def application(request: HttpRequest, name: str) -> HttpResponse:
     """Return the document: now, or with `?at=` at an earlier time. `focus` and `open` can be repeated."""
-    from core.web.dashboard.application.document import Query, document_of  # on first use, like the panels
-    from core.web.dashboard.application.traffic_map import traffic_map
+    from core.web.dashboard.application.cache import document_json  # on first use, like the panels
+    from core.web.dashboard.application.document import Query
 
     cluster = cluster_named(name)
     focus, opened = request.GET.getlist("focus"), request.GET.getlist("open")
@@ -29,11 +29,9 @@ def application(request: HttpRequest, name: str) -> HttpResponse:
         return JsonResponse({"error": error}, status=400)
     try:
         view = requested_view(request, cluster)
-        if request.GET.get("level") == "traffic":
-            document = traffic_map(view, focus)
-        else:
-            document = document_of(view, Query(focus, set(opened), request.GET.get("namespace", "")))
+        query = Query(focus, set(opened), request.GET.get("namespace", ""))
+        content = document_json(view, query, is_traffic_map=request.GET.get("level") == "traffic")
     except Forgotten as forgotten:
-        document = Document(notes=[retold(str(forgotten))])
+        content = orjson.dumps(Document(notes=[retold(str(forgotten))]))
     headers = {"Cache-Control": "private, no-cache"}
-    return HttpResponse(orjson.dumps(document), content_type="application/json", headers=headers)
+    return HttpResponse(content, content_type="application/json", headers=headers)

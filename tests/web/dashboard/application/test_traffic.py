@@ -6,9 +6,12 @@ import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.models import LabRun
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.request_path import request_document
+from core.web.dashboard.feed.batches import Batch
+from core.web.dashboard.feed.reading import read_batch, status_at
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.traffic.failed_calls import CONFIGURED_HOST, SECRET_HOST, failing_clients
 from tests.support.web.dashboard.recorded_site import in_virtual_time
@@ -46,7 +49,7 @@ def test_callers_are_joined_to_their_targets_or_to_what_refuses_them() -> None:
     counts = next(card for card in document.cards if card.count == 3).rows[-1].value.split(" · ")
     assert list(map(int, counts)) == pytest.approx([70] * 3, abs=15)
     assert "traffic" not in [row.id for row in card_of(document, "pod/default/db").rows]
-    assert document.is_changing
+    assert not document.is_changing
     assert SECRET_HOST not in repr(document)
 
 
@@ -121,7 +124,26 @@ def test_a_drill_has_no_card_for_its_cause(line: str) -> None:
         assert any(card.is_missing or card.name == "cause" for card in cards) == (not hidden)
 
 
-def test_a_paused_cluster_is_not_polled() -> None:
-    view = view_of(failing_clients())
+def test_only_a_container_that_may_still_open_its_port_is_polled() -> None:
+    world = failing_clients()
+    kubectl(world, "run slow --image=busybox:1.36 --port=80 --expose -- sleep 999")
+    world.run(5)
+    view = view_of(world)
+    assert document_of(view, Query()).is_changing
     view.cluster.paused = True
     assert not document_of(view, Query()).is_changing
+
+
+def test_the_feed_identifies_failed_calls_without_their_names() -> None:
+    world = failing_clients()
+
+    def next_batch() -> Batch:
+        since = status_at(view_of(world).cluster)
+        world.run(12)
+        return read_batch(world.host.server, since)
+
+    first = next_batch()
+    assert first["failed_calls"] == next_batch()["failed_calls"]
+    assert SECRET_HOST not in repr(first)
+    LabRun.objects.create(cluster=world.cluster, fog={EXPLANATIONS: "hidden"})
+    assert "failed_calls" not in next_batch()

@@ -203,6 +203,26 @@ test('the view sends one request at a time, and none without a change', () => {
   assert.ok(schedule.begin('', 2000));
 });
 
+/** Returns the seconds at which the view requests a document during a minute of batches. */
+function requestsDuring(batchAt) {
+  const schedule = new Schedule();
+  return Array.from({ length: 120 }, (_, half) => half / 2).filter((now) => {
+    schedule.onBatch({ now, ...batchAt(now) });
+    const begins = schedule.begin('', 1000 * now);
+    if (begins) schedule.end(1000 * now, 1000 * now);
+    return begins;
+  });
+}
+
+test('a rollout, a lasting failure and steady traffic cost only a few documents', () => {
+  const rollout = (now) => now < 9 && { counts: [[now, 1, 0]] };
+  const failure = (now) => now >= 5 && now <= 40 && { failed_calls: ['a'] };
+  const load = () => ({ traffic: [{ edges: [['', '', 'Service/default/web', 5]], edge_details: [[0, 'ok']] }] });
+  assert.deepEqual(requestsDuring(rollout), [0, 1, 3, 5.5, 8.5]);
+  assert.deepEqual(requestsDuring(failure), [0, 5, 51]);
+  assert.deepEqual(requestsDuring(load), [0, 3, 6, 9, 12, 22, 32, 42, 52]);
+});
+
 test('a field and its line in the editor find each other', () => {
   const lines = [
     'kind: Service',

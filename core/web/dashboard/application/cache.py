@@ -1,0 +1,45 @@
+"""Keeps the newest documents of each cluster, so that its viewers share them until an input changes."""
+
+from threading import Lock
+from weakref import WeakKeyDictionary
+
+import orjson
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.calls import recent_failures
+from core.analysis.references.table import TABLE, object_versions
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.language import language
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.inspect.disclosure import disclosed_references
+from core.web.dashboard.inspect.veil import Veiled
+
+DOCUMENTS_MAX = 8  # of one cluster
+
+_clusters: WeakKeyDictionary[WatchCache, tuple[Lock, dict[str, tuple[object, bytes]]]] = WeakKeyDictionary()
+
+
+def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = False) -> bytes:
+    """Return the document as JSON. The past and the path of a request are not cached."""
+
+    def build() -> bytes:
+        return orjson.dumps(traffic_map(view, query.focus) if is_traffic_map else document_of(view, query))
+
+    objects = view.objects.objects if isinstance(view.objects, Veiled) else view.objects
+    if not isinstance(objects, WatchCache) or any(each.startswith("packet/") for each in query.focus):
+        return build()
+    key = repr((query, is_traffic_map, language(), view.hidden, objects is view.objects))
+    lock, documents = _clusters.setdefault(objects, (Lock(), {}))
+    with lock:  # all viewers ask after the same feed message
+        rates = view.recent_traffic.edges and (view.recent_traffic, int(view.now))
+        failures = {call._replace(calls=0) for call in recent_failures(view)}
+        references = () if is_traffic_map else disclosed_references(view, *TABLE)
+        version = object_versions(objects), view.cluster.topology, view.cluster.paused, rates, failures, references
+        cached = documents.pop(key, None)
+        if cached is None or cached[0] != version:
+            cached = version, build()
+        documents[key] = cached
+        if len(documents) > DOCUMENTS_MAX:
+            del documents[next(iter(documents))]
+        return cached[1]
