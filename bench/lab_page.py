@@ -1,5 +1,6 @@
 """The traffic of an open lab page: its files, the feed, the requests that follow a change, and its timers."""
 
+import os
 import re
 import threading
 import time
@@ -7,6 +8,7 @@ from dataclasses import dataclass, field
 from html import unescape
 from math import inf
 from typing import Any
+from urllib.parse import urlencode, urljoin
 
 from websockets.asyncio.client import ClientConnection
 
@@ -20,6 +22,8 @@ HTMX = {"HX-Request": "true"}
 POLLED = re.compile(r'hx-get="([^"]+)"\s+hx-trigger="(?=load|every)(load)?(?:, )?(?:every (\d+)s)?')
 STEP_PAUSE, STEP_FALLBACK = 0.9, 5.0  # seconds, as in static/js/asking.js
 REPORT_URGENT, REPORT_PAUSE, REPORT_BACKOFF = 0.5, 3.0, 8  # as in static/js/incidents/source.js
+DOCUMENT_PAUSE, DOCUMENT_PAUSE_MAX = 0.8, 3.0  # as in static/js/application/schedule.js
+LEVEL = os.environ.get("LESSON_LEVEL")  # replaces that of the lab's steps
 ACTIONS = {"write", "fault"}  # journal kinds
 
 
@@ -83,7 +87,9 @@ class LabPage:
         self.step = Poll(f"{self.path}step", STEP_FALLBACK, has_news=True)
         self.report = Poll(self.path.removesuffix("lab/") + "outlook.json", inf, has_news=True)
         timeline = Poll(attribute(self.html, "data-timeline"), inf, has_news=True)
-        self.polls = [*polls_of(self.html), timeline, self.report, self.step]
+        self.document = Poll("", inf)  # it has a path while the Application view is shown
+        self._present(self.html)
+        self.polls = [*polls_of(self.html), timeline, self.report, self.step, self.document]
         snapshot = self.browser.look(attribute(self.html, "data-snapshot") + "?compact").json()
         feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}"
         self.sockets.open(self.browser.url, feed, self.browser.cookie_header, self._on_batch)
@@ -121,11 +127,28 @@ class LabPage:
             poll.pause = STEP_PAUSE if is_eager else min(RARELY, max(STEP_PAUSE, (took - PROMPT) / STEP_SHARE))
             if text:
                 self._triggers = set(attribute(text, "data-triggers").split())
+                self._present(text)
+        elif poll is self.document:
+            poll.pause = min(DOCUMENT_PAUSE_MAX, poll.pause + DOCUMENT_PAUSE)
+            poll.has_news |= '"is_changing":true' in text
         elif poll is self.report:
             poll.pause = max(REPORT_PAUSE, min(2 * REPORT_PAUSE, REPORT_BACKOFF * took))
             poll.has_news |= bool(re.search(r'"problems": ?\[', text))
         elif poll.period == inf:  # its response can start a timer
             self.polls += polls_of(text)
+
+    def _present(self, html: str) -> None:
+        """Show the view and the focus of the step in `html`."""
+        step = html[html.find("<article data-standing") :]
+        level = LEVEL or attribute(step, "data-level")
+        path = ""
+        if level in ("application", "objects", "traffic") or (not level and self.document.path):
+            page = next(path for path in self.files.in_page if path.endswith("/stage-page.js"))
+            self.files.load([urljoin(page, "application/view.js")])
+            focus = attribute(step, "data-focus") or attribute(step, "data-highlight")
+            path = f"{self.path.removesuffix('lab/')}application.json?{urlencode({'focus': focus.split()}, doseq=True)}"
+        if path != self.document.path:
+            self.document.path, self.document.has_news = path, bool(path)
 
     def _send(self, poll: Poll) -> str:
         began, poll.has_news = time.monotonic(), False
@@ -140,7 +163,7 @@ class LabPage:
             self.errors.append(ConnectionError(f"the feed ended with {batch['t']!r}"))
         if "at" not in batch:
             return
-        now, due = time.monotonic(), (self.step.due, self.report.due)
+        now, due = time.monotonic(), [poll.due for poll in self.polls]
         changed = {event["k"] for event in batch.get("journal", ())}
         for resource, _, obj, *_ in batch.get("objects", ()):
             changed.add(resource)
@@ -150,7 +173,10 @@ class LabPage:
                     self.rollouts_ready.setdefault(int(obj["revision"]), now)
         if has_action := bool(changed & ACTIONS):
             self._acted, self.report.pause = now, REPORT_URGENT
+            self.document.pause = 0
         self.step.has_news |= has_action or bool(self._triggers & {"*", *changed})
         self.report.has_news |= has_action or bool(batch.get("counts") or batch.get("troubled"))
-        if due != (self.step.due, self.report.due):
+        is_on_node = "runtime" in changed or any(each.get("loop") == "pod-workers" for each in batch.get("journal", ()))
+        self.document.has_news |= bool(self.document.path and (has_action or is_on_node or batch.get("counts")))
+        if due != [poll.due for poll in self.polls]:
             self._wake.set()
