@@ -32,6 +32,7 @@ from core.lib.apimachinery.clienttime import to_client_time
 from core.lib.kube.objects import Key, Obj
 from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.kube.resources import CRDS, Resource
+from core.lib.kube.secret_values import SecretValues
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr
 from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
@@ -226,6 +227,11 @@ class ClusterView:
     def registry(self) -> Registry:
         """The built-in and custom resources of the cluster."""
         return Registry(self.objects.all(CRDS))
+
+    @cached_property
+    def secrets(self) -> SecretValues:
+        """Masks what Pods have taken from Secrets."""
+        return SecretValues(self.versions)
 
     @cached_property
     def parts(self) -> Mapping[str, Part]:

@@ -8,6 +8,7 @@ from core.kubernetes.runtime.records import Rules
 from core.lib.impairments import Links
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of, node_of
+from core.lib.kube.secret_values import MASK
 from core.linux.kernel.interfaces import TCP
 from core.linux.network.objects import ListedObjects
 from core.simulator.engine.nodes.topology import ClusterTopology, Sources, listeners_of
@@ -32,7 +33,8 @@ def booted_disk(view: ClusterView, node: str) -> Disk:
 
 
 def ports_of(view: ClusterView, pod: Obj) -> list[int]:
-    """Return the TCP ports on which a Pod listens, and then those that it declares."""
+    """Return the TCP ports on which a Pod listens, unless they come from a Secret, and then those that it declares."""
     sockets = listeners_of(booted_disk(view, node_of(pod)), str(key_of(pod))) if node_of(pod) else ()
     declared = [entry["containerPort"] for each in containers_of(pod["spec"]) for entry in each.get("ports") or ()]
-    return [each.port for each in sockets if each.protocol == TCP and each.port] + declared
+    ports = [each.port for each in sockets if each.protocol == TCP and each.port]
+    return [port for port in ports if view.secrets.masked(pod, port) != MASK] + declared

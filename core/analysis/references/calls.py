@@ -1,6 +1,6 @@
 """The references of calls and lookups that happened: from the caller to its target, or to what refused it.
 
-A name that a Pod has used can come from a Secret. A reference has it only if its manifest or ConfigMaps have it too.
+A reference has no name, port or path that a Secret of the caller has. A name must also be in its manifest or ConfigMaps.
 """
 
 import re
@@ -17,6 +17,7 @@ from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.secret_values import MASK
 from core.lib.kube.users import users_of
 from core.lib.language import Phrase, phrase
 from core.linux.network.objects import POLICIES
@@ -83,7 +84,7 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
     unnamed = broken._replace(state=state, reason=LOOKUP_REASONS[call.cause])
     name = re.compile(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", re.IGNORECASE)
     pod = view.objects.get(*broken.source.address) if call.client else None
-    if pod is None:
+    if pod is None or MASK in view.secrets.masked(pod, call.target):
         return unnamed
     if path := next((path for path, text in _settings_of(pod) if name.search(text)), None):
         source = broken.source._replace(path=path, value=call.target)
@@ -120,7 +121,7 @@ def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:
 
 def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     is_resource = view.registry.find(call.target.partition("/")[0]) is not None
-    desired = f"{call.verb} {call.target}" if is_resource else call.verb
+    desired = f"{call.verb} {_masked(view, broken, call.target)}" if is_resource else call.verb
     account = call.user.removeprefix("system:serviceaccount:").replace(":", "/")
     reason = phrase(
         "No role grants {user} the permission “{permission}” here.", user=account.rpartition("/")[2], permission=desired
@@ -130,18 +131,19 @@ def _denial(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
 
 def _connection(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     found = _existing(view, "services", call.target) or _existing(view, "pods", call.pod)
+    port = _masked(view, broken, call.port)
     if call.policy:
         found = tuple(field for key in call.policy.split(",") for field in _existing(view, POLICIES, key))
-        reason = phrase("No NetworkPolicy allows this connection to port {port}.", port=call.port)
+        reason = phrase("No NetworkPolicy allows this connection to port {port}.", port=port)
     elif call.cause == Cause.DROPPED:
-        reason = phrase("Connections to port {port} time out.", port=call.port)
+        reason = phrase("Connections to port {port} time out.", port=port)
     else:
-        reason = phrase("Connections to port {port} are refused.", port=call.port)
-    return broken._replace(desired=str(call.port), found=found, reason=reason)
+        reason = phrase("Connections to port {port} are refused.", port=port)
+    return broken._replace(desired=port, found=found, reason=reason)
 
 
 def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
-    host, slash, rest = call.target.partition("/")
+    host, slash, rest = _masked(view, broken, call.target).partition("/")
     unnamed = broken._replace(reason=phrase("The controller has no rule for this request, so it responds with 404."))
     for ingress in view.objects.all(INGRESSES):
         for index, rule in enumerate(ingress["spec"].get("rules") or ()):
@@ -150,6 +152,11 @@ def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Referen
                 found = Field.of(INGRESSES, ingress, ("spec", "rules", index, "host"), host)
                 return unnamed._replace(desired=call.target if is_declared else f"{host}/…", found=(found,))
     return unnamed
+
+
+def _masked(view: ClusterView, reference: Reference, value: object) -> str:
+    caller = view.objects.get(*reference.source.address) if reference.source.name else None
+    return view.secrets.masked(caller, value) if caller else str(value)
 
 
 def _existing(view: ClusterView, resource: str, key: str) -> tuple[Field, ...]:

@@ -1,11 +1,9 @@
 """The objects that a Pod or an Ingress names, for readers that have one object and no view, such as the feed."""
 
-from collections.abc import Iterator
-
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.ingresses import service_backends
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import containers_of
+from core.lib.kube.secret_values import config_sources
 from core.lib.kube.storage import CLAIMS, claims_of
 
 CONFIGMAPS, SECRETS = "configmaps", "secrets"
@@ -22,7 +20,7 @@ def used_by(pod: Obj) -> list[str]:
     The cluster's CA certificate is left out, because every Pod mounts it.
     """
     required = {f"{CLAIMS}/{name}": True for name in claims_of(pod).values()}
-    for source in _sources(pod["spec"]):
+    for source in config_sources(pod["spec"]):
         for field in source:
             if field in FIELDS and (reference := source[field]):
                 name = f"{FIELDS[field]}/{reference.get('name') or reference.get('secretName', '')}"
@@ -31,15 +29,6 @@ def used_by(pod: Obj) -> list[str]:
         required.setdefault(f"{SECRETS}/{reference.get('name', '')}", False)
     required.pop(f"{CONFIGMAPS}/{ROOT_CA}", None)
     return [name if is_required else f"{name}?" for name, is_required in required.items()]
-
-
-def _sources(spec: Obj) -> Iterator[Obj]:
-    for volume in spec.get("volumes") or ():
-        yield volume
-        yield from (volume.get("projected") or {}).get("sources") or ()
-    for container in containers_of(spec):
-        yield from container.get("envFrom") or ()
-        yield from (variable.get("valueFrom") or {} for variable in container.get("env") or ())
 
 
 def routes_of(ingress: Obj) -> list[list[str]]:

@@ -64,7 +64,8 @@ def _verdict(inputs: Inputs, source: PodSource, port: int | str, protocol: str) 
     doubts: list[tuple[State, Phrase]] = []
     for path, container in containers.items():
         listeners = _listeners(inputs, pod, container["name"])
-        field = source.field(path, ", ".join(dict.fromkeys(map(_text, listeners or ()))))
+        text = ", ".join(dict.fromkeys(map(_text, listeners or ())))
+        field = source.field(path, text if text in ("", str(port)) else inputs.view.secrets.masked(pod, text))
         reachable = (
             each for each in listeners or () if each.protocol == protocol.lower() and each.address in addresses
         )

@@ -10,6 +10,7 @@ from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_ready, node_of
+from core.lib.kube.secret_values import SecretValues
 from core.lib.language import marked, tr
 from core.linux.kernel.interfaces import TCP
 from core.linux.kernel.state import Listener
@@ -36,6 +37,8 @@ def why(view: View, service: Thing) -> Answer | None:
             and not any(each.accepts(port) for each in listeners)
         ):
             if ports := some([str(each) for each in sorted({each.port for each in listeners if each.port})]):
+                for pod in ready:
+                    ports = SecretValues(view.versions).masked(pod, ports)
                 text = tr("It forwards to port {port}, but its Pods listen on {ports}", port=port, ports=ports)
             else:  # only a stand-in listens, which leaves this port to the container that declares it
                 text = tr("It forwards to port {port}, but no process in its Pods listens on that port", port=port)

@@ -19,6 +19,7 @@ from core.lib.kube.events import newest_about
 from core.lib.kube.objects import Key, is_deleting, is_true
 from core.lib.kube.pods import is_finished, is_ready, node_of
 from core.lib.kube.podsummary import RUNNING, summary
+from core.lib.kube.secret_values import SecretValues
 from core.lib.kube.storage import CLAIMS, claims_of, is_bound
 from core.lib.language import marked, retold, tr, trc
 from core.lib.language.durations import span
@@ -98,7 +99,7 @@ def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answe
             )
             clauses = (
                 fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy")),
-                *unanswered(pod, sync, info, kind),
+                *unanswered(view, pod, sync, info, kind),
                 *impairments.of_pod(view, str(pod.key)),
                 *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in SHORT) else ()),
             )
@@ -106,7 +107,7 @@ def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answe
     return None
 
 
-def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo, kind: str) -> tuple[Clause, ...]:
+def unanswered(view: View, pod: Thing, sync: SyncContext, info: ContainerInfo, kind: str) -> tuple[Clause, ...]:
     """What the process does instead of answering the probe."""
     record, probe = info.record, info.spec[f"{kind}Probe"]
     if record is None or record.started_at is None or record.task is None or "exec" in probe:
@@ -120,6 +121,7 @@ def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo, kind: str) ->
     number = prober.port_of(info.spec, action)
     if not isinstance(number, int) or not any(each.accepts(number) for each in listeners):
         if ports := some([str(one) for one in sorted({each.port for each in listeners if each.port})]):
+            ports = SecretValues(view.versions).masked(pod.obj, ports)
             text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=number, ports=ports)
         else:
             text = tr("Nothing is listening on port {port}; the container has no open ports", port=number)

@@ -81,7 +81,10 @@ def activity(view: ClusterView, namespace: str, pod_name: str, name: str) -> dic
             for each in processes[:PROCESSES_SHOWN]
         ],
         "more_processes": max(0, len(processes) - PROCESSES_SHOWN),
-        "ports": [PortRow(each.protocol, each.local, each.pid) for each in state.listeners],
+        "ports": [
+            PortRow(each.protocol, view.secrets.masked(found.pod, each.local) if words else each.local, each.pid)
+            for each in state.listeners
+        ],
     }
 
 
