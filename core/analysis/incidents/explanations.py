@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel import packets
-from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, NotKept
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
 from core.analysis.why.asking import answers, ask, chain_of
@@ -30,6 +30,8 @@ def explain(view: ClusterView, address: str) -> Chain | None:
     if EXPLANATIONS in view.hidden:
         raise NothingThere(CLOSED)
     kind, _, subject = address.partition("/")
+    if kind == PACKET and view.is_past:
+        raise NotKept(tr("you can send packets only in the live view, because past iptables rules are not recorded"))
     walk = packets.read(view, *packets.parts_of(subject)).walk if kind == PACKET else None
     return ask(view, address, walk)
 

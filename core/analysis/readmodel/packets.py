@@ -1,4 +1,4 @@
-"""Sends a simulated packet through the cluster's current network, and reports its path. The cluster is not changed."""
+"""Sends a simulated packet through the cluster's network, and reports its path. The cluster is not changed."""
 
 import random
 from collections.abc import Mapping

@@ -14,6 +14,7 @@ from core.linux.network.objects import POLICIES
 from core.linux.network.policy import EGRESS
 from core.linux.network.rules import Table
 from core.linux.network.topology import Walk, WalkResult
+from core.models import ProxyMode, wire_of
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 from core.web.dashboard.application.traffic import requests_by_pod
@@ -32,15 +33,24 @@ def request_document(view: ClusterView, request: str) -> Document:
         sent = packets.read(view, *packets.parts_of(request))
     except NothingThere as error:
         return Document(notes=[str(error)])
+    if view.is_past and not _has_current_rules(view, sent):
+        return Document(notes=[tr("Past iptables rules are known only while kube-proxy keeps them up to date.")])
     sender = _sender(sent)
     home = Group(HOME, tr("Sent from {node}", node=shortened(sent.sender.node)))
     document = Document([sender], groups=[home], notes=list(words.notes(sent)))
     if not (sent.lookup or sent.walk.verdict == WalkResult.NO_NAME) or _add_lookup(document, view, sent):
         _add_connection(document, view, sent)
+    if view.is_past:
+        document.notes.insert(0, tr("Reconstructed from past objects. A port counts as open unless it refused a call."))
     for card in document.cards:
         card.subjects = [card.subject] if card.subject else []
         card.request = f"{sent.sender.name},{sent.receiver.name},{sent.port},{sent.number + 1}"
     return document
+
+
+def _has_current_rules(view: ClusterView, sent: Sent) -> bool:
+    proxy = sent.proxy
+    return bool(proxy and proxy.runs and proxy.mode == ProxyMode.IPTABLES and wire_of(proxy.node) not in view.cuts)
 
 
 def _sender(sent: Sent) -> Card:

@@ -45,7 +45,7 @@ def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None
     counts = requests_by_pod(view)
     for card in document.cards:
         card.rows += _count_rows(card, counts)
-        if card.object.startswith("services/") and not view.is_past and EXPLANATIONS not in view.hidden:
+        if card.object.startswith("services/") and not is_recording and EXPLANATIONS not in view.hidden:
             card.request = traffic.request_to(card)
 
 

@@ -94,11 +94,29 @@ def test_a_request_ends_where_it_fails() -> None:
         assert target.startswith(end), request
 
 
+def test_a_request_in_the_past_takes_the_path_that_it_took_then() -> None:
+    world = failing_clients()
+    requests = [
+        f"pod/default/{pod},service/default/{name}" for pod in ("good", "isolated") for name in ("web", "db", "closed")
+    ]
+    then = view_of(world)
+    expected = [request_document(then, request).edges for request in requests]
+    world.run(1)
+    kubectl(world, "delete deployment/web networkpolicy/deny-all")
+    world.run(5)
+    past = ClusterView.at(view_of(world).cluster, then.now)
+    assert [request_document(past, request).edges for request in requests] == expected
+    assert card_of(document_of(past, Query()), "service/default/web").request
+
+
 def test_a_request_that_cannot_be_followed_has_only_a_note() -> None:
     world = failing_clients()
     view, web = view_of(world), ",service/default/web"
     with in_virtual_time(world):
         past = ClusterView.at(view.cluster, world.now - 2)
+    for row in past.status["components"]:
+        if row["kind"] == "kube-proxy":
+            row["state"] = "stopped"
     drill = replace(view, hidden={EXPLANATIONS: "hidden"})
     for each, request in ((past, web), (drill, web), (view, "<b>"), (view, f"{web},0"), (view, ",service/default/x")):
         document = request_document(each, request)
