@@ -9,13 +9,14 @@ from collections.abc import Callable, Iterator
 from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.references.model import Field, Kind, Path, Reference, State
-from core.analysis.references.names import CONFIGMAPS, used_by
+from core.analysis.references.hosts import settings_of
+from core.analysis.references.inputs import PodSource
+from core.analysis.references.model import Field, Kind, Reference, State
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.objects import Obj, annotations_of, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
 from core.lib.kube.secret_values import MASK
 from core.lib.kube.users import users_of
@@ -86,30 +87,14 @@ def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference
     pod = view.objects.get(*broken.source.address) if call.client else None
     if pod is None or MASK in view.secrets.masked(pod, call.target):
         return unnamed
-    if path := next((path for path, text in _settings_of(pod) if name.search(text)), None):
-        source = broken.source._replace(path=path, value=call.target)
-        return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
-    if any(map(name.search, _config_map_values(view, pod))):
-        return unnamed._replace(actual=call.target, is_confidential=True)
+    annotations = ((("metadata", "annotations", key), text, False) for key, text in annotations_of(pod).items())
+    for path, text, is_confidential in (*settings_of(view, PodSource(broken.source, pod)), *annotations):
+        if name.search(text):
+            if is_confidential:
+                return unnamed._replace(actual=call.target, is_confidential=True)
+            source = broken.source._replace(path=path, value=call.target)
+            return unnamed._replace(source=source, desired=call.target, found=_namesakes(view, call))
     return unnamed
-
-
-def _config_map_values(view: ClusterView, pod: Obj) -> Iterator[str]:
-    for used in used_by(pod):
-        resource, _, name = used.removesuffix("?").partition("/")
-        if resource == CONFIGMAPS and (obj := view.objects.get(resource, key_of(pod).namespace, name)):
-            yield from (obj.get("data") or {}).values()
-
-
-def _settings_of(pod: Obj) -> Iterator[tuple[Path, str]]:
-    for field in ("initContainers", "containers"):
-        for index, container in enumerate(pod["spec"].get(field) or ()):
-            for position, variable in enumerate(container.get("env") or ()):
-                yield ("spec", field, index, "env", position), variable.get("value") or ""
-            for part in ("command", "args"):
-                yield ("spec", field, index, part), " ".join(container.get(part) or ())
-    for key, text in (pod["metadata"].get("annotations") or {}).items():
-        yield ("metadata", "annotations", key), text
 
 
 def _namesakes(view: ClusterView, call: FailedCall) -> tuple[Field, ...]:

@@ -9,6 +9,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references import (
     access,
     configuration,
+    hosts,
     owners,
     ports,
     quotas,
@@ -66,6 +67,7 @@ TABLE = {
     Kind.METRIC: Row(owners.metrics),
     Kind.RELEASE: Row(owners.releases),
     Kind.DEFINITION: Row(owners.definitions),
+    Kind.HOST: Row(hosts.assumed_calls),
 }
 
 OBSERVED: dict[Kind, Callable[[ClusterView], Iterable[Reference]]] = {Kind.CALL: call_references}

@@ -16,6 +16,7 @@ from core.lib.language import speaking
 from core.linux.network.objects import SLICES
 from core.terminal.workstation.virtual_shell import VirtualShell
 from core.web.dashboard import gallery
+from core.web.dashboard.inspect.disclosure import disclosed_references
 from tests.support.analysis.references.generator import MISTAKES, application, edited, references
 from tests.support.builders import make_node, make_pod, make_service
 from tests.support.hostile.generators import stored_objects
@@ -26,7 +27,7 @@ from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
-NEVER_BROKEN = {Kind.WORKLOAD_SELECTOR, Kind.CLAIM_REF, Kind.OWNER, Kind.DEFINITION}
+NEVER_BROKEN = {Kind.WORKLOAD_SELECTOR, Kind.CLAIM_REF, Kind.OWNER, Kind.DEFINITION, Kind.HOST}
 
 
 def values(view):
@@ -36,7 +37,7 @@ def values(view):
 def test_the_generator_covers_every_kind():
     found = references(application())
     assert [each for each in found if each.state != State.MET] == []
-    assert {each.kind for each in found} == TABLE.keys() - {Kind.CLAIM_REF}
+    assert {each.kind for each in found} == TABLE.keys() - {Kind.CLAIM_REF, Kind.HOST}
     assert {mark["kind"] for mark in MISTAKES.values()} == TABLE.keys() - NEVER_BROKEN
 
 
@@ -219,3 +220,20 @@ def test_only_a_headless_service_works_with_a_placeholder_port(option, is_proble
     kubectl(world, f"expose deployment web --name=peers --port=1234 {option}")
     (reference,) = (each for each in references(world, Kind.TARGET_PORT) if each.source.name == "peers")
     assert reference.is_problem == is_problem
+
+
+def test_an_unknown_image_is_assumed_to_call_the_services_that_it_names():
+    world = World(members=1, workers=1)
+    for name in ("app", "db", "queue", "cache", "redis", "orders", "private", "example"):
+        world.create("services", make_service(name).selects(app=name).port(80).obj())
+    kubectl(world, "create configmap own --from-literal=A=queue-0.queue.default.svc.cluster.local")
+    kubectl(world, "create secret generic own --from-literal=B=private")
+    pod = make_pod("app").image("example.com/team/own:1").label("app", "app")
+    pod.container["args"] = ["--db=db.default:5432", "--self=app", "example.com", "absent"]
+    pod.container["env"] = [{"name": "URL", "value": "redis://cache/orders"}]
+    pod.container["envFrom"] = [{"configMapRef": {"name": "own"}}, {"secretRef": {"name": "own"}}]
+    world.create("pods", pod.obj())
+    world.run(10)
+    found = {each.desired: each.state for each in references(world, Kind.HOST)}
+    assert found == dict.fromkeys(("db", "queue", "cache"), State.UNKNOWN)
+    assert not disclosed_references(view_of(world), Kind.HOST, is_recording=True)

@@ -92,6 +92,8 @@ def _link(cards: Cards, reference: Reference, field: Field) -> Link:
         edge.label = tr(STALE_LABELS.get(reference.kind, ""))
     if reference.state == State.MET and _is_unready_endpoint(cards, reference, field):
         edge.state = State.WAITING
+    if reference.kind == Kind.HOST:
+        edge.label = tr("assumed")
     if reference.kind in TARGET_FIRST:
         return Link(replace(edge, source=target.id, target=source.id), reference.kind, found, own)
     return Link(edge, reference.kind, own, found)

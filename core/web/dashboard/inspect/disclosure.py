@@ -21,7 +21,7 @@ def disclosed_references(
     - A drill shows only which existing objects are linked by name, with no state and no found value.
     - A step that hides its cause shows no state, and nothing that an unmet reference has found.
     - An exercise that hides anything shows no calls.
-    - A recording has no value of a ConfigMap.
+    - A recording has no value of a ConfigMap, and no assumed call, which would reveal a value.
     - A read-only visitor does not get the contents of a container's files.
     """
     objects = view.objects
@@ -33,11 +33,13 @@ def disclosed_references(
     is_blind = "" in view.hidden.values()  # a disk could reveal which node a blind drill has stopped
     references = references_of(view, *kinds, sources=sources, reads_nodes=not is_blind)
     if view.hidden:
-        references = tuple(each for each in references if each.kind != Kind.CALL)
+        references = tuple(each for each in references if each.kind not in (Kind.CALL, Kind.HOST))
     if CAUSES in view.hidden:
         references = tuple(map(_without_state, references))
     if is_recording:
-        return tuple(_without_values(each) if each.is_confidential else each for each in references)
+        return tuple(
+            _without_values(each) if each.is_confidential else each for each in references if each.kind != Kind.HOST
+        )
     if isinstance(objects, Veiled):
         return tuple(each._replace(actual=None) if each.kind == Kind.MOUNT else each for each in references)
     return references
