@@ -45,7 +45,7 @@ class Kind(StrEnum):
     CLAIM_REF = "claim-ref"  # Released or reserved volume → claim
     STORAGE_CLASS = "storage-class"  # claim or volume → StorageClass
     VOLUME_NODE = "volume-node"  # volume → labels of nodes
-    REQUEST = "request"  # Pod → allocatable resource of nodes
+    REQUEST = "request"  # Pod → allocatable resource or host ports of nodes
     NODE_AFFINITY = "node-affinity"  # Pod → labels or names of nodes
     POD_AFFINITY = "pod-affinity"  # Pod → labels of Pods
     TOLERATION = "toleration"  # Pod → taints of nodes

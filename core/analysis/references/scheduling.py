@@ -19,7 +19,7 @@ from core.kubernetes.scheduler.plugins.nodeaffinity import is_matched
 from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT, TOO_MANY_PODS, insufficient_resources
 from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
 from core.lib.kube.objects import Obj, key_of, labels_of
-from core.lib.kube.pods import is_finished, node_of
+from core.lib.kube.pods import host_ports, is_finished, node_of
 from core.lib.kube.quantities import write, write_size
 from core.lib.kube.taints import first_untolerated
 from core.lib.language import Phrase, phrase
@@ -51,7 +51,7 @@ def constraints(inputs: Inputs) -> Iterator[Reference]:
             yield inputs.by_name(Kind.NODE_AFFINITY, source.field(("spec", "nodeName"), node), (NODES, "", node))
             continue
         requests = [(path, container.get("resources")) for path, container in source.containers()]
-        placement = (node, pod.node_selector, pod.spec.get("affinity"), pod.tolerations)
+        placement = (node, pod.node_selector, pod.spec.get("affinity"), pod.tolerations, pod.host_ports)
         key = repr((placement, requests, pod.demand, pod.namespace, pod.affinity and pod.labels))
         if key not in known:
             known[key] = list(_evaluate(inputs, source, pod, [nodes[node]] if node else list(nodes.values())))
@@ -85,7 +85,13 @@ def _nodes(inputs: Inputs, *, counts_pods: bool) -> dict[str, NodeInfo]:
 
 def _evaluate(inputs: Inputs, source: PodSource, pod: PodInfo, nodes: list[NodeInfo]) -> Iterator[Reference]:
     tolerations = [_tolerations(pod)] if any(node.hard_taints for node in nodes) else []
-    for each in (*_node_affinity(pod), *tolerations, *_pod_affinity(inputs, pod), *_requests(source, pod)):
+    for each in (
+        *_node_affinity(pod),
+        *tolerations,
+        *_pod_affinity(inputs, pod),
+        *_host_ports(source, pod),
+        *_requests(source, pod),
+    ):
         is_scheduled = bool(node_of(pod.pod))
         passed = nodes if is_scheduled and each.kind != Kind.NODE_AFFINITY else list(filter(each.accepts, nodes))
         nodes = passed or nodes
@@ -186,6 +192,20 @@ def _matches(inputs: Inputs, term: AffinityTerm, pod: Obj) -> bool:
     return term.matches(name, labels_of(namespace) if namespace else {}, labels_of(pod))
 
 
+def _host_ports(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
+    """The host ports of a pending Pod are a request too."""
+    if pod.host_ports and not node_of(pod.pod):
+        text = ", ".join(f"{port}/{protocol}" for _, protocol, port in pod.host_ports)
+        yield Constraint(
+            Kind.REQUEST,
+            next((*path, "ports") for path, each in source.containers() if host_ports({"containers": [each]})),
+            text,
+            lambda node: not any(node.has_conflict(*port) for port in pod.host_ports),
+            lambda node: [Field(NODES, "", node.name)],
+            phrase("No eligible node has these host ports free: {ports}.", ports=text),
+        )
+
+
 def _requests(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
     """A request is that of the whole Pod, placed at the first container that has one. Each Pod also needs a Pod slot."""
 
@@ -203,7 +223,9 @@ def _requests(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
         paths = [path for path, each in places if name in ((each.get("resources") or {}).get("requests") or ())]
         path = (*paths[0], "resources", "requests", name) if paths else ("spec",)
         text = _quantity(name, amount)
-        reason = phrase("No eligible node has {amount} of {resource} left.", amount=text, resource=name)
+        reason = phrase(
+            "No eligible node has enough free capacity for {resource}={amount}.", amount=text, resource=name
+        )
         yield Constraint(Kind.REQUEST, path, text, partial(fits, name), partial(capacity, name), reason)
 
 

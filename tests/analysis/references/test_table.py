@@ -237,3 +237,15 @@ def test_an_unknown_image_is_assumed_to_call_the_services_that_it_names():
     found = {each.desired: each.state for each in references(world, Kind.HOST)}
     assert found == dict.fromkeys(("db", "queue", "cache"), State.UNKNOWN)
     assert not disclosed_references(view_of(world), Kind.HOST, is_recording=True)
+
+
+def test_a_host_port_that_is_in_use_is_broken():
+    world = World(members=1, workers=1)
+    for name in ("first", "second"):
+        pod = make_pod(name).image("nginx:1.27")
+        pod.container["ports"] = [{"containerPort": 80, "hostPort": 8080}]
+        world.create("pods", pod.obj())
+        world.run(2)
+    assert [(each.source.name, each.desired) for each in references(world) if each.is_problem] == [
+        ("second", "8080/TCP")
+    ]
