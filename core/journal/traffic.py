@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
 from core.lib.kube.grouping import group_by
+from core.lib.kube.remembering import remembered
 from core.models import JournalEntry
 from core.models.fields import load_json
 from core.models.paging import paged
@@ -42,21 +43,29 @@ def counted_between(cluster_id: int, since: float, until: float, last: int | Non
     """Return the entries that count requests between two virtual times, oldest first, up to journal entry `last`."""
     size = int(min(PAGE, max(0.0, until - since) + 4))  # there is about one entry a second
     newest_first = _started_by(cluster_id, until, ANY_SEQ if last is None else last, size)
-    found = takewhile(lambda data: data["end"] >= since, newest_first)
-    return [RequestsCounted.from_wire(data) for data in found][::-1]
+    return list(takewhile(lambda entry: entry.end >= since, newest_first))[::-1]
 
 
-def _started_by(cluster_id: int, until: float, last: int, size: int) -> Iterator[dict[str, Any]]:
-    """Yield the data of the request count entries that start by the virtual time `until`, newest first.
+def _started_by(cluster_id: int, until: float, last: int, size: int) -> Iterator[RequestsCounted]:
+    """Yield the request count entries that start by the virtual time `until`, newest first.
 
     Most readers ask for the present. For a time in the past, the database skips the later entries.
     """
     for seq, text in newest_rows(cluster_id, last, size):
-        if (data := load_json(text))["start"] > until:
+        if (entry := _parsed(text)).start > until:
             rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind=RequestsCounted.kind, seq__lt=seq)
-            yield from (each for (each,) in paged(rows.filter(data__start__lte=until), "-seq", ["data"], size))
+            yield from (
+                RequestsCounted.from_wire(each)
+                for (each,) in paged(rows.filter(data__start__lte=until), "-seq", ["data"], size)
+            )
             return
-        yield data
+        yield entry
+
+
+@remembered(64, longest=16_384)
+def _parsed(text: str) -> RequestsCounted:
+    """Several readers ask for the same recent entries, and ask again after each new one."""
+    return RequestsCounted.from_wire(load_json(text))
 
 
 def counts_between(cluster_id: int, since: float, until: float, last: int | None = None) -> list[RequestCount]:

@@ -40,7 +40,7 @@ from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.past import Then, cluster_then, position_at, revision_at, status_then
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status, cluster_status
-from core.simulator.engine.nodes.disks import load_container_rows, load_disk
+from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
 from core.simulator.engine.nodes.volume_contents import volumes_beside
 
 
@@ -157,6 +157,7 @@ class ClusterView:
     hidden: Mapping[str, str] = field(default_factory=dict)
     usage: Callable[[float, str], Sequence[Entry[UsageSampled]]] = lambda since, node: ()
     container_rows: Callable[[str], Mapping[str, str]] = lambda node: {}  # much cheaper than the whole disk
+    listener_rows: Callable[[], Mapping[str, str | None]] = dict
 
     @classmethod
     def at(cls, cluster: Cluster, time: float) -> "ClusterView":
@@ -218,6 +219,7 @@ class ClusterView:
             History.of(cluster, server, now),
             traffic=partial(counted_between, cluster.pk, until=now),
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
+            listener_rows=lambda: dict(load_listeners(cluster.pk)),
             container_rows=partial(load_container_rows, cluster.pk),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,

@@ -55,7 +55,7 @@ def pods_in(view: ClusterView, group: str) -> list[Obj]:
     namespace, _, name = key.partition("/")
     pods = view.objects.all("pods", namespace)
     if kind != "Service":
-        return [pod for pod in pods if group in (workload_of(pod), f"Pod/{key_of(pod)}")]
+        return [pod for pod in pods if (key_of(pod).name == name if kind == "Pod" else workload_of(pod) == group)]
     service = view.objects.get("services", namespace, name)
     selector = service["spec"].get("selector") if service else None
     return [pod for pod in pods if selector and selector.items() <= labels_of(pod).items() and not is_finished(pod)]

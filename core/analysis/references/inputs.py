@@ -1,8 +1,8 @@
 """What the rows of the table read: a view's objects, indexed once, and the containers on its nodes."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cache, cached_property
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address, Field, Kind, Path, Reference, State
@@ -31,7 +31,8 @@ class PodSource(NamedTuple):
 
     def field(self, path: Path, value: str = "") -> Field:
         """Return the field at a path in the Pod."""
-        return Field(*self.root.address, (*self.root.path, *path), value)
+        resource, namespace, name, root, _ = self.root
+        return Field(resource, namespace, name, root + path, value)
 
     def containers(self) -> Iterator[tuple[Path, Obj]]:
         """Yield each container with its path, in the order of their start."""
@@ -52,6 +53,8 @@ class Inputs:
         self.decoded: dict[tuple[Kind, Address], dict[str, str]] = {}  # the data of ConfigMaps and Secrets
         self.volumes = cache(lambda node: view.volumes(Disk(node)))
         self._rows = cache(view.container_rows)
+        self._resource_of = cache(view.registry.find_by_group_kind)
+        self._sockets = cache(view.listener_rows)
         self._listeners: dict[tuple[Key, str], list[Listener] | None] = {}
         self._selected: dict[str, list[Obj]] = {}
 
@@ -101,23 +104,25 @@ class Inputs:
 
     def running(self, pod: Obj, name: str) -> Container | None:
         """Return a container's record without its processes, or None if it does not run or its node cannot be read."""
-        row = self._row(pod, name)
+        row = self._read(self._rows, pod, name)
         return Container.from_row(row | {"task": None}) if row else None
 
     def listeners(self, pod: Obj, name: str) -> list[Listener] | None:
         """Return a running container's sockets, or None as `running` does."""
         if (key := (key_of(pod), name)) not in self._listeners:
-            task = self._row(pod, name).get("task")
-            self._listeners[key] = [Listener(**each) for each in task.get("listeners", ())] if task else None
+            if self.only is None:
+                rows = self._read(lambda node: self._sockets(), pod, name)
+            else:  # a panel reads only the nodes of its own Pods
+                rows = ((self._read(self._rows, pod, name) or {}).get("task") or {}).get("listeners")
+            self._listeners[key] = None if rows is None else [Listener(**each) for each in rows]
         return self._listeners[key]
 
-    def _row(self, pod: Obj, name: str) -> Obj:
+    def _read(self, rows_of: Callable[[str], Mapping[str, str | None]], pod: Obj, name: str) -> Any:
         node, status = node_of(pod), container_statuses(pod).get(name, {})
         if not self.reads_nodes or self.view.is_past or f"node/{node}" in self.view.hidden or not started_at(pod, name):
-            return {}
-        text = self._rows(node).get(status.get("containerID", "").rpartition("/")[2])
-        row: Obj = load_json(text) if text else {}
-        return row
+            return None
+        text = rows_of(node).get(status.get("containerID", "").rpartition("/")[2])
+        return load_json(text) if text else None
 
     def by_name(self, kind: Kind, source: Field, target: Address, *, is_optional: bool = False) -> Reference:
         """Return a reference that is met if its target exists. Otherwise, it finds that name in other namespaces."""
@@ -133,9 +138,7 @@ class Inputs:
 
     def address_of(self, reference: Obj, namespace: str) -> Address:
         """Resolve `apiVersion`, `kind` and `name`. A kind that the cluster lacks stands in for its resource."""
-        row = self.view.registry.find_by_group_kind(
-            reference.get("apiVersion", "").rpartition("/")[0], reference["kind"]
-        )
+        row = self._resource_of(reference.get("apiVersion", "").rpartition("/")[0], reference["kind"])
         return (
             row.name if row else reference["kind"],
             "" if row and not row.namespaced else namespace,

@@ -79,7 +79,7 @@ class Field(NamedTuple):
     @property
     def address(self) -> Address:
         """The object that has the field."""
-        return self.resource, self.namespace, self.name
+        return self[:3]
 
 
 class Reference(NamedTuple):

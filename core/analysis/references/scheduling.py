@@ -50,6 +50,17 @@ def constraints(inputs: Inputs) -> Iterator[Reference]:
         if node and node not in nodes:
             yield inputs.by_name(Kind.NODE_AFFINITY, source.field(("spec", "nodeName"), node), (NODES, "", node))
             continue
+        if node and not (pod.node_selector or pod.spec.get("affinity") or nodes[node].hard_taints):
+            for name, path, text in _amounts(source, pod):  # the usual case needs no constraints
+                if path != ("spec",):
+                    yield Reference(
+                        Kind.REQUEST,
+                        source.field(path, text),
+                        text,
+                        tuple(_capacity(pod, name, nodes[node])),
+                        State.MET,
+                    )
+            continue
         requests = [(path, container.get("resources")) for path, container in source.containers()]
         placement = (node, pod.node_selector, pod.spec.get("affinity"), pod.tolerations, pod.host_ports)
         key = repr((placement, requests, pod.demand, pod.namespace, pod.affinity and pod.labels))
@@ -213,20 +224,24 @@ def _requests(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
         reasons, _ = insufficient_resources(pod, node)
         return (TOO_MANY_PODS if name == PODS else INSUFFICIENT.format(resource=name)) not in reasons
 
-    def capacity(name: str, node: NodeInfo) -> list[Field]:
-        taken = len(node.pods) if name == PODS else node.requested.get(name, 0)
-        amount = node.allocatable.get(name, 0) - (0 if node_of(pod.pod) else taken)
-        return [Field(NODES, "", node.name, ("status", "allocatable", name), _quantity(name, max(amount, 0)))]
-
-    for name, amount in (pod.demand.amounts | ({} if node_of(pod.pod) else {PODS: 1})).items():
-        places = (*source.containers(), (("spec",), pod.spec))
-        paths = [path for path, each in places if name in ((each.get("resources") or {}).get("requests") or ())]
-        path = (*paths[0], "resources", "requests", name) if paths else ("spec",)
-        text = _quantity(name, amount)
+    for name, path, text in _amounts(source, pod):
         reason = phrase(
             "No eligible node has enough free capacity for {resource}={amount}.", amount=text, resource=name
         )
-        yield Constraint(Kind.REQUEST, path, text, partial(fits, name), partial(capacity, name), reason)
+        yield Constraint(Kind.REQUEST, path, text, partial(fits, name), partial(_capacity, pod, name), reason)
+
+
+def _amounts(source: PodSource, pod: PodInfo) -> Iterator[tuple[str, Path, str]]:
+    places = (*source.containers(), (("spec",), pod.spec))
+    for name, amount in (pod.demand.amounts | ({} if node_of(pod.pod) else {PODS: 1})).items():
+        paths = [path for path, each in places if name in ((each.get("resources") or {}).get("requests") or ())]
+        yield name, (*paths[0], "resources", "requests", name) if paths else ("spec",), _quantity(name, amount)
+
+
+def _capacity(pod: PodInfo, name: str, node: NodeInfo) -> list[Field]:
+    taken = len(node.pods) if name == PODS else node.requested.get(name, 0)
+    amount = node.allocatable.get(name, 0) - (0 if node_of(pod.pod) else taken)
+    return [Field(NODES, "", node.name, ("status", "allocatable", name), _quantity(name, max(amount, 0)))]
 
 
 @lru_cache(maxsize=1024)

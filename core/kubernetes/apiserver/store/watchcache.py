@@ -121,7 +121,8 @@ class WatchCache:
     def all(self, resource: str, namespace: str = "") -> list[Obj]:
         """Every object of `resource`, of one namespace if given, ordered by key as etcd would."""
         with self.lock:
-            table = self.objects.get(resource, {})
+            if not (table := self.objects.get(resource)):
+                return []
             if namespace:  # strings compare faster than tuples
                 keys = sorted([key for key in table if key.namespace == namespace], key=attrgetter("name"))
             else:

@@ -9,12 +9,16 @@ from functools import cache, partial
 from operator import itemgetter
 from typing import Any, NamedTuple
 
+from django.db.models import QuerySet, TextField
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast
+
 from core.kubernetes.runtime import Disk, records
 from core.kubernetes.runtime.disk import LOGS
 from core.lib.kube.leniencies import Allows
 from core.models import Container, Image, KernelTable, LogChunk, Sandbox, write_buffer
 from core.models.fields import dump_json, load_json
-from core.models.prepared import prepared_cursor
+from core.models.prepared import prepared, prepared_cursor
 from core.models.store import store
 from core.simulator.engine.nodes.component_logs import component_lines
 from core.simulator.engine.nodes.image_store import ImageStore
@@ -113,6 +117,13 @@ def load_container_rows(cluster_id: int, node: str) -> dict[str, str]:
             f"SELECT {table.key}, data FROM {table.name} WHERE cluster_id = %s AND node = %s", [cluster_id, node]
         )
         return dict(cursor.fetchall())
+
+
+@prepared
+def load_listeners(cluster_id: int) -> QuerySet[Container, Any]:
+    """Select the ID and the JSON of the sockets of each container. Parsing whole rows takes much longer."""
+    rows = Container.objects.filter(cluster_id=cluster_id)
+    return rows.values_list("container_id", Cast(KT("data__task__listeners"), TextField()))
 
 
 def load_container(cluster_id: int, node: str, container_id: str) -> Disk:

@@ -26,7 +26,7 @@ def test_an_idle_cluster_builds_no_document_and_reads_no_node():
     world.run(20)
     first, read = cache.document_json(view_of(world), QUERY), Mock(return_value={})
     world.run(20)
-    assert cache.document_json(replace(view_of(world), container_rows=read), QUERY) is first
+    assert cache.document_json(replace(view_of(world), listener_rows=read), QUERY) is first
     read.assert_not_called()
 
 
