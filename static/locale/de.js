@@ -497,6 +497,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Terminal input": "Terminal-Eingabe",
 "Too much output to announce, navigate to rows manually to read": "Zu viel Ausgabe zum Vorlesen; geh die Zeilen einzeln durch",
 "quorum restored": "Quorum zurück",
+"{member} elected leader": "{member} zum Leader gewählt",
 "LIVE": "LIVE",
 "PAST STATE": "RÜCKBLICK",
 "PAUSED": "ANGEHALTEN",
