@@ -78,7 +78,7 @@ def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
 
     document = Document(list(shown.values()), edges, notes=[_note(len(chosen), len(relevant))])
     document.omitted = len(calls) - len(relevant)
-    document.is_changing = bool(calls) and not view.is_past and not view.cluster.paused
+    document.is_changing = any(card.tone for card in shown.values()) and not view.is_past and not view.cluster.paused
     return document
 
 
