@@ -17,7 +17,7 @@ ROWS_MAX, OPEN_ROWS_MAX = 6, 60
 NOTES_MAX = 2  # about broken references that lead to no other card
 FIELDS_MAX = 1000  # that are read from one object
 OWN_ROWS = (Kind.QUOTA, Kind.VOLUME)  # their values say more than the fields do
-SEVERITY = {"waiting": 1, "stale": 1, "broken": 2}
+SEVERITY = {"unknown": -1, "waiting": 1, "stale": 1, "broken": 2}
 
 
 @dataclass(frozen=True)

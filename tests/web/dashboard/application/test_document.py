@@ -230,6 +230,8 @@ def test_no_document_has_a_secret_and_a_viewer_gets_no_file(world):
 def test_a_recording_has_the_cards_without_their_values(world):
     documents = [each["documents"] for each in content_of(period_of(world.cluster, "", ""))["explanations"]]
     assert {"settings", "db", "web", "api"} <= {card["name"] for card in documents[-1]["application"]["cards"]}
+    edges = documents[-1]["application"]["edges"]
+    assert {edge["state"] for edge in edges if edge["source"] == "service/default/web"} == {"met"}
     assert markers(documents) == set()
 
 
