@@ -67,6 +67,7 @@ def everything(learner, viewer):
     urls += [f"{base}/{page}{past}" for page in ("snapshot.json", "replay.json", "text/")]
     urls += [f"{base}/inspect/{kind}/{subject}{at}" for kind, subject in subjects(learner).items() for at in ("", past)]
     urls += [f"{viewer}{base}/{page}" for page in ("snapshot.json", "text/", "inspect/node/worker-2")]
+    urls += [f"{base}/application.json?level=traffic"]
     responses = {url: learner.client.get(url) for url in urls}
     assert {url: each.status_code for url, each in responses.items() if each.status_code != 200} == {}
     found = {url: VARYING.sub("", each.text) for url, each in responses.items()}
