@@ -38,6 +38,7 @@ export function present({ level = '', highlight = [], parts = null, focus = [] }
   presented.focus = focus.length || presented.level === 'traffic' ? focus : highlight;
   document.body.dataset.stepLevel = presented.level;
   document.getElementById('show-cluster').dataset.showLevel = !presented.level || isApplication(presented.level) ? 'components' : presented.level;
+  document.getElementById('show-application')?.setAttribute('data-show-level', presented.level);
   draw();
 }
 
