@@ -16,7 +16,7 @@ from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.analysis.readmodel.history import Objects as Objects
-from core.journal.events import RequestsCounted, UsageSampled
+from core.journal.events import FailuresCounted, RequestsCounted, UsageSampled
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
 from core.journal.terms import term
@@ -259,6 +259,11 @@ class ClusterView:
             if entries and entries[-1].end - WINDOW >= since:
                 break
         return recent_in(entries)
+
+    @cached_property
+    def newest_failures(self) -> list[Past[FailuresCounted]]:
+        """The newest count of failed calls, if there is one."""
+        return self.journal(FailuresCounted, most=1)
 
     @cached_property
     def cuts(self) -> Mapping[frozenset[str], float]:

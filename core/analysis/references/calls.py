@@ -63,7 +63,7 @@ def pods_in(view: ClusterView, group: str) -> list[Obj]:
 
 def recent_failures(view: ClusterView, seconds: float = WINDOW) -> list[FailedCall]:
     """Return the failed calls of the last virtual seconds, the most frequent first. A drill or a recording has none."""
-    if not any(past.age < seconds for past in view.journal(FailuresCounted, most=1)):
+    if not any(past.age < seconds for past in view.newest_failures):
         return []
     counts: Counter[FailedCall] = Counter()
     for past in view.journal(FailuresCounted, most=ENTRIES_MAX):

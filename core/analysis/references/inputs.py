@@ -9,15 +9,16 @@ from core.analysis.references.model import Address, Field, Kind, Path, Reference
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Container
 from core.kubernetes.scheduler.affinity import AffinityTerm
-from core.lib.kube.objects import Key, Obj, controller_of, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import container_statuses, node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.selectors import object_selector
-from core.lib.language import phrase
+from core.lib.language import Phrase, phrase
 from core.linux.kernel.state import Listener
 from core.linux.network.objects import ListedObjects, by_namespace
 from core.models.fields import load_json
 
+Verdict = tuple[State, Phrase | None, list[Field]]
 PODS, LABELS = "pods", ("metadata", "labels")
 UNTRACKED = frozenset({"events", "events.events.k8s.io", "leases.coordination.k8s.io"})
 """Resources that change all the time, and that do not invalidate the cache."""
@@ -55,7 +56,7 @@ class Inputs:
         self._rows = cache(view.container_rows)
         self._resource_of = cache(view.registry.find_by_group_kind)
         self._sockets = cache(view.listener_rows)
-        self._listeners: dict[tuple[Key, str], list[Listener] | None] = {}
+        self.verdicts: dict[tuple[Field, int | str, str], Verdict] = {}  # by Pod, port and protocol
         self._selected: dict[str, list[Obj]] = {}
 
     def sources(self, resource: str) -> list[Obj]:
@@ -74,6 +75,8 @@ class Inputs:
         pairs = ((selector or {}).get("matchLabels") or {}).items()
         groups = [self.index.find(PODS, _by_label, f"{namespace}/{key}={value}") for key, value in pairs]
         candidates = min(groups, key=len) if groups else self.index.find(PODS, by_namespace, namespace)
+        if len(groups) == len(selector or ()) == 1:  # the index has answered
+            return list(candidates)
         matches = object_selector(selector)
         return [pod for pod in candidates if matches(labels_of(pod))]
 
@@ -109,13 +112,11 @@ class Inputs:
 
     def listeners(self, pod: Obj, name: str) -> list[Listener] | None:
         """Return a running container's sockets, or None as `running` does."""
-        if (key := (key_of(pod), name)) not in self._listeners:
-            if self.only is None:
-                rows = self._read(lambda node: self._sockets(), pod, name)
-            else:  # a panel reads only the nodes of its own Pods
-                rows = ((self._read(self._rows, pod, name) or {}).get("task") or {}).get("listeners")
-            self._listeners[key] = None if rows is None else [Listener(**each) for each in rows]
-        return self._listeners[key]
+        if self.only is None:
+            rows = self._read(lambda node: self._sockets(), pod, name)
+        else:  # a panel reads only the nodes of its own Pods
+            rows = ((self._read(self._rows, pod, name) or {}).get("task") or {}).get("listeners")
+        return None if rows is None else [Listener(**each) for each in rows]
 
     def _read(self, rows_of: Callable[[str], Mapping[str, str | None]], pod: Obj, name: str) -> Any:
         node, status = node_of(pod), container_statuses(pod).get(name, {})

@@ -21,7 +21,7 @@ def owners(inputs: Inputs) -> Iterator[Reference]:
         for index, entry in enumerate(obj["metadata"].get("ownerReferences") or ()):
             source = Field.of(resource, obj, ("metadata", "ownerReferences", index), entry["kind"])
             target = inputs.address_of(entry, source.namespace)
-            reference = inputs.by_name(Kind.OWNER, source, target, is_optional=entry != controller_of(obj))
+            reference = inputs.by_name(Kind.OWNER, source, target, is_optional=entry is not controller_of(obj))
             owner = inputs.get(*target)
             if owner is None or owner["metadata"].get("uid") != entry.get("uid"):
                 reason = phrase("The owner {name} no longer exists.", name=entry["name"])

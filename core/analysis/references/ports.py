@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from core.analysis.references.inputs import PODS, Inputs, PodSource, started_at
+from core.analysis.references.inputs import PODS, Inputs, PodSource, Verdict, started_at
 from core.analysis.references.model import DNS_METRICS, Field, Kind, Reference, State
 from core.kubernetes.controllers.network.endpointutil import is_headless, pods_behind, selector_of, target_port
 from core.kubernetes.kubelet.prober import KINDS, port_of
@@ -14,7 +14,6 @@ from core.lib.language import Phrase, phrase
 from core.linux.kernel.state import Listener
 from core.linux.kernel.task import ANY_ADDRESS
 
-Verdict = tuple[State, Phrase | None, list[Field]]
 START_SECONDS = 30  # after its start, a container that has no socket is taken to be starting
 STARTING = phrase("The container has not opened a port yet.")
 NOT_RUNNING = phrase("The container is not running.")
@@ -54,6 +53,13 @@ def probes(inputs: Inputs) -> Iterator[Reference]:
 
 
 def _verdict(inputs: Inputs, source: PodSource, port: int | str, protocol: str) -> Verdict:
+    """A Pod's probes and Services usually ask for the same port."""
+    if (key := (source.root, port, protocol)) not in inputs.verdicts:
+        inputs.verdicts[key] = _check_port(inputs, source, port, protocol)
+    return inputs.verdicts[key]
+
+
+def _check_port(inputs: Inputs, source: PodSource, port: int | str, protocol: str) -> Verdict:
     """`port` is a name only if no container resolves it."""
     pod, serving = source.pod, serving_containers(source.pod["spec"])
     containers = {path: each for path, each in source.containers() if each in serving}

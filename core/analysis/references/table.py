@@ -21,7 +21,6 @@ from core.analysis.references import (
 from core.analysis.references.calls import call_references
 from core.analysis.references.inputs import PODS, UNTRACKED, Inputs
 from core.analysis.references.model import Address, Kind, Reference, State
-from core.journal.events import FailuresCounted
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_finished
@@ -129,7 +128,7 @@ def object_versions(objects: WatchCache) -> dict[str, int]:
 def _node_version(view: ClusterView) -> object:
     """Return a value that changes with each Event, fault and failed call."""
     events = view.objects.versions.get("events") if isinstance(view.objects, WatchCache) else None
-    newest = [past.seq for past in view.journal(FailuresCounted, most=1)]
+    newest = [past.seq for past in view.newest_failures]
     return events, view.cluster.topology, newest, view.is_past, tuple(view.hidden)
 
 
