@@ -1,4 +1,5 @@
 // The control plane at Overview and Components.
+import { statusStyle } from '../cards/status.js';
 import { ROLES, STATES } from '../events.gen.js';
 import { tr, trn } from '../language.js';
 import { ETCD_CAPTION, ETCD_LABEL } from '../layout/control-plane.js';
@@ -8,7 +9,7 @@ import { quorum } from '../model/etcd.js';
 import { impairmentOf } from '../model/links.js';
 import { TOGGLE, drawToggle } from '../parts/buttons.js';
 import { worded } from '../words.js';
-import { drawCaption, drawIcon, faultAttributes } from './cards.js';
+import { drawBox, drawCaption, drawIcon, faultAttributes } from '../cards/card.js';
 import { fit, width } from './letters.js';
 import { roleOf } from './member.js';
 
@@ -50,14 +51,14 @@ export function drawControlPlane(pen, state, plan) {
   pen.button('open', 'apiserver/', tr('opens the API server'), 'head', (inside) => {
     const y = title.y + title.h / 2;
     inside.rect('area', title.x + 6, title.y + 6, title.w - 12, title.h - 12, CORNER.card, 'area');
-    drawIcon(inside, 'control-plane', title.x + 14, y, 26, 'api');
-    drawCaption(inside, { x: title.x + 50, y, room: title.w - 58 }, TITLE, notes, tone, 'big strong');
+    drawIcon(inside, 'control-plane', { x: title.x + 14, y, size: 26 }, 'api');
+    drawCaption(inside, { x: title.x + 50, y, room: title.w - 58, font: 'big strong' }, TITLE, notes, tone);
   }, { 'data-contains': 'scheduler/ controllers/' });
   drawFoldedNodes(pen, state, plan);
   if (!client) return;
   pen.group('client', {}, (inside) => {
     inside.rect('room', client.x, client.y, client.w, client.h, CORNER.card, 'room');
-    drawIcon(inside, 'client', client.x + 12, client.y + client.h / 2, 20, 'plain');
+    drawIcon(inside, 'client', { x: client.x + 12, y: client.y + client.h / 2, size: 20 }, 'plain');
     drawCaption(inside, { x: client.x + 40, y: client.y + client.h / 2, room: client.w - 44 }, 'kubectl', [tr('and other clients'), tr('and others')]);
   });
 }
@@ -112,10 +113,10 @@ function drawProcess(pen, state, process, card) {
   const { notes, tone } = processStatus(state, process);
   const all = processes(state, kind);
   const font = w < 230 && kind !== 'apiserver' ? 'small strong' : 'strong';
-  const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
-  pen.button(place, `${place}/`, worded(up), `process ${up}${tone === 'bad' ? ' failing' : ''}`, (inside) => {
-    inside.rect('card', x, y, card.w, h, CORNER.chip, 'card');
-    if (h >= TWO_LINES) return drawCaption(inside, { x: x + 9, y: y + h / 2, room: w - 13 }, name, notes, tone, font);
+  const style = statusStyle(tone);
+  pen.button(place, `${place}/`, worded(up), `process ${up}`, (inside) => {
+    drawBox(inside, card, tone);
+    if (h >= TWO_LINES) return drawCaption(inside, { x: x + 9, y: y + h / 2, room: w - 13, font }, name, notes, tone);
     inside.text('name', x + 9, y + h / 2 + 4.5, name, font);
     return inside.text('note', x + w - 8, y + h / 2 + 4.5, fit(notes, w - 21 - width(name, font), style), `${style} end`);
   }, faultAttributes(state, all.length === 1 && all[0]));
@@ -133,7 +134,7 @@ export function drawEtcdCard(pen, state, plan) {
   pen.button('open', 'etcd/', `${tr('quorum and failure tolerance')}: ${gauge.say}`, 'head', (inside) => {
     const [left, right, middle] = isSmall ? [30, ETCD_LABEL, y + 21] : [10, ETCD_CAPTION, y + h / 2];
     inside.rect('area', x + 2, middle - 19, right - 4, 38, CORNER.chip, 'area');
-    if (isSmall) drawIcon(inside, 'etcd', x + 8, middle, 16, 'etcd');
+    if (isSmall) drawIcon(inside, 'etcd', { x: x + 8, y: middle, size: 16 }, 'etcd');
     drawCaption(inside, { x: x + left, y: middle, room: right - left - 2 }, 'etcd', counts, tone);
   });
   for (const spot of gauge.fog ? [] : plan.members) drawMember(pen, state, state.members.find(({ name }) => name === spot.name), spot, isSmall);
@@ -158,7 +159,7 @@ function drawMember(pen, state, member, { x, y, r, cell }, isSmall) {
   const role = roleOf(member);
   const isUp = member.state === STATES.RUNNING;
   const { words, tone } = memberStatus(state, member, isSmall);
-  const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
+  const style = statusStyle(tone);
   pen.button(member.name, `member/${member.name}`, tr('etcd member, {role}', { role: worded(role) }), `member ${isUp ? role : 'down'} ${member.state}`, (inside) => {
     inside.rect('area', cell.x, cell.y, cell.w, cell.h - 1, CORNER.chip, 'area');
     if (isSmall) inside.circle('disc', x, y, r, 'disc');

@@ -294,7 +294,7 @@ function drawQueue(pen, room, i, words, pods, isUp) {
   pen.text(`queue-${i}`, room.x + MARGIN, y, said, isUp ? 'small mute' : 'small tone-bad');
   if (count) pen.text(`count-${i}`, right, y, count, 'strong end tone-wait');
   pods.slice(0, Math.max(0, Math.floor((end - left) / SQUARE))).forEach((key, k) => {
-    pen.button(`pod-${key}`, `pod/${key}`, tr('Pod {pod}, waiting for a node: {queue}', { pod: key, queue: said }), 'pod wait queued', (inside) => inside.rect('card', left + k * SQUARE, y - 10, 12, 12, 3, 'card'));
+    pen.button(`pod-${key}`, `pod/${key}`, tr('Pod {pod}, waiting for a node: {queue}', { pod: key, queue: said }), 'pod wait queued', (inside) => inside.rect('card', left + k * SQUARE, y - 10, 12, 12, 3, 'card', { 'data-tone': 'wait' }));
   });
 }
 

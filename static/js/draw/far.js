@@ -1,7 +1,8 @@
 // The far view: what the canvas shows of very many nodes, each a tile with its name, its number of pods, and a square for each. Pure.
 // Without a GPU, a changed canvas is composited as a whole, so callers must not repaint an unchanged one.
+import { SIGNS } from '../cards/status.js';
 import { trn } from '../language.js';
-import { SIGNS, beliefOf, podTone } from './nodes.js';
+import { beliefOf, podTone } from './nodes.js';
 import { width } from './letters.js';
 
 const SIDE = 4; // from a tile's edge to its words

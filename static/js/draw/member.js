@@ -4,7 +4,7 @@ import { tr } from '../language.js';
 import { ballots } from '../layout/ring.js';
 import { leftOf } from '../model/etcd.js';
 import { letter, worded } from '../words.js';
-import { faultAttributes } from './cards.js';
+import { faultAttributes } from '../cards/card.js';
 import { width } from './letters.js';
 
 const LONGEST = 2; // seconds that a time-out can be: the whole rim

@@ -4,7 +4,7 @@ import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
 import { drawUsage } from '../nodes/usage.js';
-import { faultAttributes } from './cards.js';
+import { drawBox, faultAttributes } from '../cards/card.js';
 import { beliefOf, condition, partOn, partState, podCount } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
@@ -64,7 +64,7 @@ function drawPart(pen, node, { kind, name, x, y, w, h }, status) {
     partOn(node, status),
     `part node-part ${kind} ${status}`,
     (/** @type {Pen} */ inside) => {
-      inside.rect('card', x, y, w, h, CORNER.chip, 'card');
+      drawBox(inside, { x, y, w, h }, status === STATES.RUNNING ? 'ok' : 'bad');
       inside.text('name', x + w / 2, y + h / 2 + 4, name, `small middle ${style}`);
     },
   );

@@ -11,7 +11,6 @@ export const podCount = (pods) => trn('{count} Pod', '{count} Pods', pods.length
 // what does not fit on a small card, as people say it
 const BRIEF = { ContainerCreating: 'Creating', PodInitializing: 'Initializing', CrashLoopBackOff: 'CrashLoop', ImagePullBackOff: 'ImagePull', ErrImagePull: 'PullError', CreateContainerError: 'CreateError', CreateContainerConfigError: 'ConfigError', ContainerStatusUnknown: 'Unknown' };
 export const briefly = (word) => BRIEF[word] ?? word;
-export const SIGNS = { ok: '●', make: '◐', wait: '○', bad: '✕', gone: '–', done: '✓' };
 
 /** What the cluster believes of a node (its object and lease), and how its machine is, which one knows out of band. */
 export function beliefOf(state, name, now) {
@@ -73,15 +72,6 @@ export function podStatus(state, key, pod, belief) {
   if (tone === 'ok' && component && component.state !== STATES.RUNNING) return { tone: 'bad', word: worded(component.state), duty: [] };
   return { tone, word: pod.word, duty: component ? dutyOf(state, component) : [] };
 }
-
-/** The sign of a phase where there is no room for its word, drawn: letters that small could not be read. */
-export const GLYPHS = {
-  make: (x, y, r) => `M${x} ${y - r}v${2 * r}M${x - r} ${y}h${2 * r}`,
-  wait: (x, y, r) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`,
-  bad: (x, y, r) => `M${x - r} ${y - r}l${2 * r} ${2 * r}M${x + r} ${y - r}l${-2 * r} ${2 * r}`,
-  gone: (x, y, r) => `M${x - r} ${y}h${2 * r}`,
-  done: (x, y, r) => `M${x - r} ${y}l${0.8 * r} ${0.8 * r}l${1.2 * r} ${-1.6 * r}`,
-};
 
 /** The button that lies over a node's tile on the canvas (far.js). It is one element, because there can be thousands. */
 export function drawTile(pen, state, { name, room: { x, y, w, h }, keys }, now) {

@@ -1,11 +1,12 @@
 // @ts-check
 // The card of a Pod, or of a group of Pods.
+import { drawBox } from '../cards/card.js';
+import { GLYPHS, statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
 import { POD_MARGINS, shortNameWidth, statusWord } from '../layout/node-grid.js';
 import { LINE } from '../layout/node-head.js';
-import { CORNER } from '../layout/rhythm.js';
 import { fit, width } from './letters.js';
-import { GLYPHS, briefly } from './nodes.js';
+import { briefly } from './nodes.js';
 
 /** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {import('./node-cards.js').NodeBox['pods'][number]} Card */
@@ -21,15 +22,15 @@ const EDGE = 4;
  * @param {Card} card
  */
 export function drawPodCard(pen, plan, node, card) {
-  const { key, keys, x, y, w, h } = card;
+  const { key, keys } = card;
   const flags = { unready: card.isUnready, down: card.isDown, system: card.isGroup && card.isSystem };
   const classes = Object.entries(flags).flatMap(([name, isSet]) => (isSet ? [name] : []));
   const className = ['pod pod-card born', card.tone, ...classes].join(' ');
   const symptom = keys.some((pod) => plan.failingPods?.has(`pod/${pod}`)) ? tr('requests fail') : '';
   const failure = card.isHealthy ? (!card.isGroup && card.fault) || symptom : '';
   const paint = (/** @type {Pen} */ inside) => {
-    inside.rect('card', x, y, w, h, CORNER.chip, 'card');
-    drawContents(inside, card, plan.podStyle === 'large', failure);
+    drawBox(inside, card, toneOf(card));
+    drawContents(inside, card, failure);
   };
   if (!card.isGroup) {
     const says = [tr('Pod {pod}', { pod: key }), card.word, ...new Set([failure, ...card.notes])]
@@ -50,32 +51,32 @@ export function drawPodCard(pen, plan, node, card) {
 /**
  * @param {Pen} pen
  * @param {Card} card
- * @param {boolean} isLarge
  * @param {string} failure The note for a Pod with a fault or failing requests, although it looks healthy to Kubernetes.
  */
-function drawContents(pen, card, isLarge, failure) {
+function drawContents(pen, card, failure) {
   const left = card.x + POD_MARGINS.left;
   const room = card.w - POD_MARGINS.left - POD_MARGINS.right + 0.01;
   const middle = card.y + (card.h - (card.isTall ? LINE : 0)) / 2;
   const y = middle + 4;
-  const style = statusStyle(card);
+  const style = statusStyle(toneOf(card));
   if (failure) pen.path('symbol', `M${card.x + 10} ${middle - 4.5}l5 8.5h-10z`, 'fill bad');
   else drawSymbol(pen, card, card.x + 10, middle);
-  if (isLarge && width(card.name, BOLD) <= room) pen.text('name', left, y, card.name, BOLD);
-  else drawShortName(pen, card, left, y, room);
-  if (card.isTall) {
-    drawSecondLine(pen, card, y + LINE, isLarge ? card.word : statusWord(card), failure);
-    return;
-  }
   const word = statusWord(card);
   const notes = card.isDown ? [] : card.notes.filter((note) => note !== word).slice(0, 1);
   const words = failure ? [failure] : [[word, ...notes].join(' · '), word];
+  const free = card.isTall ? room : room - width(words[0], style) - 2 * SPACE;
+  if (!card.isGroup && width(card.name, BOLD) <= free) pen.text('name', left, y, card.name, BOLD);
+  else drawShortName(pen, card, left, y, room);
+  if (card.isTall) {
+    drawSecondLine(pen, card, y + LINE, word, failure);
+    return;
+  }
   const status = fit([...words, ''], Math.max(0, room - shortNameWidth(card) - SPACE), style);
   pen.text('word', left + room, y, status, `${failure ? 'small tone-bad' : style} end`);
 }
 
-/** @param {Card} card */
-const statusStyle = (card) => (card.isHealthy ? 'small mute' : `${BOLD} word`);
+/** @param {{ tone: string, isUnready?: boolean }} card */
+export const toneOf = ({ tone, isUnready }) => (isUnready && tone === 'ok' ? 'wait' : tone);
 
 /**
  * The status and the notes. A long status also takes the space below the symbol.
@@ -87,7 +88,7 @@ const statusStyle = (card) => (card.isHealthy ? 'small mute' : `${BOLD} word`);
  * @param {string} failure
  */
 function drawSecondLine(pen, card, y, word, failure) {
-  const style = statusStyle(card);
+  const style = statusStyle(toneOf(card));
   const right = card.x + card.w - EDGE;
   const status = fit([word, briefly(word)], card.w - 2 * EDGE, style);
   const left = Math.min(card.x + POD_MARGINS.left, right - width(status, style));
@@ -127,7 +128,7 @@ function drawShortName(pen, card, x, y, room) {
  * @param {number} y
  */
 function drawSymbol(pen, card, x, y) {
-  const glyph = GLYPHS[/** @type {keyof typeof GLYPHS} */ (card.isUnready ? 'wait' : card.tone)];
+  const glyph = GLYPHS[toneOf(card)];
   if (glyph) pen.path('symbol', glyph(x, y, 3), 'glyph');
   else if (!card.isGroup) pen.circle('symbol', x, y, 3.5, 'dot');
   else pen.path('symbol', card.keys.length ? `M${x - 2} ${y - 4}l4 4l-4 4` : `M${x - 4} ${y + 2}l4 -4l4 4`, 'glyph');

@@ -1,5 +1,7 @@
 // @ts-check
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet.
+import { drawBox, drawCaption } from '../cards/card.js';
+import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
 import { CARD_MARGIN } from '../layout/strips.js';
@@ -33,7 +35,7 @@ function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, 
   pen.rect('room', x, y, w, h, CORNER.card, isPod ? 'room unscheduled' : 'room');
   pen.button('open', subject, tr('all {total}', { total }), isPod ? 'caption' : 'head', drawLabel, contains);
   for (const card of cards) {
-    const className = isPod ? `pod ${card.tone}` : `strip-card ${card.trafficTone === 'bad' ? 'failing' : ''}`;
+    const className = isPod ? `pod ${card.tone}` : 'strip-card';
     pen.button(card.subject, card.subject, card.says, className, (/** @type {Pen} */ inside) => drawCard(inside, card));
     drawCalls(pen, card, cards);
   }
@@ -47,35 +49,15 @@ function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, 
  * @param {Pen} pen
  * @param {Card} card
  */
-function drawCard(pen, { name, note, tone, load = '', errors = '', trafficTone, x, y, w, h }) {
-  const left = x + CARD_MARGIN;
-  const room = w - 2 * CARD_MARGIN;
-  const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
-  pen.rect('card', x, y, w, h, CORNER.chip, 'card');
-  pen.text(
-    'name',
-    left,
-    y + h / 2 - 3,
-    fit(name, room - (load ? width(load, 'small') + 5 : 0), 'small strong'),
-    'small strong',
-  );
-  pen.text('note', left, y + h / 2 + 11.5, fit(note, room, style), style);
-  if (load)
-    pen.text(
-      'load',
-      left + room,
-      y + h / 2 - 3,
-      load,
-      `small end ${trafficTone === 'wait' && !errors ? 'tone-wait' : 'mute'}`,
-    );
-  if (errors)
-    pen.text(
-      'errors',
-      left + room,
-      y + h / 2 + 11.5,
-      errors,
-      `small strong end ${trafficTone ? `tone-${trafficTone}` : 'mute'}`,
-    );
+function drawCard(pen, card) {
+  const { name, note, tone, load = '', errors = '', trafficTone = 'mute' } = card;
+  const [x, y, room] = [card.x + CARD_MARGIN, card.y + card.h / 2, card.w - 2 * CARD_MARGIN];
+  const font = 'small strong';
+  const loadColor = trafficTone === 'wait' && !errors ? 'tone-wait' : 'mute';
+  drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
+  drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [note], tone);
+  if (load) pen.text('load', x + room, y - 2.5, load, `small end ${loadColor}`);
+  if (errors) pen.text('errors', x + room, y + 12, errors, `${statusStyle(trafficTone)} end`);
 }
 
 /**

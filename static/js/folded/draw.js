@@ -1,8 +1,9 @@
 // @ts-check
 // Draws the folded cluster around an open part.
-import { faultAttributes } from '../draw/cards.js';
+import { statusStyle } from '../cards/status.js';
+import { drawBox, faultAttributes } from '../cards/card.js';
 import { CORNER } from '../layout/rhythm.js';
-import { CHIP, noteStyle } from './rows.js';
+import { CHIP } from './rows.js';
 
 /** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {import('../layout/types.js').State} State */
@@ -29,12 +30,12 @@ function drawGroup(pen, state, { kind, label, subject, chips, x, y, w, h }) {
 
 /** @type {(pen: Pen, state: State, chip: GroupBox['chips'][number]) => void} */
 function drawChip(pen, state, chip) {
-  const { subject, name, note, tone, says = '', contains, indent, x, y, w, h } = chip;
-  const style = subject.startsWith('pod/') ? `pod pod-card ${tone}` : `strip-card ${tone === 'bad' ? 'failing' : ''}`;
+  const { subject, name, note, tone, says = '', contains, indent, x, y } = chip;
+  const style = subject.startsWith('pod/') ? `pod pod-card ${tone}` : 'strip-card';
   const paint = (/** @type {Pen} */ inside) => {
-    inside.rect('card', x, y, w, h, CORNER.chip, 'card');
+    drawBox(inside, chip, tone);
     inside.text('name', x + CHIP.margin, y + BASELINE, name, 'small strong');
-    inside.text('note', x + indent, y + BASELINE, note, noteStyle(chip));
+    inside.text('note', x + indent, y + BASELINE, note(chip));
   };
   pen.button(subject, subject, says, style, paint, {
     ...faultAttributes(state, chip.target),

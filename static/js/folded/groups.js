@@ -2,6 +2,7 @@
 // What the folded cluster shows around an open part: groups of chips, each with a name and a status. Pure.
 import { PROCESSES, processStatus } from '../draw/control-plane.js';
 import { beliefOf, podCount } from '../draw/nodes.js';
+import { toneOf } from '../draw/pod-cards.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { stoppedComponent } from '../layout/node-cards.js';
@@ -169,7 +170,7 @@ function podChips(state, nodes, isPinned) {
     subject: `pod/${card.keys[0]}`,
     name: `${card.base} ${card.suffix}`.trim(),
     note: statusWord(card),
-    tone: card.isUnready && card.tone === 'ok' ? 'wait' : card.tone,
+    tone: toneOf(card),
     contains: card.keys.map((key) => `pod/${key}`),
     isPinned: card.isPinned,
   }));

@@ -1,5 +1,6 @@
 // @ts-check
 // Places groups of chips in rows. Healthy chips give way first, and a count stands for them. Pure.
+import { statusStyle } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { box, inLines } from '../layout/rhythm.js';
 import { isUnhealthy } from './groups.js';
@@ -18,9 +19,6 @@ const CHOICES = [
   ...[3, 0].map((healthy) => ({ healthy, others: 12, lines: 2 })),
   ...[12, 8, 5, 3].map((others) => ({ healthy: 0, others, lines: 3 })),
 ];
-
-/** @param {Chip} chip */
-export const noteStyle = (chip) => (isUnhealthy(chip) ? `${BOLD} tone-${chip.tone}` : 'small mute');
 
 /** @param {Chip} chip */
 const rank = ({ subject, isPinned, tone }) =>
@@ -64,9 +62,9 @@ function chosenChips({ kind, subject, label, chips }, { healthy, others }) {
 function measureChip(chip, room) {
   const name = fit(chip.name, CHIP.longest, BOLD);
   const indent = CHIP.margin + width(name, BOLD) + (name && chip.note ? CHIP.space : 0);
-  const note = fit(chip.note, room - indent - CHIP.margin, noteStyle(chip));
+  const note = fit(chip.note, room - indent - CHIP.margin, statusStyle(chip.tone));
   const steady = note.replace(/\d/g, '0'); // a changing figure does not move the next chip
-  const w = Math.max(CHIP.h, Math.ceil(indent + width(steady, noteStyle(chip)) + CHIP.margin));
+  const w = Math.max(CHIP.h, Math.ceil(indent + width(steady, statusStyle(chip.tone)) + CHIP.margin));
   const shortened = [name !== chip.name && chip.name, note !== chip.note && chip.note];
   return { ...chip, name, note, indent, w, says: [...shortened, chip.says].filter(Boolean).join(', ') };
 }

@@ -172,9 +172,9 @@ function workloadStrip(state) {
   const cards = workloadParts(state).map(({ subject, label, ready, want, schedule }) => ({
     subject,
     name: label,
-    note: schedule || `${ready} / ${want}`,
+    note: schedule || tr('{ready} of {total} ready', { ready, total: want }),
     tone: ready < want ? 'wait' : 'mute',
-    says: `${label}, ${schedule || tr('ready of desired replicas')}`,
+    says: label,
   }));
   return {
     kind: 'Deployment',

@@ -1,8 +1,9 @@
 // @ts-check
 // A node of a cluster that is too large for cards: its name, its status, and a square for each Pod.
+import { GLYPHS } from '../cards/status.js';
 import { drawSquares, hasSquares } from '../draw/crowd.js';
 import { fit } from '../draw/letters.js';
-import { GLYPHS, beliefOf, condition, partOn, partState, podCount, podStatus, podTone } from '../draw/nodes.js';
+import { beliefOf, condition, partOn, partState, podCount, podStatus, podTone } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { PARTS } from '../layout/node-head.js';
@@ -68,9 +69,9 @@ function drawSquare(pen, state, { key, x, y, w, h }, belief) {
   if (!pod) return;
   const { tone: ownTone, word } = podStatus(state, key, pod, belief);
   const tone = podTone(state, key, belief) === 'bad' ? 'bad' : ownTone;
-  const glyph = GLYPHS[/** @type {keyof typeof GLYPHS} */ (tone)];
+  const glyph = GLYPHS[tone];
   const paint = (/** @type {Pen} */ inside) => {
-    inside.rect('card', x, y, w, h, CORNER.mark, 'card');
+    inside.rect('card', x, y, w, h, CORNER.mark, 'card', { 'data-tone': tone });
     if (w >= SPECK && glyph) inside.path('sign', glyph(x + w / 2, y + h / 2, w * 0.2), 'glyph');
     else if (tone === 'bad') inside.path('sign', `M${x + 2} ${y + h / 2}h${w - 4}`, 'glyph');
   };

@@ -1,7 +1,7 @@
 // Overview and Components fold what is healthy before they scroll, and lose no Pod in doing so.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { faultAttributes } from '../../../../static/js/draw/cards.js';
+import { faultAttributes } from '../../../../static/js/cards/card.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { setReport, withTones } from '../../../../static/js/incidents/report.js';
