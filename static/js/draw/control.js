@@ -5,19 +5,16 @@ import { actingState, componentState, failureOf, leaderOf, processes } from '../
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
 import { CLOUD, queues } from '../model/work.js';
-import { CORNER, MARGIN } from '../layout/rhythm.js';
+import { CORNER, MARGIN, box } from '../layout/rhythm.js';
 import { PART_NAMES, TOGGLE } from '../parts/buttons.js';
-import { clamp, podName, span, who, worded } from '../words.js';
+import { drawLoops } from '../parts/controllers.js';
+import { podName, span, who, worded } from '../words.js';
 import { fit, width } from './letters.js';
 
 const LABELS = { ...PART_NAMES, controllers: tr('Controllers') };
 const TURNS = { leads: tr('leader'), waits: tr('waiting') }; // of processes that stand in for one another
 const LIT = 2; // hops a stage or a loop stays lit after it worked
-const ROW = [14, 26]; // pixels between two families of control loops, least and most
-const LAMP = 13; // and between two of one family
-const WIDE_LAMP = 24; // the same where a finger shall find each
 const CHIP = 56; // how wide a chip is
-const FIRST = 50; // from the top of the controllers' room to its first row
 const FOOT = 44; // what one line for all loops takes
 
 export function drawApiserver(pen, state, plan, now) {
@@ -103,55 +100,8 @@ export function drawControllers(pen, state, plan, now) {
   });
   drawCloud(pen, state, room, right - (status ? width(status) + 8 : 0), now);
   drawReplicas(pen, state, 'controller-manager', 'controllers/', { x: left, y: room.y + 13, w: right - CHIP - left });
-  const rows = byFamily(state.loops);
-  const step = (room.h - FOOT - FIRST - 8) / Math.max(1, rows.length - 1);
-  const lit = (pen, loop, x, y, h, w) => drawLoop(pen, loop, x, y, h, w, now, up, failureOf(state, 'controller-manager', '', loop[0]));
-  if (step >= ROW[0]) drawFamilies(pen, state, room, rows, clamp(step, ...ROW), lit);
-  else drawLamps(pen, room, rows, lit);
+  drawLoops(pen, state, box(room.x + 10, room.y + 36, room.w - 20, room.h - 38 - FOOT), plan, (loop) => now.hops - loop.lit < LIT);
   drawLastDeed(pen, [...state.loops], room);
-}
-
-const FAMILIES = {
-  cluster: trc('of controllers', 'cluster'), workloads: trc('of controllers', 'workloads'), batch: trc('of controllers', 'batch'),
-  network: trc('of controllers', 'network'), nodes: trc('of controllers', 'nodes'), pods: trc('of controllers', 'pods'),
-  volumes: trc('of controllers', 'volumes'), certificates: trc('of controllers', 'certificates'), bootstrap: trc('of controllers', 'bootstrap'),
-};
-const familyName = (family) => FAMILIES[family] ?? family;
-
-/** A line for each family: its name, a lamp for each loop, and who of them worked last. */
-function drawFamilies(pen, state, room, rows, step, lit) {
-  const lamps = room.x + MARGIN + 12 + Math.max(0, ...rows.map(([family]) => width(familyName(family), 'small')));
-  const most = Math.max(1, ...rows.map(([, loops]) => loops.length));
-  const apart = lamps + most * WIDE_LAMP + 60 < room.x + room.w && step >= WIDE_LAMP ? WIDE_LAMP : LAMP;
-  rows.forEach(([family, loops], i) => {
-    const y = room.y + FIRST + i * step;
-    pen.text(`family-${family}`, room.x + MARGIN, y, familyName(family), actingState(state, 'controller-manager') === STATES.RUNNING ? 'small' : 'small mute');
-    loops.forEach((loop, j) => lit(pen, loop, lamps + j * apart, y, Math.min(step, WIDE_LAMP), apart));
-    drawSpeaker(pen, state, family, loops, lamps + loops.length * apart, y, room.x + room.w - MARGIN);
-  });
-}
-
-const BETWEEN = 9; // pixels more from one family to the next
-const LAMPS = 17; // pixels of a line of lamps
-
-/** Where there is no room for so many lines: the lamps alone, family after family, as many lines as fit. */
-function drawLamps(pen, room, rows, lit) {
-  const [left, right] = [room.x + MARGIN + LAMP / 2, room.x + room.w - MARGIN];
-  const last = room.y + room.h - FOOT - 2;
-  let [x, y] = [left, room.y + FIRST + 2];
-  for (const [, loops] of rows) {
-    if (x > left && x + (loops.length - 1) * LAMP > right) [x, y] = [left, y + LAMPS];
-    if (y > last) return;
-    loops.forEach((loop, i) => lit(pen, loop, x + i * LAMP, y, LAMPS, LAMP));
-    x += loops.length * LAMP + BETWEEN;
-  }
-}
-
-/** [[family, [[name, loop]]]], as Kubernetes' own code groups what runs in the controller manager. */
-function byFamily(loops) {
-  const found = new Map();
-  for (const entry of loops) found.set(entry[1].family, [...(found.get(entry[1].family) ?? []), entry]);
-  return [...found];
 }
 
 const COUNT = 34; // the width of the chip that counts replicas
@@ -199,24 +149,6 @@ function drawCloud(pen, state, room, right, now) {
     inside.rect('chip', right - CHIP, room.y + 13, CHIP, 19, 9.5, 'chip');
     inside.text('word', right - CHIP / 2, room.y + 26.5, how === STATES.RUNNING ? word : fit([`${word} ✕`, '✕'], CHIP - 4, 'small'), `small middle${how === STATES.RUNNING ? '' : ' tone-bad'}`);
   });
-}
-
-/** A lamp: lit while the loop works, red when it fails. */
-function drawLoop(pen, [name, loop], x, y, h, w, now, up, failure) {
-  const fresh = now.hops - loop.lit < LIT;
-  const deed = failure ? tr('failed: {error}', { error: failure.error }) : loop.note || tr('idle');
-  pen.button(`loop-${name}`, `controller/${name}`, tr('{name} controller, {deed}', { name, deed }), `loop${fresh ? ' lit' : ''}${failure ? ' failed' : ''}${up === STATES.RUNNING ? '' : ' down'}`, (inside) => {
-    inside.rect('area', x - w / 2, y - 4 - h / 2, w, h, CORNER.chip, 'area');
-    inside.circle('dot', x, y - 4, 3.6, 'dot');
-  });
-}
-
-/** Which loop of a family fails, or else worked last. */
-function drawSpeaker(pen, state, family, loops, left, y, right) {
-  const failed = loops.find(([name]) => failureOf(state, 'controller-manager', '', name));
-  const [last] = loops.filter(([, loop]) => loop.key).sort((a, b) => b[1].at - a[1].at);
-  const said = fit(failed ? [tr('{loop} failed', { loop: failed[0] }), worded('failed'), ''] : [last?.[0] ?? '', ''], right - left, 'small'); // all of it, or the lamp speaks for itself
-  if (said) pen.text(`speaker-${family}`, right, y, said, `small end ${failed ? 'tone-bad' : 'mute'}`);
 }
 
 /** What a control loop did: it says so, or else it wrote something. */
