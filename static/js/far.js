@@ -2,6 +2,7 @@
 import { farTiles, paintTiles } from './draw/far.js';
 
 const COLOURS = ['panel', 'line', 'ink', 'mute', 'ok', 'make', 'wait', 'bad', 'gone', 'done'];
+const TOKENS = { ok: 'mute', make: 'wait' }; // as in cards.css
 
 const EVERY = 150; // milliseconds from one painting to the next, at least: what waits is painted with the next second
 
@@ -36,7 +37,7 @@ export class Far {
   /** As the page has them now; a canvas knows no custom properties. */
   readColours() {
     return Object.fromEntries(COLOURS.map((name) => {
-      this.canvas.style.color = `var(--${name})`;
+      this.canvas.style.color = `var(--${TOKENS[name] ?? name})`;
       return [name, getComputedStyle(this.canvas).color];
     }));
   }

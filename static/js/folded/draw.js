@@ -35,7 +35,7 @@ function drawChip(pen, state, chip) {
   const paint = (/** @type {Pen} */ inside) => {
     drawBox(inside, chip, tone);
     inside.text('name', x + CHIP.margin, y + BASELINE, name, 'small strong');
-    inside.text('note', x + indent, y + BASELINE, note(chip));
+    inside.text('note', x + indent, y + BASELINE, note, statusStyle(tone));
   };
   pen.button(subject, subject, says, style, paint, {
     ...faultAttributes(state, chip.target),
