@@ -58,6 +58,7 @@ export function podCard(state, key, belief, isPinned) {
     fault,
     isUnready && tr('not ready'),
     pod.restarts && trn('restarted {count}×', 'restarted {count}×', pod.restarts),
+    !isSystemObject(key) && staticPodName(key, pod) && tr('static Pod'),
     pod.stand_in && tr('stand-in'),
     duty[0] ?? (namespace !== 'default' && namespace),
   ];

@@ -1,22 +1,24 @@
-"""The status in the corner of a card."""
+"""The name and the status on a card. `static/js/layout` uses the same words for the Cluster view."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from functools import cached_property
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.pod_states import tone_of
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.lib.kube.nodes import word_of
-from core.lib.kube.objects import Key, Obj, is_deleting, key_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.objects import Key, Obj, is_deleting, key_of, labels_of
+from core.lib.kube.pods import TEMPLATE_HASH, is_ready, node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
-from core.lib.language import tr, trn
+from core.lib.language import tr
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Tone
 from core.web.dashboard.feed.compact import compact, endpointslice
 from core.web.dashboard.feed.custom import status_of
 
+NAME_MAX = 26
+SUFFIX_LENGTH = 5  # of a Pod's generated name
 TONES: dict[str, Tone] = {
     "make": "wait",
     "wait": "wait",
@@ -42,36 +44,66 @@ class Statuses:
     def of(self, resource: str, obj: Obj) -> tuple[str, Tone]:
         """Return a few words about an object's state, and their tone."""
         if resource == "pods":
-            return _pod(obj)
+            return self._pod(obj)
         if is_deleting(obj):
             return "Terminating", "gone"
         if resource in WORKLOADS:
             return _workload(compact(resource, obj) or {})
         if resource == "services":
             return self._service(obj)
+        if resource == "nodes":
+            return self._node(obj)
         word, tone = status_of(obj)
-        return shortened(word_of(obj) if resource == "nodes" else word), TONES.get(tone or word, "")
+        return shortened(word), TONES.get(tone or word, "")
 
     def _service(self, service: Obj) -> tuple[str, Tone]:
         if EXPLANATIONS in self.view.hidden or service["spec"].get("type") == "ExternalName":
             return service["spec"].get("type", ""), ""
-        count = self._ready_endpoints[key_of(service)]
-        return trn("{count} endpoint", "{count} endpoints", count), "" if count else "wait"
+        counts = self._endpoints[key_of(service)]
+        ready, total = counts["ready"], counts["total"]
+        if not total:
+            return tr("no endpoints"), "wait"
+        if counts["dead"]:
+            return tr("{dead} of {ready} down", dead=counts["dead"], ready=ready), "bad"
+        return tr("{ready} of {total} ready", ready=ready, total=total), "" if ready == total else "wait"
 
     @cached_property
-    def _ready_endpoints(self) -> Counter[Key]:
-        counts = Counter[Key]()
+    def _endpoints(self) -> dict[Key, Counter[str]]:
+        counts: dict[Key, Counter[str]] = defaultdict(Counter)
         for obj in self.view.objects.all("endpointslices.discovery.k8s.io"):
-            state = endpointslice(obj)
-            counts[Key(key_of(obj).namespace, state["service"])] += state["ready"]
+            state, namespace = endpointslice(obj), key_of(obj).namespace
+            ready = set(state.get("pods", ())) - set(state.get("unready", ()))
+            pods = (self.view.objects.get("pods", namespace, name) for name in ready)
+            dead = sum(self._is_off(node_of(pod)) for pod in pods if pod)
+            counts[Key(namespace, state["service"])].update(ready=state["ready"], total=state["total"], dead=dead)
         return counts
 
+    def _is_off(self, node: str) -> bool:
+        machine = self.view.parts.get(f"node/{node}")
+        return machine is not None and not machine.hidden_reason and machine.state == "stopped"
 
-def _pod(pod: Obj) -> tuple[str, Tone]:
-    word = summary(pod).word
-    if word == "Running" and not is_ready(pod):
-        return tr("not ready"), "wait"
-    return shortened(word), TONES.get(tone_of(word), "")
+    def _node(self, node: Obj) -> tuple[str, Tone]:
+        if self._is_off(key_of(node).name):
+            return tr("powered off"), "bad"
+        if (word := word_of(node)) != "Ready":
+            return word, "bad"
+        return (tr("cordoned"), "wait") if node.get("spec", {}).get("unschedulable") else (word, "")
+
+    def _pod(self, pod: Obj) -> tuple[str, Tone]:
+        word = summary(pod).word
+        if word == "Running" and self._is_off(node_of(pod)):
+            return tr("no response"), "bad"
+        if word == "Running" and not is_ready(pod):
+            return tr("not ready"), "wait"
+        return shortened(word), TONES.get(tone_of(word), "")
+
+
+def pod_name(pod: Obj) -> str:
+    """Return a Pod's name. A long one loses its template hash first, as in `storefront x2k4p`."""
+    name = key_of(pod).name
+    if len(name) > NAME_MAX:
+        name = name.replace(f"-{labels_of(pod).get(TEMPLATE_HASH)}-", " ")
+    return shortened(name, NAME_MAX, tail=SUFFIX_LENGTH)
 
 
 def _workload(state: Obj) -> tuple[str, Tone]:

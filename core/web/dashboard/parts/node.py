@@ -18,7 +18,8 @@ from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
 from core.web.dashboard.inspect.pod.probes import probes
 from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, cells, percent, stacked
 from core.web.dashboard.parts.scheduler import requests_gauge
-from core.web.dashboard.parts.workload import short_name
+from core.web.dashboard.application.status import pod_name
+from core.web.dashboard.parts.workload import pod_status
 from core.web.dashboard.templatetags.formatting import lasting
 
 ROWS = 12
@@ -72,14 +73,14 @@ def _lease(facts: nodes.Node) -> Card:
 
 
 def _pod(view: ClusterView, row: Brief, pod: Obj, taints: list[Obj]) -> Card:
-    lines = [row.said]
+    lines = [pod_status(view, pod, row)]
     if row.restarts:
         lines.append(trn("restarted {count}×", "restarted {count}×", row.restarts))
     if is_finished(pod):
-        return Card(short_name(pod), f"pod/{row.key}", lines, tone="bad" if row.tone == "bad" else "")
+        return Card(pod_name(pod), f"pod/{row.key}", lines, tone="bad" if row.tone == "bad" else "")
     tone = "bad" if row.tone == "bad" else "" if is_ready(pod) and row.is_heard else "wait"
     gauges = [_steps(pod), *_probes(view, pod), *_timers(view, pod, taints)]
-    return Card(short_name(pod), f"pod/{row.key}", lines, gauges, tone)
+    return Card(pod_name(pod), f"pod/{row.key}", lines, gauges, tone)
 
 
 def _steps(pod: Obj) -> Gauge:

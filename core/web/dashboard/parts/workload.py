@@ -14,11 +14,12 @@ from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.controllers.workloads.deployment.sizes import limits
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, key_of, labels_of
-from core.lib.kube.pods import TEMPLATE_HASH, is_finished, is_ready
+from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import tr, trn
+from core.web.dashboard.application.status import Statuses, pod_name
 from core.web.dashboard.inspect.autoscaler import facts as autoscalers
 from core.web.dashboard.inspect.autoscaler.words import is_met, reckoned
-from core.web.dashboard.inspect.pod.brief import brief
+from core.web.dashboard.inspect.pod.brief import Brief, brief
 from core.web.dashboard.inspect.silence import unheard_nodes
 from core.web.dashboard.inspect.workload import facts as workloads
 from core.web.dashboard.parts.load import PERIOD, charts_of, gauges_of
@@ -64,10 +65,10 @@ def _find(view: ClusterView, path: str) -> tuple[str, Obj]:
     return found[0], view.find(found[0], namespace, name)
 
 
-def short_name(pod: Obj) -> str:
-    """Return a Pod's name without its template hash, as in `web x2k4p`."""
-    name, digest = key_of(pod).name, labels_of(pod).get(TEMPLATE_HASH)
-    return name.replace(f"-{digest}-", " ") if digest else name
+def pod_status(view: ClusterView, pod: Obj, row: Brief) -> str:
+    """Return the status that the Pod has in every view, and say if it is only the last one that was reported."""
+    word, _ = Statuses(view).of("pods", pod)
+    return row.said if word == row.word else word
 
 
 def _owner(obj: Obj) -> str:
@@ -95,12 +96,12 @@ def _pod_cards(view: ClusterView, pods: Sequence[Obj], servers: Mapping[str, Ser
         row = brief(pod, unheard)
         server = servers.get(row.key)
         gauges = list(gauges_of(server, has_queue=has_queue)) if server else []
-        lines = [tr("{status}, {ready} ready", status=row.said, ready=row.ready)]
+        lines = [pod_status(view, pod, row)]
         if server and server.usage.arrivals:
             lines.append(tr("gets {rate}/s, can serve {most}", rate=server.usage.arrivals, most=server.usage.capacity))
         is_waiting = not row.is_heard or not (is_ready(pod) or is_finished(pod))
         tone = "bad" if row.tone == "bad" else "wait" if is_waiting or any(each.tone for each in gauges) else ""
-        cards.append(Card(short_name(pod), f"pod/{row.key}", lines, gauges, tone))
+        cards.append(Card(pod_name(pod), f"pod/{row.key}", lines, gauges, tone))
     return cards
 
 
