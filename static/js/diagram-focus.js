@@ -1,5 +1,5 @@
 // @ts-check
-// What the diagram keeps unfolded: the selection, the matches of a filter, a lab's highlights, and the groups that the
+// What the diagram keeps unfolded: the selection, the matches of a filter, a step's subjects, and the groups that the
 // user opened. It also marks the matches, so that the style sheet can dim everything else.
 import { matches } from './model/subjects.js';
 import { elementsFor } from './spotlight.js';
@@ -45,7 +45,7 @@ export class DiagramFocus {
       subject === selected ||
       Boolean(found?.has(subject)) ||
       highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
-    return { expanded, selected, isPinned, firstStep: this.step.index };
+    return { expanded, selected, isPinned, hasFocus: highlights.length > 0, firstStep: this.step.index };
   }
 
   /**

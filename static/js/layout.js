@@ -18,6 +18,7 @@ const BOTTOM = 3;
 const ROOMY = 420; // in a lower pane, the control plane and the strips take less height
 const OPEN_HEIGHT = 240; // what open parts add to that
 const PART = { least: 330, around: 210 }; // the heights of an open workload, node or Pod, and of the cards around it
+const LOW = 340; // a lower pane leaves out the strips that a focus does not need
 const PHONE = 480;
 const NEARLY = 60; // folding is worth it if no more than this is left to scroll
 const LINKS = [12, 36]; // the least and the most height of the links between the control plane and the nodes
@@ -45,7 +46,7 @@ const heightOf = (bottom, pane) => Math.max(pane, Math.ceil(bottom + BOTTOM - 0.
 
 /** The plan for a pane of width × height. For `asked`, see View in layout/types.js. */
 export function layout(state, width, height, asked = WHOLE) {
-  const view = { ...asked, ...contentsOf(asked) };
+  const view = { ...asked, ...contentsOf(asked), hasFocus: asked.hasFocus && height < LOW && !state.isDrill };
   const { level, layers, open, part } = view;
   const partSubjects = part ? subjectsOfPart(state, part) : new Set();
   const { stops, ...plan } = choosePlan(state, width, height, { ...view, partSubjects });
@@ -88,7 +89,7 @@ function layoutCards(state, width, height, view) {
   const { boxes, ...nodes } = cards ?? layoutNodes(state, area, { zoom: view.zoom, seen, layers });
   return {
     ...control, ...nodes, area, nodes: boxes, isWired: Boolean(cards) && nodeNames(state).length > 0,
-    strips: strips.boxes, services: strips.boxes[0], bottom: strips.bottom, stops: (cards ? boxes : [area]).map((one) => [one]),
+    strips: strips.boxes, services: strips.boxes.find(({ kind }) => kind === 'Service'), bottom: strips.bottom, stops: (cards ? boxes : [area]).map((one) => [one]),
     partBox: part ? box(GAP, y, wide, reserved - NODE_GAP) : undefined, fits: cards ? cards.bestStep >= 0 : area.h <= free.h,
   };
 }

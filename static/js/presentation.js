@@ -29,7 +29,7 @@ const undoesChoice = (level) => Boolean(presented.level) && [level, presented.le
 export function present({ level = '', highlight = [], parts = null, focus = [] }) {
   patterns = highlight;
   isRevealed = !highlight.length;
-  document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: highlight }));
+  document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: [...highlight, ...focus].map((subject) => subject.split('#')[0]) }));
   if (!undoesChoice(level)) {
     setLevel(level);
     if (parts) setParts(parts);

@@ -150,13 +150,14 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
 }
 
 /**
- * Returns the strip of Services, and the other strips that have cards.
+ * Returns the strip of Services, and the other strips that have cards. With a focus, a strip must have a subject, a
+ * problem or requests.
  *
  * @param {State} state
  * @param {import('./types.js').View} view
  * @returns {Strip[]}
  */
-export function stripsOf(state, { traffic, level, problems }) {
+export function stripsOf(state, { traffic, level, problems, hasFocus, isPinned }) {
   const services = {
     kind: 'Service',
     subject: 'services/',
@@ -164,7 +165,9 @@ export function stripsOf(state, { traffic, level, problems }) {
     cards: serviceCards(state, traffic).map((card) => withProblem(card, problems, state.tones)),
   };
   const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state)];
-  return [services, ...others.filter(({ cards }) => cards.length)];
+  const strips = [services, ...others.filter(({ cards }) => cards.length)];
+  const isNeeded = (/** @type {Card} */ card) => isPinned?.(card.subject) || card.tone !== 'mute' || card.load;
+  return strips.filter(({ subject, cards }) => !hasFocus || isPinned?.(subject) || cards.some(isNeeded));
 }
 
 /** @param {State} state */
@@ -172,7 +175,7 @@ function workloadStrip(state) {
   const cards = workloadParts(state).map(({ subject, label, ready, want, schedule }) => ({
     subject,
     name: label,
-    note: schedule || tr('{ready} of {total} ready', { ready, total: want }),
+    note: schedule || (want ? tr('{ready} of {total} ready', { ready, total: want }) : tr('scaled to 0')),
     tone: ready < want ? 'wait' : 'mute',
     says: label,
   }));
