@@ -11,7 +11,7 @@ members: 3
 workers: 1
 profile: classroom
 layout: terminal
-level: objects
+level: application
 highlight: [object/configmaps/default/board]
 ---
 apiVersion: v1

@@ -1,0 +1,68 @@
+// Reads lab steps from standard input, and prints what is wrong with their pictures. See cluster_picture.py.
+import { readFileSync } from 'node:fs';
+import { beliefOf } from '../../../../static/js/draw/nodes.js';
+import { toneOf } from '../../../../static/js/draw/pod-cards.js';
+import { REGIONS } from '../../../../static/js/draw/stage.js';
+import { WHOLE, layout } from '../../../../static/js/layout.js';
+import { statusWord } from '../../../../static/js/layout/node-grid.js';
+import { podCard } from '../../../../static/js/layout/pod-groups.js';
+import { stripsOf } from '../../../../static/js/layout/strips.js';
+import { fromSnapshot } from '../../../../static/js/model/state.js';
+import { matches, objectSubject } from '../../../../static/js/model/subjects.js';
+import { CONTROL_PARTS, isDetail } from '../../../../static/js/parts/names.js';
+
+const [WIDTH, HEIGHT] = [930, 270];
+const COLORS = { bad: 'red', wait: 'amber', make: 'amber' };
+const isMatch = (pattern, subject) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject);
+
+function subjectsIn(state, plan) {
+  const found = [];
+  const pen = Object.fromEntries(['el', 'rect', 'circle', 'path', 'text'].map((name) => [name, () => {}]));
+  pen.group = (key, attributes, paint) => paint(pen);
+  pen.button = (key, subject, ...rest) => found.push(subject ?? '', ...(rest[3]?.['data-contains'] || '').split(' '));
+  for (const [, draw] of REGIONS) draw(pen, state, plan, { time: state.now, hops: 0 });
+  return found;
+}
+
+function* pictureProblems(state, { level, parts, subjects, focus }) {
+  const pinned = [...subjects, ...focus];
+  const plan = layout(state, WIDTH, HEIGHT, {
+    ...WHOLE,
+    level,
+    open: CONTROL_PARTS.filter((name) => parts.includes(name)),
+    part: parts.find(isDetail),
+    hasFocus: pinned.length > 0,
+    isPinned: (subject) => pinned.some((pattern) => isMatch(pattern, subject)),
+  });
+  if (plan.height > HEIGHT) yield `the picture is ${plan.height} pixels high`;
+  const drawn = subjectsIn(state, plan);
+  const objects = Object.entries(state.tables).flatMap(([resource, table]) =>
+    [...table.keys()].map((key) => objectSubject(resource, key)),
+  );
+  for (const pattern of subjects) {
+    const isAmong = (list) => list.some((subject) => isMatch(pattern, subject));
+    const isAbsent = /^(pod|node|service|claim|volume)\//.test(pattern) && !isAmong(objects);
+    if (!isAbsent && !isAmong(drawn)) yield `${pattern} is not drawn`;
+  }
+}
+
+function* disagreements(state, { cards }) {
+  const pods = [...state.tables.pods].map(([key, { node }]) => {
+    const card = podCard(state, key, beliefOf(state, node, state.now), false);
+    return { ...card, subject: `pod/${key}`, note: statusWord(card), tone: toneOf(card) };
+  });
+  for (const card of [...pods, ...stripsOf(state, { level: 'internals' }).flatMap((strip) => strip.cards)]) {
+    const other = cards[card.subject];
+    if (!other) continue;
+    if (card.note !== other.status || COLORS[card.tone] !== COLORS[other.tone])
+      yield `${card.subject} is ${card.note} (${card.tone}), but ${other.status} (${other.tone}) in Application`;
+    if (card.base && !other.name.includes('…') && ![card.name, `${card.base} ${card.suffix}`].includes(other.name))
+      yield `${card.subject} is named ${other.name} in Application`;
+  }
+}
+
+for (const step of JSON.parse(readFileSync(0, 'utf8'))) {
+  const state = fromSnapshot(step.snapshot, 0);
+  for (const problem of [...pictureProblems(state, step), ...disagreements(state, step)])
+    process.stdout.write(`${step.id}: ${problem}\n`);
+}
