@@ -1,5 +1,6 @@
 """Draws one simulated request: its DNS lookup, the iptables rules on the sender's node, the policies, and the receiver."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 from core.analysis.readmodel import packets
@@ -17,11 +18,12 @@ from core.linux.network.topology import Walk, WalkResult
 from core.models import ProxyMode, wire_of
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
+from core.web.dashboard.application.status import pod_name
 from core.web.dashboard.application.traffic import requests_by_pod
 from core.web.dashboard.inspect.packet import words
 from core.web.dashboard.inspect.widgets.chains import SERVICES
 
-ENDPOINTS_MAX = 5
+ENDPOINTS_MAX, COUNTED_MAX = 5, 10
 HOME, PATH = "home", "path"  # the group of the sender's node, and the id of the row that the request passes
 
 
@@ -97,6 +99,22 @@ def _add_connection(document: Document, view: ClusterView, sent: Sent) -> None:
     if walk.verdict != WalkResult.ANSWERED:
         _mark_failure(document, walk)
     document.cards[1:] = sorted(document.cards[1:], key=lambda card: card.id)
+    counts = _request_counts(view, sent)
+    for card in document.cards[1:]:
+        if count := counts[card.subject]:
+            card.rows[0].note = trn("{count} request", "{count} requests", count)
+        elif card.id.startswith("to/") and not card.rows[0].tone:  # so that three endpoints fit the pane of a lab
+            card.status = card.rows.pop().value
+            next(edge for edge in document.edges if edge.target == card.id).target_row = ""
+
+
+def _request_counts(view: ClusterView, sent: Sent) -> Counter[str]:
+    """Count each Pod's recent requests. Without any, count the last simulated ones, up to this one."""
+    if (counts := requests_by_pod(view)) or sent.number == 1 or view.hidden:
+        return counts
+    ends = sent.sender.name, sent.receiver.name, str(sent.port)
+    walks = (packets.read(view, *ends, str(number)).walk for number in range(1, sent.number + 1)[-COUNTED_MAX:])
+    return Counter(f"pod/{walk.receiver}" for walk in walks if walk.verdict == WalkResult.ANSWERED)
 
 
 def _add_path(document: Document, start: tuple[str, str], cards: list[Card]) -> None:
@@ -149,8 +167,6 @@ def _endpoint(view: ClusterView, endpoint: str, receiver: str = "") -> Card:
     card = Card(f"to/{endpoint}", tr("Address"), shortened(receiver or address), rows=[row])
     pods = (pod for pod in view.objects.all("pods") if not is_finished(pod) and not pod["spec"].get("hostNetwork"))
     if pod := next((each for each in pods if each.get("status", {}).get("podIP") == address), None):
-        card.kind, card.name = tr("Pod on {node}", node=shortened(node_of(pod))), shortened(key_of(pod).name)
+        card.kind, card.name = tr("Pod on {node}", node=shortened(node_of(pod))), pod_name(pod)
         card.subject = f"pod/{key_of(pod)}"
-        if requests := requests_by_pod(view)[card.subject]:
-            row.note = trn("{count} request", "{count} requests", requests)
     return card
