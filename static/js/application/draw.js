@@ -1,21 +1,10 @@
 // @ts-check
 // Draws a layout as SVG. Strings always become text nodes or attribute values.
 /** @import {Card, CardBox, Frame, Label, Layout, Line, Point, Row} from './types.js' */
+import { withSign } from '../cards/status.js';
 import { tr } from '../language.js';
 import { updateChildren } from '../update-dom.js';
-import {
-  FRAME,
-  LINE,
-  PADDING,
-  ROW,
-  STACK,
-  TITLE,
-  TOGGLE,
-  hasToggle,
-  signedTone,
-  valueOffset,
-  withSign,
-} from './measure.js';
+import { FRAME, LINE, PADDING, ROW, STACK, TITLE, TOGGLE, hasToggle, signedTone, valueOffset } from './measure.js';
 
 const RADIUS = 10;
 const [ARROW, WEIGHT_MAX] = [9, 3];

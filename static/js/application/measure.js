@@ -1,18 +1,13 @@
 // @ts-check
 // The sizes of cards and labels. Pure.
 /** @import {Card, Row, Size} from './types.js' */
+import { SIGNS, withSign } from '../cards/status.js';
 import { width } from '../draw/letters.js';
 
 export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, STACK] = [46, 25, 5, 11, 15, 24, 8];
 export const [PAIR_GAP, BELOW] = [12, '\n']; // BELOW starts the row ids of a pair's lower card (pairs.js)
 export const FRAME = { top: 30, side: 12 };
 const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX] = [14, 80, 10, 90];
-
-/** @type {Record<string, string>} */
-const SIGNS = { bad: '✕', wait: '!' };
-
-/** @type {(text: string, tone: string) => string} */
-export const withSign = (text, tone) => `${SIGNS[tone] ?? ''} ${text}`.trim();
 
 /**
  * A heading without a note says what is wrong itself, and needs no sign.
