@@ -3,7 +3,7 @@ import { ROLES, STATES } from '../events.gen.js';
 import { decimal, tr } from '../language.js';
 import { cutFrom } from '../model/components.js';
 import { candidateOf, quorum, waitedUntil } from '../model/etcd.js';
-import { isBlocked, wireClass } from '../model/links.js';
+import { impairmentOf, isBlocked, wireClass } from '../model/links.js';
 import { drawReplayButton } from '../parts/buttons.js';
 import { along, pathData, route } from '../ways.js';
 import { drawLanes } from './lanes.js';
@@ -48,12 +48,15 @@ function drawGauge(pen, room, gauge) {
   pen.text('quorum', end, room.y + 26, say, `mute end tone-${gauge.tone}`);
 }
 
-/** The term, and what an election comes to: who asks and how many votes are in, or why it was this one who won. */
+/** The term, and what an election comes to: who asks and how many votes are in, or why it was this one who won. Between elections, a slow member matters more. */
 function drawNote(pen, state, { x, y, w }) {
   const term = tr('term {term}', { term: Math.max(0, ...state.members.map((member) => member.term)) });
   const left = x + width(term, 'small strong') + 10;
   pen.text('term', x, y, term, 'small strong');
-  pen.text('note', left, y, fit(noteOf(state), x + w - left, 'small'), 'small mute');
+  const impaired = state.members.filter(({ name }) => impairmentOf(state, name)).map(({ name }) => `${name}: ${impairmentOf(state, name)}`);
+  const isSteady = state.quorum && state.leader && !candidateOf(state);
+  const [notes, style] = isSteady && impaired.length ? [[impaired.join(', '), impaired[0]], 'small strong tone-wait'] : [noteOf(state), 'small mute'];
+  pen.text('note', left, y, fit(notes, x + w - left, style), style);
 }
 
 /** In fewer and fewer words. */

@@ -3,6 +3,7 @@ import { ROLES, STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { ballots } from '../layout/ring.js';
 import { leftOf } from '../model/etcd.js';
+import { impairmentOf } from '../model/links.js';
 import { letter, worded } from '../words.js';
 import { faultAttributes } from '../cards/card.js';
 import { width } from './letters.js';
@@ -25,7 +26,7 @@ export function drawMember(pen, state, member, ring, moment) {
     if (role === ROLES.LEADER) inside.circle('halo', x, y, ring.rim - 2, 'halo');
     if (up && member.timer && !stands) drawTimeout(inside, member.timer, x, y, ring.rim - 2, moment);
     if (stands) drawTally(inside, state, member, ring);
-    inside.circle('disc', x, y, r, 'disc');
+    inside.circle('disc', x, y, r, up && impairmentOf(state, member.name) ? 'disc impaired' : 'disc');
     drawName(inside, state, member, x, y, r);
   }, faultAttributes(state, member));
 }
