@@ -150,8 +150,8 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
 }
 
 /**
- * Returns the strip of Services, and the other strips that have cards. With a focus, a strip must have a subject, a
- * problem or requests.
+ * Returns the strip of Services, and the other strips that have cards. With a focus, a card must be a subject, or have
+ * a problem or requests.
  *
  * @param {State} state
  * @param {import('./types.js').View} view
@@ -167,7 +167,10 @@ export function stripsOf(state, { traffic, level, problems, hasFocus, isPinned }
   const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state)];
   const strips = [services, ...others.filter(({ cards }) => cards.length)];
   const isNeeded = (/** @type {Card} */ card) => isPinned?.(card.subject) || card.tone !== 'mute' || card.load;
-  return strips.filter(({ subject, cards }) => !hasFocus || isPinned?.(subject) || cards.some(isNeeded));
+  if (!hasFocus) return strips;
+  return strips
+    .map((strip) => (isPinned?.(strip.subject) ? strip : { ...strip, cards: strip.cards.filter(isNeeded) }))
+    .filter(({ cards }) => cards.length);
 }
 
 /** @param {State} state */

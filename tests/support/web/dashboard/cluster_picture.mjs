@@ -11,7 +11,7 @@ import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { matches, objectSubject } from '../../../../static/js/model/subjects.js';
 import { CONTROL_PARTS, isDetail } from '../../../../static/js/parts/names.js';
 
-const [WIDTH, HEIGHT] = [930, 270];
+const WIDTH = 930;
 const COLORS = { bad: 'red', wait: 'amber', make: 'amber' };
 const isMatch = (pattern, subject) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject);
 
@@ -24,9 +24,9 @@ function subjectsIn(state, plan) {
   return found;
 }
 
-function* pictureProblems(state, { level, parts, subjects, focus }) {
+function* pictureProblems(state, { height, level, parts, subjects, focus }) {
   const pinned = [...subjects, ...focus];
-  const plan = layout(state, WIDTH, HEIGHT, {
+  const plan = layout(state, WIDTH, height, {
     ...WHOLE,
     level,
     open: CONTROL_PARTS.filter((name) => parts.includes(name)),
@@ -34,7 +34,7 @@ function* pictureProblems(state, { level, parts, subjects, focus }) {
     hasFocus: pinned.length > 0,
     isPinned: (subject) => pinned.some((pattern) => isMatch(pattern, subject)),
   });
-  if (plan.height > HEIGHT) yield `the picture is ${plan.height} pixels high`;
+  if (plan.height > height) yield `the picture is ${plan.height} pixels high`;
   const drawn = subjectsIn(state, plan);
   const objects = Object.entries(state.tables).flatMap(([resource, table]) =>
     [...table.keys()].map((key) => objectSubject(resource, key)),

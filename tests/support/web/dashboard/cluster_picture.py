@@ -24,6 +24,7 @@ def picture_of(world: World, step: Step) -> dict[str, Any]:
     own = [address for address, obj in objects.items() if address[0] in COMPARED and not is_system(address, obj)]
     return {
         "id": step.id,
+        "height": 480 if shown.layout == "diagram" else 270,
         "level": shown.level,
         "parts": shown.parts,
         "subjects": [*shown.highlight, *shown.focus],

@@ -1,0 +1,32 @@
+// What the Cluster view writes on its cards and open parts, and what a focus leaves out.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { WHOLE } from '../../../../static/js/layout.js';
+import { fromSnapshot } from '../../../../static/js/model/state.js';
+import { LOOPS, drawAll } from './looking.mjs';
+import { columns, snapshot } from './pictures.mjs';
+
+function wordsOf(view, options) {
+  const first = { ...snapshot(options), loops: LOOPS };
+  const external = { type: 'ExternalName' };
+  first.objects.services = columns({ 'default/db': external, 'default/mail': external, 'default/web': { type: 'ClusterIP' } });
+  return drawAll(fromSnapshot(first, 0), [930, 270], { ...WHOLE, level: 'components', ...view }).parts[1].words;
+}
+
+test('the open controller manager names its controllers, a highlighted one too, and counts the rest', () => {
+  const words = wordsOf({ level: 'internals', isPinned: (subject) => subject === 'controller/token-cleaner' });
+  const names = words.filter(({ subject }) => subject?.startsWith('controller/')).map(({ text }) => text);
+  assert.ok(names.includes('replicaset') && names.includes('token-cleaner'), String(names));
+  assert.ok(words.some(({ text }) => text === `+${Object.values(LOOPS).flat().length - names.length}`));
+});
+
+test('a focus keeps its subjects and what fails', () => {
+  const services = (view) => wordsOf(view).filter(({ subject, text }) => subject === `service/default/${text}`).map(({ text }) => text);
+  assert.deepEqual(services({}), ['db', 'mail', 'web']);
+  assert.deepEqual(services({ hasFocus: true, isPinned: (subject) => subject === 'service/default/db' }), ['db', 'web']);
+});
+
+test('the open etcd names a member with a slow disk', () => {
+  const words = wordsOf({ open: ['etcd'] }, { faults: [{ kind: 'slow-disk', target: 'etcd-1', peer: '' }] });
+  assert.ok(words.some(({ text }) => text === 'etcd-1: slow disk'));
+});
