@@ -1,4 +1,4 @@
-"""References from Pods and bindings to ServiceAccounts, and from bindings to the rules of roles."""
+"""References from Pods and bindings to ServiceAccounts, and from bindings to roles and admission policies."""
 
 from collections.abc import Iterator
 
@@ -40,6 +40,16 @@ def roles(inputs: Inputs) -> Iterator[Reference]:
         rules = (inputs.get(*target) or {}).get("rules") or ()
         found = tuple(Field(*target, ("rules", index), _rule_text(rule)) for index, rule in enumerate(rules))
         yield reference._replace(found=found or reference.found)
+
+
+def admission_policies(inputs: Inputs) -> Iterator[Reference]:
+    """Yield the policy of each admission policy binding."""
+    for phase in ("mutating", "validating"):
+        policies = f"{phase}admissionpolicies.admissionregistration.k8s.io"
+        bindings = f"{phase}admissionpolicybindings.admissionregistration.k8s.io"
+        for binding in inputs.sources(bindings):
+            source = Field.of(bindings, binding, ("spec", "policyName"), binding["spec"]["policyName"])
+            yield inputs.by_name(Kind.ADMISSION_POLICY, source, (policies, "", source.value))
 
 
 def _bindings(inputs: Inputs) -> Iterator[tuple[str, Obj]]:

@@ -53,6 +53,7 @@ class Kind(StrEnum):
     SERVICE_ACCOUNT = "service-account"  # Pod → ServiceAccount
     SUBJECT = "subject"  # binding → ServiceAccount
     ROLE = "role"  # binding → rules of a role
+    ADMISSION_POLICY = "admission-policy"  # binding → validating or mutating admission policy
     OWNER = "owner"  # dependent → owner, which can be a custom resource
     SCALE_TARGET = "scale-target"  # autoscaler → workload
     METRIC = "metric"  # autoscaler → requests of the workload's Pods

@@ -61,6 +61,7 @@ TABLE = {
     Kind.SERVICE_ACCOUNT: Row(access.service_accounts),
     Kind.SUBJECT: Row(access.subjects),
     Kind.ROLE: Row(access.roles),
+    Kind.ADMISSION_POLICY: Row(access.admission_policies),
     Kind.OWNER: Row(owners.owners),
     Kind.SCALE_TARGET: Row(owners.scale_targets),
     Kind.METRIC: Row(owners.metrics),

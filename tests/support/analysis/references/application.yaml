@@ -149,3 +149,16 @@ spec:
   minReplicas: 2
   maxReplicas: 2
   metrics: [{type: Resource, resource: {name: <metric|cpu|memory>, target: {type: Utilization, averageUtilization: 50}}}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: limit}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]
+  validations: [{expression: "true"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: limit}
+spec: {policyName: <admission-policy|limit|limits>, validationActions: [Deny]}
