@@ -23,7 +23,7 @@ export class Relations {
   }
 
   rest(target) {
-    const at = target.closest?.('[data-inspect], [data-hit]') ?? null;
+    const at = target.closest?.('[data-inspect], [data-hit], [data-points]') ?? null;
     if (at === this.at) return;
     this.at = at;
     clearTimeout(this.waiting);
@@ -34,6 +34,7 @@ export class Relations {
   show(at) {
     const state = this.state();
     if (!at?.isConnected || !state || at.closest('#application-graph')) return dim(); // there the lines show what is related
+    if (at.dataset.points) return light([at.dataset.points]);
     this.name(at);
     const { inspect, hit } = at.dataset;
     const found = hit ? hitBy(state, hit) : [inspect, ...related(state, inspect)];

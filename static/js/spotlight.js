@@ -51,7 +51,16 @@ export function elementsFor(patterns) {
     const { inspect, contains = '' } = hit.dataset; // a group lists the subjects that it does not draw one by one
     for (const subject of [inspect, ...contains.split(' ')].filter(Boolean)) drawn.set(subject, [...(drawn.get(subject) ?? []), outlineOf(hit)]);
   }
-  return [...new Set(drawnSubjects(shown, patterns, drawn).flatMap((subject) => drawn.get(subject)))];
+  const outlinesOf = (pattern) => drawnSubjects(shown, [pattern], drawn).flatMap((subject) => drawn.get(subject));
+  const found = patterns.map((pattern) => pattern.split('#')).flatMap(([pattern, fields]) => outlinesOf(pattern).flatMap((outline) => rowsOf(outline, fields)));
+  return [...new Set(found)];
+}
+
+/** The rows of a card for fields such as `image+env`. If it shows none of them, the card stands for them. */
+function rowsOf(outline, fields) {
+  const rows = fields ? [...outline.parentNode.querySelectorAll(':scope > [data-row]')] : [];
+  const named = rows.filter((row) => fields.split('+').some((name) => `.${row.dataset.row}.`.includes(`.${name}.`)));
+  return named.length ? named : [outline];
 }
 
 /** Where these subjects or patterns are, in the coordinates of `layer`. */

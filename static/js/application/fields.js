@@ -15,7 +15,7 @@ function isAtCard({ object, kind, namespace, name }, card) {
  * @type {(cursor: Cursor, card: Card) => Row[]}
  */
 export function rowsAt(cursor, card) {
-  if (!isAtCard(cursor, card)) return [];
-  const around = card.rows.filter(({ path }) => path.length && path.every((key, index) => key === cursor.path[index]));
+  const own = card.rows.filter((row) => isAtCard(cursor, { ...card, object: row.object || card.object }));
+  const around = own.filter(({ path }) => path.length && path.every((key, index) => key === cursor.path[index]));
   return around.filter(({ path }) => around.every((other) => other.path.length <= path.length));
 }

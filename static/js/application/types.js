@@ -4,7 +4,7 @@
 /**
  * @typedef {(string | number)[]} Path
  * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path,
- *   filled?: number}} Row
+ *   filled?: number, object?: string}} Row
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
  *   request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card

@@ -180,15 +180,16 @@ export class ApplicationView {
     if (hit.dataset.opens) this.inspector.open(hit.dataset.opens, hit);
     const card = this.content?.cards.find(({ id }) => id === hit.parentElement?.dataset.card);
     if (!card) return;
-    const path = card.rows.find(({ id }) => id === hit.dataset.row)?.path;
+    const row = card.rows.find(({ id }) => id === hit.dataset.row);
+    const [object, path] = [row?.object || card.object, row?.path];
     const editor = this.inspector.at === null && document.getElementById('manifest-editor');
     if (hit.matches('.app-toggle')) {
       if (!this.opened.delete(card.id)) this.opened.add(card.id);
       this.fit();
-    } else if (editor && card.object && path?.length) {
-      editor.dataset.field = JSON.stringify({ object: card.object, path });
+    } else if (editor && object && path?.length) {
+      editor.dataset.field = JSON.stringify({ object, path });
       if (editor.checkVisibility()) document.dispatchEvent(new Event('diagram:field'));
-      this.inspector.open(`edit/${card.object}`, hit);
+      this.inspector.open(`edit/${object}`, hit);
     } else if (card.subject) this.inspector.open(card.subject, hit);
   }
 }

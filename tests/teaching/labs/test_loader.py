@@ -149,6 +149,10 @@ def test_order_leaves_free_what_no_pair_binds() -> None:
     assert not order.is_met(["a", "c"], None)
 
 
+def test_words_that_point_at_a_field_open_no_panel() -> None:
+    assert '<mark tabindex="0" data-points="pod/a/b-*#env">variable</mark>' in html("[[pod/a/b-*#env|variable]]")
+
+
 def test_text_opens_things_and_lets_no_html_in() -> None:
     shown = html(
         'See [[member/etcd-0|the leader]]. <script>alert(1)</script> [x](javascript:alert(1))\n\n```\na "b"\n```'

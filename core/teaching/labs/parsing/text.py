@@ -27,18 +27,20 @@ OPTION = re.compile(r"(?<= )--?\w[\w-]*")
 
 
 def _thing(state: StateInline, silent: bool) -> bool:
-    """`[[subject|words]]`, as a link into the picture."""
+    """`[[subject|words]]`, as a link into the diagram. A pattern or a field has no panel, so it is only marked."""
     found = THING.match(state.src, state.pos)
     if not found:
         return False
     if not silent:
         subject, words = found[1].strip(), found[2] or found[1].strip("/").rpartition("/")[2]
         has_panels = state.env.get("has_panels", True)
+        name, tag = ("mark", "mark") if "*" in subject or "#" in subject else ("link", "a")
         if has_panels:
-            state.push("link_open", "a", 1).attrs = {"href": f"#{subject}", "data-points": subject}
+            attributes = {"href": f"#{subject}"} if tag == "a" else {"tabindex": "0"}
+            state.push(f"{name}_open", tag, 1).attrs = {**attributes, "data-points": subject}
         state.push("text", "", 0).content = words.strip()
         if has_panels:
-            state.push("link_close", "a", -1)
+            state.push(f"{name}_close", tag, -1)
     state.pos = found.end()
     return True
 

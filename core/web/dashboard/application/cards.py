@@ -2,17 +2,19 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Hashable, Sequence
+from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.inputs import template_of
 from core.analysis.references.model import Address, Kind, Reference, State
 from core.lib.kube.objects import Obj, controller_of
 from core.lib.kube.pods import containers_of, workload_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import tr, trn
-from core.web.dashboard.application.fields import shortened
-from core.web.dashboard.application.model import Card
-from core.web.dashboard.application.objects import path_of, subject_of
-from core.web.dashboard.application.status import Statuses
+from core.web.dashboard.application.fields import shortened, values_at
+from core.web.dashboard.application.model import Card, Row
+from core.web.dashboard.application.objects import matching, path_of, path_patterns, release_status, subject_of
+from core.web.dashboard.application.status import TONES, Statuses
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
 NAME_MAX = 26
@@ -34,6 +36,7 @@ class Cards:
         self.view, self.objects, self.opened = view, objects, opened
         self.by_address: dict[Address, Card] = {}
         self.addresses: dict[str, Address] = {}
+        self.named_fields: dict[str, list[str]] = {}
         self._statuses = Statuses(view)
 
     def __getitem__(self, card_id: str) -> Card:
@@ -52,10 +55,34 @@ class Cards:
         if obj := self.objects.get(address):
             card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened
             card.status, card.tone = self._statuses.of(resource, obj)
+            if status := release_status(obj):
+                card.kind, card.name = tr("Helm release"), shortened(address[2].removeprefix("sh.helm.release.v1."))
+                card.status, card.tone = shortened(status), TONES.get(status, "")
         else:
             card.is_missing, card.status = True, tr("not found")
         self.by_address[address], self.addresses[card_id] = card, address
         return card
+
+    def name_fields(self, focus: Sequence[str]) -> None:
+        """Record the fields that subjects such as `pod/default/web#image+env` name, by the card's id."""
+        for subject in focus:
+            for pattern in path_patterns([subject]) if "#" in subject else ():
+                for card_id in {self.of(address).id for address in matching(self.objects, pattern)}:
+                    self.named_fields.setdefault(card_id, []).extend(subject.partition("#")[2].split("+"))
+
+    def with_template_paths(self, pod: Obj, rows: list[Row]) -> list[Row]:
+        """Point each row that comes from a workload's template at that template, because a Pod is hardly editable."""
+        kind, namespace, name = workload_of(pod).split("/", 2)
+        resource = next((each for each in WORKLOADS if each.partition(".")[0] == f"{kind.lower()}s"), "")
+        if not (workload := self.objects.get(address := (resource, namespace, name))):
+            return rows
+        template = template_of(resource, workload)
+        return [
+            replace(row, object=path_of(address), path=(*template.root.path, *row.path))
+            if row.path and any(values_at(template.pod, list(map(str, row.path[:2]))))
+            else row
+            for row in rows
+        ]
 
     def stack_pods(self, references: Sequence[Reference], separate: Collection[str]) -> None:
         """Give all Pods their cards. Those whose path is in `separate` get their own."""

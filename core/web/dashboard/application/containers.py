@@ -19,19 +19,24 @@ HEADINGS = {
 }
 SIDECAR = marked("Sidecar {name}")
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
+POD_DETAILS = (
+    "spec.nodeName status.podIP spec.serviceAccountName spec.priorityClassName spec.hostNetwork "
+    "spec.securityContext.* status.containerStatuses.*.imageID"
+)
+CONTAINER_DETAILS = "resources.* securityContext.* imagePullPolicy"
 ORDER: list[Path] = [(name,) for name in ("image", "envFrom", "env", "volumeMounts", *PROBES)]
 
 
 def pod_rows(pod: Obj, *, is_open: bool) -> Iterator[Row]:
-    """Yield the images and emptyDirs, and for an open Pod all fields. `with_headings` sorts them into containers."""
+    """Yield the images and local volumes, and for an open Pod all fields. `with_headings` sorts them into containers."""
     labels = ["metadata.labels"] if is_open or not controller_of(pod) else []
-    for pattern in [*labels, "spec.nodeName", "status.podIP"] if is_open else labels:
+    for pattern in [*labels, *POD_DETAILS.split()] if is_open else labels:
         yield from (field_row(*found) for found in values_at(pod, pattern.split(".")))
     for path, container in _containers(pod):
         yield field_row((*path, "image"), container.get("image", ""))
         if is_open:
             yield from _details(path, container)
-        yield from _empty_dirs(pod, path, container)
+        yield from _local_volumes(pod, path, container)
 
 
 def with_headings(pod: Obj, rows: list[Row]) -> list[Row]:
@@ -67,11 +72,16 @@ def _heading(pod: Obj, path: Path, container: Obj, status: Obj) -> Row:
     return row
 
 
-def _empty_dirs(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
-    """An emptyDir refers to no object, so no link adds its mount."""
-    volumes = {volume["name"]: volume.get("emptyDir") for volume in pod["spec"].get("volumes") or ()}
+def _local_volumes(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
+    """An emptyDir or hostPath refers to no object, so no link adds its mount."""
+    volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()}
     for place, mount in values_at(container, ["volumeMounts", "*"], path):
-        if (settings := volumes.get(mount["name"])) is not None:
+        volume = volumes.get(mount["name"], {})
+        if host := volume.get("hostPath"):
+            row = named_row(place, mount["mountPath"], f"hostPath {host['path']}")
+            row.note = "readOnly" if mount.get("readOnly") else ""
+            yield row
+        elif (settings := volume.get("emptyDir")) is not None:
             row = named_row(place, mount["mountPath"], f"emptyDir {mount['name']}")
             row.note = shortened(" ".join(map(str, settings.values())))
             yield row
@@ -79,9 +89,9 @@ def _empty_dirs(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
 
 def _details(path: Path, container: Obj) -> Iterator[Row]:
     for place, variable in values_at(container, ["env", "*"], path):
-        yield named_row(
-            place, f"${variable['name']}", variable.get("value") or ",".join(variable.get("valueFrom") or ())
-        )
+        source = variable.get("valueFrom") or {}
+        origin = (source.get("fieldRef") or {}).get("fieldPath") or ",".join(source)
+        yield named_row(place, f"${variable['name']}", f"← {origin}" if origin else variable.get("value") or "")
     for place, mount in values_at(container, ["volumeMounts", "*"], path):
         if not mount["name"].startswith(ACCOUNT_PREFIX):  # every Pod mounts it
             yield named_row(place, mount["mountPath"], mount["name"])
@@ -92,4 +102,5 @@ def _details(path: Path, container: Obj) -> Iterator[Row]:
                 f":{action['port']}{action.get('path', '')}" if "port" in action else text_of(action.get("command"))
             )
             yield field_row((*path, name), target)
-    yield from (field_row(*found) for found in values_at(container, ["resources", "*"], path))
+    for pattern in CONTAINER_DETAILS.split():
+        yield from (field_row(*found) for found in values_at(container, pattern.split("."), path))

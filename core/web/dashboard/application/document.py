@@ -51,6 +51,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
     cards = Cards(view, objects, query.opened)
     cards.stack_pods(references, patterns)
     cards.fold_owners(references, subjects)
+    cards.name_fields(query.focus)
     graph = _graph(cards, [*own, *subjects], references, query)
 
     subject_ids = {cards.of(address).id for address in subjects}

@@ -47,17 +47,20 @@ class Graph:
             linked[edge.target].add(edge.target_row)
             edges.append(edge)
         cards = [self._card(each, list(rows[each].values()), linked[each]) for each in sorted(shown)]
-        inner = (edge for edge in edges if edge.source == edge.target and edge.state == "broken" and edge.message)
+        broken = (edge for edge in edges if edge.state == "broken" and edge.message)
+        inner = (edge for edge in broken if edge.source == edge.target and edge.source not in self.source.named_fields)
         notes = sorted({f"{self.cards[edge.source].name}: {edge.message}" for edge in inner})[:NOTES_MAX]
         return _grouped(Document(cards, _merged(edges, cards), notes=notes))
 
-    def _fields(self, card_id: str) -> dict[str, Row]:
+    def _fields(self, card_id: str, *, is_open: bool = False) -> dict[str, Row]:
         address = self.source.addresses.get(card_id)
         if address is None or not self.has_fields or (obj := self.source.objects.get(address)) is None:
             return {}
-        is_open = self.cards[card_id].is_open
+        is_open = is_open or self.cards[card_id].is_open or card_id in self.source.named_fields
         if (card_id, is_open) not in self._rows:
-            rows = pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj)
+            rows = (
+                pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj, is_open=is_open)
+            )
             self._rows[card_id, is_open] = {row.id: row for row in islice(rows, FIELDS_MAX)}
         return self._rows[card_id, is_open]
 
@@ -67,7 +70,8 @@ class Graph:
             return ""
         if kind not in OWN_ROWS and not self.cards[card_id].object.startswith("pods/"):
             fields, path = self._fields(card_id), row.path
-            listed = (each for each in fields.values() if path[: len(each.path)] == each.path[: len(path)])
+            specified = (each for each in fields.values() if each.path[0] != "metadata")
+            listed = (each for each in specified if path[: len(each.path)] == each.path[: len(path)])
             row = replace(fields.get(row.id) or next(listed, row), tone=row.tone)
         rows[row.id] = row
         return row.id
@@ -75,17 +79,21 @@ class Graph:
     def _card(self, card_id: str, rows: list[Row], linked: set[str]) -> Card:
         card = self.cards[card_id]
         is_pod = card.object.startswith("pods/")
-        if is_pod and not card.is_open and not card.tone:  # an image matters only if nothing else does
+        if not card.is_open and (names := self.source.named_fields.get(card_id)):
+            rows = [row for row in rows if any(f".{name}." in f".{row.id}." for name in names)]
+        elif is_pod and not card.is_open and not card.tone:  # an image matters only if nothing else does
             busy = {row.path[:3] for row in rows if row.id in linked}
             rows = [row for row in rows if row.id in linked or row.path[:3] not in busy or "volumeMounts" in row.path]
         most = OPEN_ROWS_MAX if card.is_open else ROWS_MAX
         first = sorted(rows, key=lambda row: (not row.tone, row.id not in linked))[:most]
         kept = [row for row in rows if row in first]
         if is_pod and kept:
-            kept = with_headings(self.source.objects[self.source.addresses[card_id]], kept)
+            pod = self.source.objects[self.source.addresses[card_id]]
+            kept = self.source.with_template_paths(pod, with_headings(pod, kept))
         if len(rows) > most:
             kept.append(Row("more", tr("and {count} more", count=len(rows) - most)))
-        has_more = is_pod or len(card.subjects) > 1 or bool(self._fields(card_id).keys() - {row.id for row in kept})
+        kept_ids = {row.id for row in kept}
+        has_more = is_pod or len(card.subjects) > 1 or bool(self._fields(card_id, is_open=True).keys() - kept_ids)
         return replace(card, rows=[*kept, *card.rows], can_open=self.has_fields and (has_more or card.is_open))
 
 

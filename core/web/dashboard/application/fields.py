@@ -8,41 +8,47 @@ from core.analysis.references.model import Path
 from core.lib.kube.objects import Obj
 from core.web.dashboard.application.model import Row
 
-TEXT_MAX, ITEMS_MAX, DEPTH_MAX = 32, 8, 4
+TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
 HIDDEN = "•••"
 IMAGES = "spec.template.spec.containers.*.image"
 WEBHOOKS = "webhooks.*.name webhooks.*.rules.*.resources webhooks.*.failurePolicy"
+POLICY_RULES = "spec.matchConstraints.resourceRules.*.resources"
 FIELDS = {
-    "certificatesigningrequests": "spec.signerName spec.username status.conditions.*.type",
-    "clusterrolebindings": "subjects.*.name roleRef.name",
+    "certificatesigningrequests": "spec.signerName spec.usages status.conditions.*.type",
+    "clusterrolebindings": "subjects.* roleRef",
     "clusterroles": "rules.*",
     "configmaps": "data.* binaryData.* immutable",
+    "controllerrevisions": "revision",
     "cronjobs": "spec.schedule spec.timeZone spec.concurrencyPolicy spec.suspend spec.jobTemplate.*.activeDeadlineSeconds",
+    "csistoragecapacities": "storageClassName capacity",
     "customresourcedefinitions": "spec.names.kind spec.scope spec.versions.*.name",
-    "daemonsets": f"{IMAGES} spec.template.spec.nodeSelector",
+    "daemonsets": f"{IMAGES} spec.template.spec.nodeSelector spec.template.spec.tolerations.*",
     "deployments": f"spec.replicas {IMAGES} spec.paused",
     "endpoints": "subsets.*.addresses.*.ip",
-    "endpointslices": "endpoints.*.addresses",
-    "gateways": "spec.gatewayClassName spec.listeners.*.port spec.listeners.*.hostname",
-    "horizontalpodautoscalers": "spec.minReplicas spec.maxReplicas status.desiredReplicas",
-    "httproutes": "spec.hostnames spec.rules.*.matches.*.path.value spec.rules.*.backendRefs.*",
+    "endpointslices": "addressType endpoints.*.addresses",
+    "gateways": "spec.gatewayClassName spec.listeners.* spec.listeners.*.hostname",
+    "horizontalpodautoscalers": "spec.minReplicas spec.maxReplicas spec.metrics.*.resource status.desiredReplicas",
+    "httproutes": "spec.hostnames spec.rules.*.matches.* spec.rules.*.backendRefs.*",
     "ingressclasses": "",
     "ingresses": "spec.ingressClassName spec.rules.*.host spec.rules.*.http.paths.* spec.tls.*.secretName",
     "jobs": "spec.completions spec.parallelism spec.backoffLimit status.succeeded status.failed",
     "limitranges": "spec.limits.*.defaultRequest spec.limits.*.default spec.limits.*.min spec.limits.*.max",
+    "mutatingadmissionpolicies": f"{POLICY_RULES} spec.mutations.*.*.expression",
+    "mutatingadmissionpolicybindings": "spec.policyName",
     "mutatingwebhookconfigurations": WEBHOOKS,
     "namespaces": "",
-    "networkpolicies": "spec.podSelector spec.policyTypes spec.*.*.ports.*.port spec.*.*.*.*.ipBlock.cidr",
-    "nodes": "status.allocatable.cpu status.allocatable.memory spec.taints.*.key spec.unschedulable",
+    "networkpolicies": "spec.podSelector spec.policyTypes spec.*.*.ports.* spec.*.*.*.*.ipBlock.cidr",
+    "nodes": "status.allocatable.cpu status.allocatable.memory spec.taints.* spec.unschedulable",
     "persistentvolumeclaims": "spec.storageClassName spec.resources.requests.storage",
     "persistentvolumes": "spec.capacity.storage spec.persistentVolumeReclaimPolicy spec.local.path",
     "poddisruptionbudgets": "spec.minAvailable spec.maxUnavailable status.disruptionsAllowed",
+    "podtemplates": "template.spec.containers.*.image",
     "priorityclasses": "value preemptionPolicy globalDefault",
     "referencegrants": "spec.from.*.namespace spec.to.*.kind spec.to.*.name",
     "replicasets": IMAGES,
     "replicationcontrollers": f"spec.replicas {IMAGES}",
     "resourcequotas": "spec.hard.*",
-    "rolebindings": "subjects.*.name roleRef.name",
+    "rolebindings": "subjects.* roleRef",
     "roles": "rules.*",
     "runtimeclasses": "handler",
     "secrets": "data.*",
@@ -50,29 +56,56 @@ FIELDS = {
     "services": "spec.selector spec.externalName spec.ports.*.nodePort spec.ports.*.port spec.ports.*.targetPort",
     "statefulsets": f"spec.replicas spec.serviceName {IMAGES}",
     "storageclasses": "reclaimPolicy allowVolumeExpansion",
-    "validatingadmissionpolicies": "spec.validations.*.expression spec.failurePolicy",
+    "validatingadmissionpolicies": f"{POLICY_RULES} spec.validations.*.expression",
     "validatingadmissionpolicybindings": "spec.policyName spec.validationActions",
     "validatingwebhookconfigurations": WEBHOOKS,
+    "volumeattributesclasses": "driverName parameters.*",
 }
 """A resource's plural → the paths of its fields. `*` stands for each key or item.
 
 Other kinds list their `spec` and their finalizers.
 """
+DETAILS = {
+    "customresourcedefinitions": "spec.versions.*.schema.openAPIV3Schema.properties.spec.properties.*",
+    "daemonsets": "spec.template.spec.hostNetwork",
+    "deployments": "spec.selector spec.strategy.rollingUpdate.*",
+    "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",
+    "ingressclasses": "spec.controller",
+    "persistentvolumeclaims": "spec.accessModes",
+    "persistentvolumes": "spec.accessModes",
+    "replicasets": "spec.replicas status.replicas",
+    "secrets": "type",
+    "services": "spec.type spec.clusterIP",
+    "storageclasses": "provisioner volumeBindingMode",
+}
+"""The fields that only an open card lists, besides its owners and labels. A focus can name them too."""
 GROUPS = ("", "apps", "autoscaling", "batch", "policy")  # and those that end in .k8s.io
 SHORT_KEYS = {
     "persistentVolumeReclaimPolicy": "reclaim policy",
     "storageClassName": "class",
     "ingressClassName": "class",
+    "imageID": "digest",
+    "ownerReferences": "owner",
+    "pod-security.kubernetes.io/enforce": "pod-security…/enforce",
+    "namespaces.from": "allowedRoutes",
+    "status.replicas": "current",
+    "conditions.type": "condition",
+    "requests.cpu": "requests.cpu",
+    "from.namespace": "from",
 }
+"""The key of a row, by the last name or the last two names of its path."""
 
 
-def field_rows(resource: str, obj: Obj) -> Iterator[Row]:
+def field_rows(resource: str, obj: Obj, *, is_open: bool) -> Iterator[Row]:
     """Yield a row for each listed field that the object has. A Secret's rows have no values."""
     plural, _, group = resource.partition(".")
     is_listed = plural in FIELDS and (group in GROUPS or group.endswith(".k8s.io"))
-    for pattern in (FIELDS[plural] if is_listed else "spec.* metadata.finalizers").split():
+    patterns = FIELDS[plural] if is_listed else "spec.* metadata.finalizers"
+    if is_open:
+        patterns += f" {DETAILS.get(plural, '')} metadata.ownerReferences.* metadata.labels.*"
+    for pattern in patterns.split():
         for path, value in values_at(obj, pattern.split(".")):
-            is_hidden = resource == "secrets" or path[0] == "binaryData"
+            is_hidden = (resource, path[0]) == ("secrets", "data") or path[0] == "binaryData"
             row = field_row(path, HIDDEN if is_hidden else value)
             if is_listed and plural == "ingresses" and path[1] == "rules" and len(obj["spec"]["rules"]) > 1:
                 if path[-1] == "host":  # with several rules, each path names its own
@@ -92,22 +125,36 @@ def values_at(value: Any, pattern: list[str], path: Path = ()) -> Iterator[tuple
 
 
 def field_row(path: Path, value: Any) -> Row:
-    """Return the row of a field. A route and an RBAC rule each fit one row."""
+    """Return the row of a field. A well-known structure, such as a route or an RBAC rule, fits one row."""
     names = [step for step in path if isinstance(step, str)]
     is_qualified = (
         len(names) > 1 and names[0] != "data" and names[-2] != "spec" and names[-1] in ("name", "key", "value")
     )
     name = names[-2] if is_qualified else names[-1]
-    key, note = f"{name if names[0] == 'data' else SHORT_KEYS.get(name, name)}:", ""
+    short = SHORT_KEYS.get(".".join(names[-2:])) or SHORT_KEYS.get(name, name)
+    key, note = f"{name if names[0] == 'data' else short}:", ""
     match value:
         case {"backend": {"service": {"name": service, "port": dict(port)}}, "pathType": str(note)}:
             key, value = f"{value.get('path', '/')} →", f"{service}:{port.get('number') or port.get('name')}"
         case {"name": service, "port": number} if name == "backendRefs":
-            key, value, note = "→", f"{service}:{number}", text_of(value.get("weight", ""))
+            key, value, note = "→", f"{service}:{number}", f"weight {text_of(value.get('weight', 1))}"
         case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX and "/" in value:
             value = f"…/{value.rpartition('/')[2]}"
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
+        case str() if name in ("imageID", "volumeName") and names[0] != "data":
+            value = shortened(value.rpartition("@")[2], ID_MAX, tail=4)
+        case {"path": {"value": prefix}} if name == "matches":
+            headers = (text_of(part) for at, part in values_at(value, ["headers", "*", "*"]) if at[-1] != "type")
+            value = " ".join([text_of(prefix), *headers])
+        case {"name": metric, "target": {"averageUtilization": percent}}:
+            key, value = "target:", f"{metric} {percent}%"
+        case {"protocol": protocol, "port": number} if "endPort" not in value:
+            value = f"{protocol} {number}"
+        case {"kind": kind, "name": target}:
+            value = f"{kind} {target}"
+        case {"key": taint} if name in ("taints", "tolerations"):
+            value, note = f"{taint}={value.get('value', '')}".removesuffix("="), text_of(value.get("effect", ""))
     return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value)), shortened(note), path=path)
 
 

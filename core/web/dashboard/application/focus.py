@@ -9,17 +9,24 @@ from core.analysis.references.model import Kind, State
 from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document
+from core.web.dashboard.application.traffic import API_SERVICE
 
-WIDTH, HEIGHT = 940, 250  # pixels
+WIDTH, HEIGHT = 906, 246  # pixels, without the margins
 TITLE_HEIGHT, ROW_HEIGHT, CARD_GAP, COLUMN_GAP, CHARACTER, PADDING = 46, 26, 16, 50, 7.5, 24
-MESSAGE_HEIGHT = 36
+MESSAGE_HEIGHT, FRAME_WIDTH = 36, 48
 CANDIDATES_MAX, DISTANCE_MAX = 16, 3
 CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS, Kind.ROLE, Kind.SUBJECT, Kind.OWNER})
 """The kinds that the focus follows to the right, also beyond the direct neighbors."""
 
 
 def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> Document:
-    """Return all subjects, and neighbors among `visible`. The other end of a subject's first unmet link always stays."""
+    """Return all subjects, and neighbors among `visible`. The other end of a subject's first unmet link always stays.
+
+    A focus that names the fields of all its subjects gets no other objects.
+    """
+    named, visible = graph.source.named_fields, set(visible) - {API_SERVICE}
+    if named and all(each in named or graph.cards[each].is_missing for each in subjects):
+        visible = set(visible) - graph.source.addresses.keys()
     candidates = list(islice(_neighbors(graph.links, subjects, visible), CANDIDATES_MAX))
     near = {*subjects, *(card for card, _ in candidates)}
     graph = replace(graph, links=[link for link in graph.links if near.issuperset(link.ends)])
@@ -32,7 +39,7 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
             continue
         new_width, new_height = size_of(closed.draw([*shown, card], subjects))
         fits = new_width <= max(width, WIDTH) and (has_open or new_height <= max(height, HEIGHT))
-        if fits or (index == 0 and link.is_unmet):
+        if fits or (index == 0 and link.is_unmet and not named):
             shown.append(card)
     document = graph.draw(shown, subjects)
     return replace(document, cards=[replace(card, is_subject=card.id in subjects) for card in document.cards])
@@ -78,6 +85,7 @@ def size_of(document: Document) -> tuple[float, float]:
     width = sum(max(map(_width, cards)) + COLUMN_GAP for cards in columns.values())
     labels = {ranks[edge.source]: len(edge.label) for edge in sorted(document.edges, key=lambda edge: len(edge.label))}
     width += CHARACTER * sum(labels.values())
+    width += FRAME_WIDTH * len(document.groups) if len(document.groups) > 1 else 0
     heights = (
         sum(TITLE_HEIGHT + ROW_HEIGHT * len(card.rows) + CARD_GAP for card in cards) for cards in columns.values()
     )

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from core.analysis.references.inputs import LABELS
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_ready
@@ -126,7 +127,7 @@ def _source_row(reference: Reference) -> Row | None:
 def _target_row(reference: Reference, field: Field) -> Row | None:
     if reference.missing and reference.found:
         return named_row((), tr("available:"), ", ".join(each.value for each in reference.found))
-    if not field.path:
+    if not field.path or (field.path == LABELS and not field.value and reference.state != State.BROKEN):
         return None
     if reference.kind in (Kind.TARGET_PORT, Kind.PROBE):
         unknown = "?" if reference.state == State.UNKNOWN else "–"

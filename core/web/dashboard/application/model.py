@@ -15,6 +15,8 @@ class Row:
     key   shown as it is, so it includes its colon if it needs one
     path  the keys and indexes of the field in the card's object; empty if the manifest has no such field
     filled  the length of a bar below the text, from 0 to 1
+
+    If the field comes from a Pod template, `object` is the workload, and `path` leads into it.
     """
 
     id: str
@@ -25,6 +27,7 @@ class Row:
     is_heading: bool = False
     path: tuple[str | int, ...] = ()
     filled: float = 0
+    object: str = ""
 
 
 @dataclass(slots=True)

@@ -46,11 +46,16 @@ def is_system(address: Address, obj: Obj, shown_namespace: str = "") -> bool:
     """Return whether the cluster creates the object for its own use. Pass a system namespace to see its workloads."""
     resource, namespace, name = address
     plural = resource.partition(".")[0]
-    if plural in SYSTEM_PLURALS or name in SYSTEM_NAMES.get(plural, ()) or obj.get("type") == "helm.sh/release.v1":
+    if plural in SYSTEM_PLURALS or name in SYSTEM_NAMES.get(plural, ()) or release_status(obj) == "superseded":
         return True
     if namespace:
         return namespace in SYSTEM_NAMESPACES and namespace != shown_namespace
     return name.startswith(SYSTEM_PREFIXES) or name.endswith(".k8s.io") or BOOTSTRAPPING.keys() <= labels_of(obj).keys()
+
+
+def release_status(obj: Obj) -> str:
+    """Return the status of the Helm revision that a Secret stores, or an empty string for any other object."""
+    return labels_of(obj).get("status", "unknown") if obj.get("type") == "helm.sh/release.v1" else ""
 
 
 def subject_of(address: Address) -> str:
@@ -66,7 +71,7 @@ def path_of(address: Address) -> str:
 def path_patterns(subjects: Iterable[str]) -> Iterator[str]:
     """Yield the subjects that can name objects, as patterns for `path_of`."""
     for subject in subjects:
-        word, _, rest = subject.partition("/")
+        word, _, rest = subject.partition("#")[0].partition("/")
         if subject in BOXES:
             yield from path_patterns(BOXES[subject])
         elif word == "container":

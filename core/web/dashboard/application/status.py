@@ -28,6 +28,8 @@ TONES: dict[str, Tone] = {
     "Pending": "wait",
     "Released": "wait",
     "Failed": "bad",
+    "failed": "bad",
+    "superseded": "gone",
     "Lost": "bad",
     "Complete": "gone",
     "Suspended": "gone",
