@@ -10,21 +10,23 @@ from pathlib import Path
 
 import pytest
 
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.traffic import counted_between
+from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.runs.grading import grade
-from core.web.dashboard.application.document import Query, document_of
-from core.web.dashboard.application.focus import HEIGHT, WIDTH, size_of
-from core.web.dashboard.application.objects import path_patterns
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
 from tests.support.teaching.labs.onlooker import Onlooker
+from tests.support.teaching.labs.pictures import Pictures
 from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.long
 
 SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
+NEEDS_NODE = [pytest.mark.slow, pytest.mark.system]  # to lay out the pictures
+CASES = [pytest.param(path, marks=NEEDS_NODE if path.stem == "solution" else []) for path in SCRIPTS]
 RESOURCES = {
     "pod": "pods",
     "scheduler": "pods",
@@ -37,19 +39,20 @@ FACT = re.compile(r"^(\w+): (?:right|wrong): said .*; was (.*)$", re.MULTILINE)
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", CASES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     desk = words.Desk(path.parent)
     onlooker = Onlooker(desk, monkeypatch)
+    pictures = Pictures(path.parent.name)
 
     def execute(command: list[str], given: str) -> str:
         if path.stem == "solution" and command[0] == "next":
             assert_subjects_have_existed(desk)
-            assert_subjects_are_drawn(desk, must_exist=True)
+            pictures.add(desk.at.step, view_of(desk), "end")
         output = onlooker.execute(command, given)
         if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
             assert_nothing_is_ticked(desk)
-            assert_subjects_are_drawn(desk, must_exist=False)
+            pictures.add(desk.at.step, view_of(desk), "begin")
         return output
 
     with closing(desk):
@@ -60,6 +63,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     if path.stem == "solution":
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
         assert_graded_alike(desk)
+        assert pictures.problems() == []
     elif path.stem.startswith("recover-"):
         assert any(output[:1] == ["not yet"] for output in outputs), "the mistake leaves the step open"
         assert outputs[-1][0] == "passed", "the student can pass without starting over"
@@ -78,22 +82,13 @@ def assert_subjects_have_existed(desk: words.Desk) -> None:
             assert any(fnmatchcase(key, f"*/{name}") for key in keys), f"{step.id}: {subject}"
 
 
-def assert_subjects_are_drawn(desk: words.Desk, *, must_exist: bool) -> None:
-    """The Application view fits a lab's pane. By the end of a step, it has a card for each subject and highlight."""
-    step = desk.at.step
-    if step.presentation.level != "application":
-        return
-    traffic = partial(counted_between, desk.on.cluster.pk, until=desk.on.now)
-    document = document_of(replace(moment_of(desk.on), traffic=traffic), Query(step.focus))
-    width, height = size_of(document)
-    assert step.focus, step.id
-    assert 0 < width <= WIDTH, step.id
-    assert height <= HEIGHT, step.id
-    drawn = list(path_patterns(subject for card in document.cards if not card.is_missing for subject in card.subjects))
-    for subject in (*step.focus, *step.presentation.highlight) if must_exist else ():
-        assert any(fnmatchcase(path, each) for each in path_patterns([subject]) for path in drawn), (
-            f"{step.id}: {subject}"
-        )
+def view_of(desk: words.Desk) -> ClusterView:
+    return replace(moment_of(desk.on), traffic=partial(counted_between, desk.on.cluster.pk, until=desk.on.now))
+
+
+@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+def test_no_step_uses_the_earlier_name_of_the_application_view(folder: Path) -> None:
+    assert "objects" not in {step.presentation.level for step in read_lab(folder).steps}
 
 
 def assert_nothing_is_ticked(desk: words.Desk) -> None:

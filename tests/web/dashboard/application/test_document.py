@@ -11,6 +11,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.lib.kube.errors import AlreadyExists
 from core.lib.kube.objects import clone, owner_reference
+from core.lib.kube.resources import REGISTRY
+from core.teaching.labs.loading.loader import read_lab
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.objects import objects_of, subject_of
@@ -18,6 +20,8 @@ from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
 from tests.support.kinds import examples, row_of
+from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.pictures import Pictures, text_of
 from tests.support.upgrade.clusters import run
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World, played_once
@@ -173,15 +177,62 @@ def test_system_objects_are_drawn_only_as_subjects(options):
 
 
 def test_every_kind_has_a_card(world):
-    for obj in examples():
+    webhook = {"name": "check.example.com", "sideEffects": "None", "admissionReviewVersions": ["v1"]}
+    webhook["clientConfig"] = {"service": {"namespace": "default", "name": "web"}}
+    for example in examples():
+        obj = example | {"webhooks": [webhook]} if example["kind"].endswith("WebhookConfiguration") else example
         try:
             world.create(row_of(obj).name, obj)
         except AlreadyExists:
             continue
     view = ClusterView.of(world.cluster)
+    described = set()
     for address in {address[0]: address for address in objects_of(view)}.values():
         subject = subject_of(address)
-        assert subject in [card.subject for card in document_of(view, Query([subject], [subject])).cards]
+        (card,) = (card for card in document_of(view, Query([subject], [subject])).cards if card.subject == subject)
+        if card.status or any(row.path[:1] != ("metadata",) for row in card.rows):
+            described.add(address[0])
+    creatable = {name for name, row in REGISTRY.items() if row.is_stored and not row.stored_as}
+    assert creatable - described == {"events", "serviceaccounts"}  # an account is little more than its name
+
+
+def test_a_focus_chooses_fields_but_cannot_name_a_hidden_one(world):
+    (card,) = pods_in(drawn(world, "pod/default/web-*#readinessProbe+$GREETING"))
+    assert [row.key for row in card.rows] == ["Container nginx", "$GREETING", "readinessProbe:"]
+    assert not markers(drawn(world, "object/secrets/default/db#data+metadata+annotations")) & {"Zs1", "Zs2"}
+
+
+def test_a_field_of_a_controlled_pod_leads_to_the_template(world):
+    (card,) = pods_in(drawn(world, "pod/default/web-*#nodeName+readinessProbe"))
+    node, _, probe = card.rows
+    assert (node.object, node.path) == ("", ("spec", "nodeName"))
+    assert probe.object == "deployments.apps/default/web"
+    assert probe.path == ("spec", "template", "spec", "containers", 0, "readinessProbe")
+
+
+@pytest.mark.slow
+@pytest.mark.system
+def test_the_helm_lab_draws_a_release_with_its_revisions():
+    """Its solution needs the real Helm, so this test creates the objects of the step `break`."""
+    world = World(members=1, workers=2)
+    kubectl(world, "create namespace shop")
+    kubectl(world, "create deployment site -n shop --image=nginx:1.28")
+    kubectl(world, "expose deployment site -n shop --port=80")
+    for kind in ("deployment", "service"):
+        kubectl(world, f"annotate {kind} site -n shop meta.helm.sh/release-name=site")
+    for number, status in enumerate(["superseded", "superseded", "deployed"], 1):
+        labels = {"owner": "helm", "name": "site", "status": status}
+        metadata = {"name": f"sh.helm.release.v1.site.v{number}", "namespace": "shop", "labels": labels}
+        world.create("secrets", {"metadata": metadata, "type": "helm.sh/release.v1"})
+    step = next(step for step in read_lab(CATALOGUE / "admin-helm").steps if step.id == "break")
+    pictures = Pictures("admin-helm")
+    for moment, image in (("begin", "nginx"), ("end", "ngnix")):
+        kubectl(world, f"set image deployment/site -n shop nginx={image}:1.28")
+        run(world, 20)
+        pictures.add(step, ClusterView.of(world.cluster), moment)
+    assert pictures.problems() == []
+    assert "Helm release site.v3 deployed" in text_of(pictures.documents["break", "end"])
+    assert "superseded" not in text_of(drawn(world))
 
 
 def test_long_values_many_keys_and_a_cycle_of_owners_fold(world):

@@ -15,7 +15,8 @@ members: 3
 workers: 3
 profile: classroom
 layout: terminal
-level: objects
+level: application
+focus: [object/deployments.apps/default/web#replicas, object/replicasets.apps/default/web-*#replicas, pod/default/web-*#]
 ---
 apiVersion: apps/v1
 kind: Deployment

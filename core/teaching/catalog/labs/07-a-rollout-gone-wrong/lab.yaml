@@ -13,7 +13,8 @@ members: 3
 workers: 3
 profile: classroom
 layout: terminal
-level: objects
+level: application
+focus: [object/deployments.apps/default/web#replicas+rollingUpdate, object/replicasets.apps/default/web-*#, pod/default/web-*#image]
 highlight: [object/replicasets.apps/default/web-*]
 ---
 apiVersion: apps/v1

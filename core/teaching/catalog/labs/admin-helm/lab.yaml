@@ -11,4 +11,5 @@ members: 1
 workers: 2
 profile: classroom
 layout: terminal
-level: overview
+level: application
+focus: [object/secrets/shop/sh.helm.release.v1.site.*#, object/deployments.apps/shop/site#replicas+image, service/shop/site#, pod/shop/site-*#]

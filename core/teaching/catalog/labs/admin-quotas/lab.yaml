@@ -10,7 +10,7 @@ members: 1
 workers: 1
 profile: classroom
 layout: terminal
-level: overview
+level: application
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -9,7 +9,8 @@ misconceptions:
 members: 3
 workers: 2
 layout: terminal
-level: overview
+level: application
+focus: [object/daemonsets.apps/default/agent, pod/default/agent-*#, node/worker-*#taints]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -9,7 +9,7 @@ misconceptions:
 members: 1
 workers: 1
 layout: terminal
-level: traffic
+level: application
 ---
 apiVersion: v1
 kind: Namespace

@@ -14,4 +14,5 @@ members: 3
 workers: 2
 layout: terminal
 level: application
+focus: [object/deployments.apps/default/hello, object/replicasets.apps/default/hello-*]
 highlight: [object/deployments.apps/default/hello]

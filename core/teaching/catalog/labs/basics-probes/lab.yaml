@@ -13,7 +13,8 @@ misconceptions:
 members: 3
 workers: 2
 layout: terminal
-level: overview
+level: application
+focus: [pod/default/client#, service/default/web#, pod/default/web-*#readinessProbe]
 highlight: [pod/default/web-*]
 ---
 apiVersion: apps/v1

@@ -13,8 +13,7 @@ misconceptions:
 members: 1
 workers: 2
 layout: terminal
-level: components
-highlight: [apiserver/]
+level: application
 ---
 apiVersion: v1
 kind: Pod

@@ -14,7 +14,8 @@ members: 1
 workers: 1
 profile: classroom
 layout: terminal
-level: traffic
+level: application
+focus: [service/default/catalog#, pod/default/catalog-*#resources]
 ---
 apiVersion: apps/v1
 kind: Deployment
