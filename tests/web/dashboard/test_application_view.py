@@ -71,6 +71,15 @@ def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
         assert cut_off_labels(page, "#application") == []
         assert violations(page, "#stage") == []
 
+        page.locator("#lab mark", has_text="the old value").hover()
+        rim = page.locator('#spotlight[data-on="true"] .rim')
+        assert abs(rim.bounding_box()["y"] - variable.bounding_box()["y"]) < 8
+        variable.press("Enter")
+        expect(page.locator("#editor .cm-activeLine")).to_contain_text("name: GREETING")
+        expect(page).to_have_url(re.compile("edit/deployments.apps/default/app"))
+        expect(variable).to_have_class(re.compile("is-selected"))
+        page.locator("#editor [data-close-editor]:not([data-inspect])").click()
+
         key.press("Enter")
         expect(page.locator("#editor .cm-activeLine")).to_contain_text("GREETING:")
         expect(key).to_have_class(re.compile("is-selected"))
