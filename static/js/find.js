@@ -46,6 +46,8 @@ function show(html) {
   if (focused) (links().find((link) => link.hash === focused.hash) ?? input).focus();
   const subjects = results.querySelector('ul')?.dataset.subjects?.split(' ').filter(Boolean) ?? null;
   button.classList.toggle('first', subjects !== null);
+  button.dataset.controls = subjects ? '' : 'find'; // an active filter stays in sight
+  document.dispatchEvent(new Event('controls:changed'));
   button.querySelector('kbd')?.replaceChildren(String(subjects?.length ?? '/'));
   form.querySelector('output')?.replaceChildren(results.querySelector('p')?.textContent ?? '');
   document.dispatchEvent(new CustomEvent('cv:filter', { detail: { subjects } }));
