@@ -63,3 +63,7 @@ def test_a_packet_can_be_the_focus_but_not_a_highlight() -> None:
     assert read(f'focus: ["{packet}"]').focus == (packet,)
     with pytest.raises(BadLab, match="unknown kind 'packet'"):
         read(f'highlight: ["{packet}"]')
+
+
+def test_a_highlight_does_not_narrow_the_traffic_map() -> None:
+    assert read("level: traffic\nhighlight: [service/default/web]").with_default_focus("").focus == ()

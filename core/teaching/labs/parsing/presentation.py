@@ -52,6 +52,8 @@ class Presentation:
 
     def with_default_focus(self, text: str) -> Self:
         """Without a `focus`, use the highlights and the objects that the commands and manifests in `text` change."""
+        if self.level == "traffic":  # the map also has to show what still works
+            return self
         subjects = dict.fromkeys([*self.highlight, *changed_objects(text)])
         return replace(self, focus=self.focus or tuple(subjects))
 
