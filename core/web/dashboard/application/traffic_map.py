@@ -108,9 +108,10 @@ def _card(view: ClusterView, group: str) -> Card:
     elif EXPLANATIONS not in view.hidden:
         pods = pods_in(view, group)
         card.subjects += [f"pod/{key_of(pod)}" for pod in pods]
-        if pods and kind == "Service":
+        service = view.objects.get("services", namespace, name) if kind == "Service" else None
+        if service and service["spec"].get("selector"):
             card.kind = tr("{ready} of {total} ready", ready=sum(map(is_ready, pods)), total=len(pods))
-            card.figures = [] if all(map(is_ready, pods)) else [card.kind]
+            card.figures = [] if pods and all(map(is_ready, pods)) else [card.kind]
     return card
 
 

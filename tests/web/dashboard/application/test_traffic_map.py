@@ -66,6 +66,12 @@ def test_a_second_service_of_the_same_pods_leads_to_their_calls() -> None:
     assert [edge.target for edge in document.edges if edge.label == "same Pods"] == ["Service/default/web"]
 
 
+def test_a_service_without_pods_says_so() -> None:
+    world = shop()
+    failures.no_endpoints(world)
+    assert any("0 of 0 ready" in card.figures for card in traffic_map(view_of(world)).cards)
+
+
 def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_cause() -> None:
     world = shop()
     assert "queue" not in repr(traffic_map(view_of(world)))
