@@ -12,9 +12,11 @@ from core.teaching.labs.demos.script import PAUSE, read_script
 from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
 from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.parsing.presentation import Presentation
+from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.parts.names import DETAIL
 from core.web.dashboard.parts.rendering import detail_of, html_of
 from tests.support.scenarios import transcript
+from tests.support.teaching.labs.pictures import text_of
 from tests.support.teaching.labs.playing import VirtualHand, settle, shown
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 
@@ -43,14 +45,18 @@ def test_script_is_true_from_the_first_caption_to_the_last(path: Path, rewrite: 
 
 
 DRAWN = {
-    # words of a caption → what the open part shows
+    # words of a caption → what the open part or the Application view shows
     "**queue**": "queue full",
     "queue fills": "queue full",
     "**CPU limit**": "limit 200m",
     "**throttles**": "throttled",
     "One at first": "rounded up to 2",
     "**maxReplicas**": "range 1 to 6",
-    "**maxUnavailable**": "keeps 3 available",
+    "**maxUnavailable**": "maxUnavailable: 25%",
+    "**DNAT**": "DNAT 10.244.",
+    "**at random**": "4 requests",
+    "answer all ten": "4 requests",
+    "old addresses": "no Pod on this node has the address",
     "its node's Lease": "heartbeat",
     "**tolerates**": "toleration ends in",
 }
@@ -73,9 +79,11 @@ def test_scene_shows_what_it_names_until_the_presenter_moves_on(path: Path) -> N
         if hand.speed:
             hand.world.run(12 * hand.speed)
         assert in_the_picture(hand) == before, play.caption
-        parts = script.presentation(number, play.row.known).parts
+        scene = script.presentation(number, play.row.known)
         with in_virtual_time(hand.world):
-            drawn = "".join(html_of(detail_of(hand.look(), part)) for part in parts)
+            drawn = "".join(html_of(detail_of(hand.look(), part)) for part in scene.parts)
+            if scene.level == "application":
+                drawn += text_of(document_of(hand.look(), Query(scene.focus)))
         assert [text for words, text in DRAWN.items() if words in play.caption and text not in drawn] == []
         play.go_on(number)
 

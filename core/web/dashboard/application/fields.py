@@ -66,11 +66,13 @@ FIELDS = {
 Other kinds list their `spec` and their finalizers.
 """
 DETAILS = {
+    "configmaps": "metadata.resourceVersion",
     "customresourcedefinitions": "spec.versions.*.schema.openAPIV3Schema.properties.spec.properties.*",
     "daemonsets": "spec.template.spec.hostNetwork",
     "deployments": "spec.selector spec.strategy.rollingUpdate.*",
     "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",
     "ingressclasses": "spec.controller",
+    "nodes": "status.nodeInfo.kubeletVersion",
     "persistentvolumeclaims": "spec.accessModes",
     "persistentvolumes": "spec.accessModes",
     "replicasets": "spec.replicas status.replicas",

@@ -90,8 +90,8 @@ def _add_connection(document: Document, view: ClusterView, sent: Sent) -> None:
         _add_path(document, start, [rules])
         start = rules.id, reached
         for row in rules.rows:
-            if row.key == "DNAT" and row.id != reached:
-                document.cards.append(other := _endpoint(view, row.id))
+            if row.key == "DNAT" and row.id != reached and (other := _endpoint(view, row.id)).subject:
+                document.cards.append(other)
                 document.edges.append(Edge(rules.id, other.id, row.id, PATH))
     if reached != asked or not is_service:
         receiver = _endpoint(view, reached, walk.receiver)
