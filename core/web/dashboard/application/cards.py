@@ -14,11 +14,9 @@ from core.lib.language import tr, trn
 from core.web.dashboard.application.fields import shortened, values_at
 from core.web.dashboard.application.model import Card, Row
 from core.web.dashboard.application.objects import matching, path_of, path_patterns, release_status, subject_of
-from core.web.dashboard.application.status import TONES, Statuses
+from core.web.dashboard.application.status import NAME_MAX, TONES, Statuses, pod_name
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
-NAME_MAX = 26
-SUFFIX_LENGTH = 5  # of a Pod's generated name
 OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
 FOLDING_ORDER = (
     "replicasets.apps",
@@ -49,10 +47,11 @@ class Cards:
     def _add(self, address: Address, card_id: str) -> Card:
         resource, namespace, name = address
         row = self.view.registry.find(resource)
-        name = shortened(name, NAME_MAX, tail=SUFFIX_LENGTH if resource == "pods" else 0)
+        obj = self.objects.get(address)
+        name = pod_name(obj) if obj and resource == "pods" else shortened(name, NAME_MAX)
         card = Card(card_id, shortened(row.kind if row else resource), name, group=namespace)
         card.subjects = [subject_of(address)]
-        if obj := self.objects.get(address):
+        if obj:
             card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened
             card.status, card.tone = self._statuses.of(resource, obj)
             if status := release_status(obj):

@@ -18,10 +18,10 @@ from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
-from core.web.dashboard.application.cards import NAME_MAX
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Card, Document, Edge
 from core.web.dashboard.application.objects import subject_of
+from core.web.dashboard.application.status import NAME_MAX
 from core.web.dashboard.application.traffic import (
     RESOURCES,
     Flow,

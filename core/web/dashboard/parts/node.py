@@ -12,13 +12,13 @@ from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.taints import no_execute_taints
 from core.lib.language import retold, tr, trn
+from core.web.dashboard.application.status import pod_name
 from core.web.dashboard.inspect.node import facts as nodes
 from core.web.dashboard.inspect.pod.brief import Brief
 from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
 from core.web.dashboard.inspect.pod.probes import probes
 from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, cells, percent, stacked
 from core.web.dashboard.parts.scheduler import requests_gauge
-from core.web.dashboard.application.status import pod_name
 from core.web.dashboard.parts.workload import pod_status
 from core.web.dashboard.templatetags.formatting import lasting
 
