@@ -20,6 +20,7 @@ from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
 from tests.support.teaching.labs.onlooker import Onlooker
 from tests.support.teaching.labs.pictures import Pictures
+from tests.support.web.dashboard.cluster_picture import CLUSTER_LEVELS, picture_of, problems_of
 from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.long
@@ -44,15 +45,21 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     desk = words.Desk(path.parent)
     onlooker = Onlooker(desk, monkeypatch)
     pictures = Pictures(path.parent.name)
+    cluster_pictures = []
+
+    def add_picture(moment: str) -> None:
+        pictures.add(desk.at.step, view_of(desk), moment)
+        if desk.at.step.presentation.level in CLUSTER_LEVELS:
+            cluster_pictures.append(picture_of(desk.on, desk.at.step))
 
     def execute(command: list[str], given: str) -> str:
         if path.stem == "solution" and command[0] == "next":
             assert_subjects_have_existed(desk)
-            pictures.add(desk.at.step, view_of(desk), "end")
+            add_picture("end")
         output = onlooker.execute(command, given)
         if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
             assert_nothing_is_ticked(desk)
-            pictures.add(desk.at.step, view_of(desk), "begin")
+            add_picture("begin")
         return output
 
     with closing(desk):
@@ -63,7 +70,7 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
     if path.stem == "solution":
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
         assert_graded_alike(desk)
-        assert pictures.problems() == []
+        assert [*pictures.problems(), *problems_of(cluster_pictures)] == []
     elif path.stem.startswith("recover-"):
         assert any(output[:1] == ["not yet"] for output in outputs), "the mistake leaves the step open"
         assert outputs[-1][0] == "passed", "the student can pass without starting over"

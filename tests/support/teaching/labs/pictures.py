@@ -24,6 +24,9 @@ const layouts = JSON.parse(readFileSync(0, 'utf8')).map((each) => layOut(each, {
 console.log(JSON.stringify(layouts.map(({{ fits, folding }}) => [fits, folding])));
 """
 SHOWN = {
+    ("04-nobody-overwrites-me", "The first sale", "end"): r"seats: 9 .*resourceVersion",
+    ("11-one-packet", "New pods, old rules", "end"): r"DNAT[\s\S]*no Pod on this node",
+    ("admin-cluster-upgrades", "kubelet", "end"): r"kubeletVersion: (\S+) [\s\S]*kubeletVersion: (?!\1)",
     ("apps-storage-classes", "expand", "end"): r"StorageClass durable .*allowVolumeExpansion: true",
     ("apps-storage-classes", "release", "end"): r"PersistentVolume \S+ Released",
     ("apps-ingress", "class", "begin"): r"Users .*404",
