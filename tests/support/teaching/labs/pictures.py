@@ -96,6 +96,8 @@ class Pictures:
                         yield f"{step} {'lacks' if table is SHOWN else 'reveals'} {pattern}: {text}"
 
     def _misfits(self) -> Iterator[str]:
+        if not self.documents:
+            return
         documents = json.dumps(list(map(asdict, self.documents.values())))
         output = subprocess.check_output(["node", "--input-type=module", "-e", MEASURE], input=documents, text=True)
         for (step, moment), (fits, folding) in zip(self.documents, json.loads(output), strict=True):
