@@ -21,4 +21,5 @@ export const GLYPHS = {
 };
 
 /** @type {(tone: string) => string} */
-export const statusStyle = (tone) => (['mute', 'ok', 'done'].includes(tone) ? 'small mute' : `small strong tone-${tone}`);
+export const statusStyle = (tone) =>
+  ['mute', 'ok', 'done'].includes(tone) ? 'small mute' : `small strong tone-${tone}`;

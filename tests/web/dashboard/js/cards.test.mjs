@@ -9,7 +9,11 @@ import { columns, snapshot } from './pictures.mjs';
 function wordsOf(view, options) {
   const first = { ...snapshot(options), loops: LOOPS };
   const external = { type: 'ExternalName' };
-  first.objects.services = columns({ 'default/db': external, 'default/mail': external, 'default/web': { type: 'ClusterIP' } });
+  first.objects.services = columns({
+    'default/db': external,
+    'default/mail': external,
+    'default/web': { type: 'ClusterIP' },
+  });
   return drawAll(fromSnapshot(first, 0), [930, 270], { ...WHOLE, level: 'components', ...view }).parts[1].words;
 }
 
@@ -21,9 +25,15 @@ test('the open controller manager names its controllers, a highlighted one too, 
 });
 
 test('a focus keeps its subjects and what fails', () => {
-  const services = (view) => wordsOf(view).filter(({ subject, text }) => subject === `service/default/${text}`).map(({ text }) => text);
+  const services = (view) =>
+    wordsOf(view)
+      .filter(({ subject, text }) => subject === `service/default/${text}`)
+      .map(({ text }) => text);
   assert.deepEqual(services({}), ['db', 'mail', 'web']);
-  assert.deepEqual(services({ hasFocus: true, isPinned: (subject) => subject === 'service/default/db' }), ['db', 'web']);
+  assert.deepEqual(services({ hasFocus: true, isPinned: (subject) => subject === 'service/default/db' }), [
+    'db',
+    'web',
+  ]);
 });
 
 test('the open etcd names a member with a slow disk', () => {
