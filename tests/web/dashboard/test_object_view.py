@@ -60,11 +60,15 @@ def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level
         "import(new URL('presentation.js', document.querySelector('[src*=theme]').src))"
         ".then((it) => it.present({highlight: ['component/kubelet/*-1']}))"
     )
-    for name, subject in (("Components", "component/kubelet/worker-1"), ("Overview", "node/worker-1")):
-        page.get_by_role("button", name=name, exact=True).click()
-        page.wait_for_function(IS_RINGED, arg=subject)
+    page.locator("#show-cluster").click()
+    page.wait_for_function(IS_RINGED, arg="component/kubelet/worker-1")
+    page.keyboard.press("V")
+    page.wait_for_function(IS_RINGED, arg="node/worker-1")
     page.evaluate("htmx.ajax('GET', lab.dataset.step, {source: lab, target: lab, swap: 'innerMorph'})")
     expect(body).to_have_attribute("data-level", "overview")
 
     page.locator("#lab-on").click()
+    expect(page.locator("#lab h3").first).to_have_text(lab.steps[1].title)
+    expect(body).to_have_attribute("data-level", "overview")  # the learner has left the Application view
+    page.locator("#show-application").click()
     expect(body).to_have_attribute("data-level", lab.steps[1].presentation.level)
