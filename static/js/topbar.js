@@ -77,6 +77,12 @@ export class TopBar {
     other.hidden = this.pace.querySelector(`[data-clock][data-speed="${state.speed}"]`) !== null;
     other.textContent = `${decimal(state.speed)}×`;
     setText(this.pace.querySelector('#speed > summary'), other.textContent);
+    const { dataset } = this.pace.querySelector('#speeds');
+    const group = state.speed !== 1 && this.pace.closest('.desk') ? '' : 'clock'; // a lab shows the way back to 1×
+    if (group !== dataset.controls) {
+      dataset.controls = group;
+      document.dispatchEvent(new Event('controls:changed'));
+    }
     this.fitTexts();
   }
 

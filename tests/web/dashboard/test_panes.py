@@ -144,7 +144,7 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
         expect_panes(page, name)
     assert page.locator(".top").evaluate("(bar) => bar.scrollHeight < 60 && bar.scrollWidth <= bar.clientWidth")
     page.locator("#menu > summary").click()
-    speed = page.locator("#menu").get_by_role("button", name="¼×", include_hidden=True)
+    speed = page.locator("#speeds").get_by_role("button", name="¼×", include_hidden=True)
     speed.click()
     expect(speed).to_have_attribute("aria-pressed", "true")
     assert not problems

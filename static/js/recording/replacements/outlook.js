@@ -19,6 +19,6 @@ export class OutlookLine extends ServerLine {
     this.outlook = caption.subject
       ? caption
       : { detail: marker ? `${timeText(marker.at)} ${marker.text}` : INTRODUCTION };
-    this.draw(now, false);
+    this.draw(now);
   }
 }

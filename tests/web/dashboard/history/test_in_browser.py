@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.history.incident import MARKUP, incident
-from tests.support.web.dashboard.menus import from_menu
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
@@ -73,7 +72,8 @@ def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
             assert state_of(page.evaluate(SEEK, snapshot["now"])) == state_of(snapshot)
         follow_a_cause(page)
         ask_why(page)
-        from_menu(page, "Expand…").click()
+        page.locator("#menu > summary").press("Enter")
+        page.locator("#parts-menu > summary").click()
         page.locator('[data-open-part="workload/default/web"]').click()
         expect(page.locator("#part")).to_contain_text("Revision 2")
         for level in page.locator("#levels button").all():

@@ -12,7 +12,6 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels, out_of_sight
-from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.recorded_site import Responses
 from tests.support.web.dashboard.scenes.clusters import LONGEST_NAME
 from tests.support.web.dashboard.scenes.sheet import SCENES, WINDOWS, opened, record, resize
@@ -96,7 +95,8 @@ def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) 
         page.keyboard.press("Enter")
         expect(page.locator("#picture .lane")).to_have_count(0)
 
-        from_menu(page, "Expand…").press("Enter")
+        page.locator("#menu > summary").press("Enter")
+        page.locator("#parts-menu > summary").press("Enter")
         assert violations(page, "#stage, #parts-menu") == []
         page.locator("#parts-menu").get_by_role("button", name="worker-1").press("Enter")
         expect(page.locator("#part")).to_contain_text("readiness probe")
