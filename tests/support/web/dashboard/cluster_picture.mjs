@@ -8,7 +8,7 @@ import { statusWord } from '../../../../static/js/layout/node-grid.js';
 import { podCard } from '../../../../static/js/layout/pod-groups.js';
 import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
-import { matches, objectSubject } from '../../../../static/js/model/subjects.js';
+import { drawnSubjects, matches, objectSubject } from '../../../../static/js/model/subjects.js';
 import { CONTROL_PARTS, isDetail } from '../../../../static/js/parts/names.js';
 
 const WIDTH = 930;
@@ -41,8 +41,9 @@ function* pictureProblems(state, { height, level, parts, subjects, focus }) {
   );
   for (const pattern of subjects) {
     const isAmong = (list) => list.some((subject) => isMatch(pattern, subject));
-    const isAbsent = /^(pod|node|service|claim|volume)\//.test(pattern) && !isAmong(objects);
-    if (!isAbsent && !isAmong(drawn)) yield `${pattern} is not drawn`;
+    const isAbsent = /^(pod|node|service|claim|volume|object\/\w+\.apps)\//.test(pattern) && !isAmong(objects);
+    const hasPods = drawnSubjects(state, [pattern], new Set(drawn)).some((subject) => subject.startsWith('pod/'));
+    if (!isAbsent && !hasPods && !isAmong(drawn)) yield `${pattern} is not drawn`;
   }
 }
 

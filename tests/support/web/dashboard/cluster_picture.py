@@ -27,7 +27,7 @@ def picture_of(world: World, step: Step) -> dict[str, Any]:
         "height": 480 if shown.layout == "diagram" else 270,
         "level": shown.level,
         "parts": shown.parts,
-        "subjects": [*shown.highlight, *shown.focus],
+        "subjects": [subject.partition("#")[0] for subject in (*shown.highlight, *shown.focus)],
         "focus": step.focus,
         "snapshot": get(world, "snapshot.json").json(),
         "cards": {card.subject: card for card in map(Cards(view, objects, ()).of, own)},

@@ -318,7 +318,7 @@ def test_a_long_pod_name_keeps_the_name_of_its_workload(world):
     kubectl(world, "create deployment shipping-calculator --image=nginx:1.27")
     run(world, 2)
     (card,) = pods_in(drawn(world, "pod/default/shipping-*"))
-    assert card.name == f"shipping-calculator-…{card.object[-5:]}"
+    assert card.name == f"shipping-calculator {card.object[-5:]}"
 
 
 def test_each_path_names_its_host_if_an_ingress_has_several(world):
