@@ -21,8 +21,8 @@ from core.lib.language import decimal, tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.fields import HIDDEN, shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Row, Tone
-from core.web.dashboard.parts.load import QUEUE_CELLS
 
+QUEUE_CELLS = 14  # each stands for LONG_WAIT, and only a full queue fills the last
 RESOURCES = {"Service": "services", "Ingress": INGRESSES, "Gateway": GATEWAYS}
 API_SERVICE = "service/default/kubernetes"
 CALLS_MAX, FAILURES_PER_CARD, COUNTS_LISTED = 100, 3, 5

@@ -16,6 +16,7 @@ from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready
+from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
 from core.web.dashboard.application.fields import shortened
@@ -32,7 +33,6 @@ from core.web.dashboard.application.traffic import (
     rate_text,
     total_of,
 )
-from core.web.dashboard.parts.names import KINDS
 
 CARDS_MAX, EDGES_MAX = 30, 50
 IDLE_SHOWN = 120  # virtual seconds for which a call that a failure has stopped stays on the map
@@ -100,7 +100,8 @@ def _card(view: ClusterView, group: str) -> Card:
     if group == USERS:
         return Card(USERS, tr("Outside"), tr("Users"), "services/")
     kind, namespace, name, *peers = group.split("/")
-    resource = (RESOURCES | {"Pod": "pods"}).get(kind) or KINDS.get(kind.lower())
+    callers = {REGISTRY[resource].kind: resource for resource in ("pods", *WORKLOADS)}
+    resource = (RESOURCES | callers).get(kind)
     subject = subject_of((resource, namespace, name)) if resource else "workloads/"
     card = Card(group, shortened(kind), shortened(name, NAME_MAX), subject, subjects=[subject])
     if peers:

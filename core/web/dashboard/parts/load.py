@@ -11,11 +11,11 @@ from core.journal.reading import Entry
 from core.journal.traffic_text import latency_text
 from core.lib.kube.quantities import write_size
 from core.lib.language import tr, trc, trn
+from core.web.dashboard.application.traffic import QUEUE_CELLS
 from core.web.dashboard.parts.model import Chart, Gauge, cells, percent, stacked
 from core.web.dashboard.templatetags.formatting import lasting
 
 PERIOD = 300.0  # virtual seconds that a chart covers, at most
-QUEUE_CELLS = 14  # each stands for LONG_WAIT, and only a full queue fills the last
 WIDTH, HEIGHT, HEADROOM = 600, 100, 1.1
 CAPACITY_SHOWN = 4  # times the highest load; a higher capacity would flatten the load's line
 
