@@ -2,13 +2,9 @@
 
 `make check` checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
 On the same pages, axe-core checks one step of each kind.
-
-With `LAB_SCREENSHOTS=FOLDER`, the test checks the middle step of every lab instead, and saves a screenshot of it.
 """
 
-import os
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 import requests
@@ -32,7 +28,6 @@ LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
 MATRICES = ("connections", "permissions")
 # Checked in test_aloud.py, and `experiment` in tests/web/dashboard/pictures/test_aloud.py.
 NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
-SCREENSHOTS = os.environ.get("LAB_SCREENSHOTS")
 SMALL_LAPTOP: ViewportSize = {"width": 1366, "height": 650}
 PICTURE = ":is(#drawing, #application > [data-scrolls], #matrix):visible"
 REDRAWS_MAX = 10
@@ -52,8 +47,6 @@ def combinations(lab: Lab) -> dict[object, int]:
 
 def chosen_steps() -> dict[str, list[int]]:
     """Map lab names to the indexes of the steps to check. Starting a lab is slow, so prefer labs with many combinations."""
-    if SCREENSHOTS:
-        return {name: [len(lab.steps) // 2] for name, lab in LABS.items()}
     if IS_SOAK:
         return {name: list(range(len(lab.steps))) for name, lab in LABS.items()}
     seen, chosen = set[object](), dict[str, list[int]]()
@@ -79,7 +72,7 @@ def steps_for_axe(chosen: dict[str, list[int]]) -> dict[str, list[int]]:
 
 
 CHOSEN = chosen_steps()
-FOR_AXE = {} if SCREENSHOTS else steps_for_axe(CHOSEN)
+FOR_AXE = steps_for_axe(CHOSEN)
 
 
 @pytest.fixture(scope="module")
@@ -170,8 +163,6 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
             if step.presentation.level == "application" and page.locator("#application").is_visible():
                 expect(page.locator(".app-card, #application-notes:not(:empty)").first).to_be_attached()
             problems += [f"{step.title}: {problem}" for problem in problems_in_a_low_window(page)]
-            if SCREENSHOTS:
-                page.screenshot(path=Path(SCREENSHOTS, f"{name}.png"))
             problems += [
                 f"{step.title}: {problem}" for viewport in VIEWPORTS for problem in problems_at(page, viewport)
             ]
