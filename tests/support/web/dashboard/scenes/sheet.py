@@ -72,7 +72,7 @@ SCENES = {
     ),
     "open-rollout": Scene(
         clusters.bad_rollout,
-        {"pod/": "CrashLoopBackOff", "object/": "maxSurge"},
+        {"pod/": "CrashLoopBackOff", "object/": "höchstens"},
         part="workload/default/api",
         language="de",
         is_dark=True,
@@ -80,7 +80,7 @@ SCENES = {
     "open-node": Scene(
         clusters.failing_pods, {"pod/": "next step in", "object/leases": "heartbeat"}, part="node/worker-1"
     ),
-    "open-workload-and-lost-node": Scene(clusters.lost_node, {"object/": "maxSurge"}, part="workload/default/api"),
+    "open-workload-and-lost-node": Scene(clusters.lost_node, {"object/": "desired"}, part="workload/default/api"),
     "open-etcd-and-lost-zone": Scene(clusters.lost_zone, {"service/default/front": "% fail"}, "?parts=etcd"),
     "open-apiserver-and-terminal": Scene(clusters.lost_node, POWERED_OFF, "?parts=apiserver", has_terminal=True),
     "open-controllers-and-queues": Scene(
