@@ -17,7 +17,7 @@ from core.teaching.labs.loading.registry import builtin_folders
 from core.teaching.labs.runs.grading import grade
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs import words
-from tests.support.teaching.labs.catalog import ALL_SCRIPTS, CATALOGUE, SERVER_SCRIPTS
+from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
 from tests.support.teaching.labs.onlooker import Onlooker
 from tests.support.teaching.labs.pictures import Pictures
 from tests.support.web.dashboard.cluster_picture import CLUSTER_LEVELS, picture_of, problems_of
@@ -27,12 +27,7 @@ pytestmark = pytest.mark.long
 
 SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
 NEEDS_NODE = [pytest.mark.slow, pytest.mark.system]  # to lay out the pictures
-WITH_PICTURES = {
-    file.with_name("solution.txt")
-    for file in (*CATALOGUE.glob("*/lab.yaml"), *CATALOGUE.glob("*/lesson.md"))
-    if re.search(r"level: (application|traffic)", file.read_text())
-}
-CASES = [pytest.param(path, marks=NEEDS_NODE if path in WITH_PICTURES else []) for path in SCRIPTS]
+CASES = [pytest.param(path, marks=NEEDS_NODE if path.stem == "solution" else []) for path in SCRIPTS]
 RESOURCES = {
     "pod": "pods",
     "scheduler": "pods",
