@@ -8,6 +8,7 @@ from core.analysis.why.view import View
 from core.journal.events import Example, Outcome, RequestSampled, Span
 from core.journal.traffic import SLOW_MILLIS
 from core.journal.traffic_text import latency_text, result_text
+from core.lib.kube.secret_values import SecretValues
 from core.lib.language import tr, trc
 
 SHORT_TIMEOUT = 100_000  # microseconds; a server that needs longer is not yet slow
@@ -19,7 +20,7 @@ def failed_lookup(view: View, service: Thing) -> Iterator[Clause]:
     """Name a host that the Service could not resolve. Such a call makes no connection, so it is not counted."""
     request = _newest(view, service, Example.FAILED)
     if request and (call := _failed_call(request)) and call.outcome == "unresolved":
-        yield _call_clause(service, request, call)
+        yield _call_clause(view, service, request, call)
 
 
 def own_behavior(view: View, service: Thing, *, is_failing: bool) -> Iterator[Clause]:
@@ -30,7 +31,7 @@ def own_behavior(view: View, service: Thing, *, is_failing: bool) -> Iterator[Cl
     whole, name = request.spans[0], service.key.name
     own = sum(span.duration for span in request.spans if span.depth == 1 and span.kind in ("cpu", "delay"))
     if call := _failed_call(request):
-        yield _call_clause(service, request, call)
+        yield _call_clause(view, service, request, call)
     elif is_failing and whole.status:
         text = tr("{name} itself responds with HTTP {status}; check its logs", name=name, status=whole.status)
         yield fails(text, *_proof(request))
@@ -42,6 +43,17 @@ def own_behavior(view: View, service: Thing, *, is_failing: bool) -> Iterator[Cl
         time = latency_text(own / 1000)
         text = tr("{name} itself needs {time} for a request, even without a queue", name=name, time=time)
         yield (fails if is_failing else holds)(text, *_proof(request))
+
+
+def masked_spans(view: View, request: RequestSampled, spans: tuple[Span, ...]) -> tuple[Span, ...]:
+    """Hide what any Pod on the request's path has taken from a Secret, even if that Pod no longer exists."""
+    secrets = SecretValues(view.versions)
+    for key in {request.client, *(span.pod for span in request.spans)} - {""}:
+        namespace, _, name = key.rpartition("/")
+        versions = view.versions("pods", namespace or request.service.partition("/")[0], name)
+        if pod := next(filter(None, (each.obj for each in versions)), None):
+            spans = tuple(span._replace(request=secrets.masked(pod, span.request)) for span in spans)
+    return spans
 
 
 def _slow_example(view: View, service: Thing) -> RequestSampled | None:
@@ -60,8 +72,9 @@ def _failed_call(request: RequestSampled) -> Span | None:
     return next((span for span in reversed(request.spans) if span.depth == 1 and span.has_failed), None)
 
 
-def _call_clause(service: Thing, request: RequestSampled, call: Span) -> Clause:
-    values = {"name": service.key.name, "target": call.target or call.request, "result": result_text(call)}
+def _call_clause(view: View, service: Thing, request: RequestSampled, call: Span) -> Clause:
+    target = call.target or masked_spans(view, request, (call,))[0].request
+    values = {"name": service.key.name, "target": target, "result": result_text(call)}
     return fails(tr("A call from {name} to {target} failed: {result}", **values), *_proof(request))
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.request_examples import masked_spans
 from core.analysis.why.spoken import ago
 from core.journal.events import Example, RequestSampled, Span
 from core.journal.traffic_text import latency_text, result_text
@@ -81,7 +82,7 @@ def waterfall(view: ClusterView, subject: str) -> Panel:
     if not found or not (request := found[0].event).spans:
         why = well(tr("No such request is recorded. A Service keeps a few examples while it gets requests."))
         return Panel(tr("Example requests"), name or "–", "net", why, rows=rows)
-    request = replace(request, spans=_masked(view, request))
+    request = replace(request, spans=masked_spans(view, request, request.spans))
     whole = request.spans[0]
     return Panel(
         kick=tr(EXAMPLES.get(request.example, "")),
@@ -94,17 +95,6 @@ def waterfall(view: ClusterView, subject: str) -> Panel:
         ),
         rows=rows | {"bars": _rows(request.spans), "has_overrun": _end(request.spans) > whole.duration * 1.05},
     )
-
-
-def _masked(view: ClusterView, request: RequestSampled) -> tuple[Span, ...]:
-    """Hide what any Pod on the request's path has taken from a Secret, even if that Pod no longer exists."""
-    spans = request.spans
-    for key in {request.client, *(span.pod for span in spans)} - {""}:
-        namespace, _, name = key.rpartition("/")
-        versions = view.versions("pods", namespace or request.service.partition("/")[0], name)
-        if pod := next((each.obj for each in versions if each.value), None):
-            spans = tuple(span._replace(request=view.secrets.masked(pod, span.request)) for span in spans)
-    return spans
 
 
 def _summary(spans: Sequence[Span]) -> str:

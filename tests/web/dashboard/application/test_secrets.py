@@ -2,13 +2,17 @@
 
 import re
 from base64 import b64encode
-from unittest.mock import patch
+from dataclasses import replace
+from unittest.mock import Mock, patch
 
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.analysis.references.calls import call_references, recent_failures
+from core.analysis.why.request_examples import failed_lookup
+from core.journal.events import RequestSampled, Span
+from core.lib.kube.objects import Key
 from core.models import LabRun
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.document import Query, document_of
@@ -137,6 +141,17 @@ def test_no_document_page_or_feed_message_has_a_value(hidden):
         focuses = ([], ["object/secrets/*/sh.*"], ["packet/pod/default/web,pod/default/app"], ids)
         shown[name] = [document_of(each, Query(focus, ids)) for focus in focuses]
     assert {name: found for name, content in shown.items() if (found := leaks(content))} == {}
+
+
+def test_an_explanation_names_no_host_from_a_secret():
+    world = planted()
+    whole = Span(0, "call", 0, 10, "app", "default/app", "answered", 502)
+    lookup = Span(1, "call", 0, 5, outcome="unresolved", request="http://planted-host/")
+    example = RequestSampled("default/app", "failed", 0, "", (whole, lookup))
+    view = replace(view_of(world), journal=lambda *kinds, **fields: [Mock(event=example, age=0)])
+    (clause,) = failed_lookup(view, Mock(key=Key("default", "app")))
+    assert clause.text.startswith("A call from app to")
+    assert leaks(clause) == []
 
 
 def test_no_recording_has_a_value():
