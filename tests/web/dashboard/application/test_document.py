@@ -202,6 +202,12 @@ def test_a_focus_chooses_fields_but_cannot_name_a_hidden_one(world):
     assert not markers(drawn(world, "object/secrets/default/db#data+metadata+annotations")) & {"Zs1", "Zs2"}
 
 
+def test_a_label_keeps_its_key(world):
+    kubectl(world, "label configmap settings name=a key=b value=c")
+    (card,) = drawn(world, "object/configmaps/default/settings#labels").cards
+    assert {(row.key, row.value) for row in card.rows} == {("name:", "a"), ("key:", "b"), ("value:", "c")}
+
+
 def test_a_field_of_a_controlled_pod_leads_to_the_template(world):
     (card,) = pods_in(drawn(world, "pod/default/web-*#nodeName+readinessProbe"))
     node, _, probe = card.rows
