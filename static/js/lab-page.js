@@ -90,7 +90,9 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
 // What is half answered stays as it is, whatever is renewed around it.
 column.addEventListener('input', (event) => event.target.form.setAttribute('hx-morph-skip', ''));
 column.addEventListener('toggle', ({ target }) => target.closest('form')?.toggleAttribute('hx-morph-skip', target.open), true);
-column.addEventListener('submit', (event) => event.target.removeAttribute('hx-morph-skip'), true);
+column.addEventListener('submit', ({ target }) => {
+  for (const form of [target, column.querySelector('form:has(.steps)')]) form?.removeAttribute('hx-morph-skip');
+}, true);
 
 // *Start over* restores the cluster, so the forms and the editor start again too.
 document.addEventListener('htmx:before:swap', ({ detail: { ctx } }) => {

@@ -72,9 +72,11 @@ def test_first_lab_has_at_most_12_controls_and_all_are_reachable(browser: Browse
             for selector in ("#pace", "#faults", "#find-button", "#levels", "[data-new-tab]", "#lab .collapse"):
                 expect(page.locator(selector)).to_be_visible(visible=is_shown)
 
+        page.locator("#lab header summary").click()
         for place in range(1, 5):
             page.locator("#lab-on").click()
             expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
+            assert f"Step {place + 1} of" in page.locator("#lab header summary").inner_text()
             expect_controls(page, 12)
         page.locator("#lab header summary").click()
         page.locator(".steps button").first.click()
