@@ -158,7 +158,7 @@ def test_what_is_broken_is_healed_from_the_menu_and_the_open_panel_shows_it(page
     expect(page.locator("#inspector").get_by_role("button", name="Kill", exact=True)).to_be_visible()
 
 
-def test_workers_are_found_from_the_story_and_can_be_killed_as_it_says(machine: Machine, page: Page) -> None:
+def test_workers_are_found_from_the_menu_and_can_be_killed_as_it_says(machine: Machine, page: Page) -> None:
     keep_event_log_open(page)
     from_menu(page, "Workers").click()
     panel = page.locator("#inspector")

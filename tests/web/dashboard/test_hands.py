@@ -20,7 +20,7 @@ def write_over(page: Page, line: str, text: str) -> None:
     page.keyboard.type(text)
 
 
-def test_manifest_is_applied_by_three_clicks(page: Page) -> None:
+def test_manifest_is_applied_from_the_menu(page: Page) -> None:
     from_menu(page, "Apply").click()
     page.get_by_role("button", name="Deployment", exact=True).click()
     page.get_by_role("button", name="Apply", exact=True).click()

@@ -197,7 +197,7 @@ def test_text_twin_says_the_same(page: Page) -> None:
     expect(page.locator("#twin")).to_contain_text("of 3 running")
 
 
-def test_everything_in_it_is_two_clicks_away(page: Page) -> None:
+def test_the_menu_leads_to_all_objects(page: Page) -> None:
     panel = page.locator("#inspector")
     from_menu(page, "All objects").click()
     panel.get_by_role("button", name="Namespace", exact=True).click()

@@ -1,8 +1,7 @@
 """The example clusters on the home page.
 
-Each example is a YAML file in `starts/`, and `STARTS` orders them. The first document is the card: title, description,
-cluster size and suggestions. The other documents are the cluster's initial objects. The
-card's texts are translated when they are shown.
+Each example is a YAML file in `starts/`, and `STARTS` orders them. The first document has the title, description,
+cluster size and suggestions, which are translated when they are shown. The others are the cluster's initial objects.
 
 Start with: `starts/guestbook.yaml`.
 """
