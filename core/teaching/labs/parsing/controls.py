@@ -13,7 +13,8 @@ MENTIONS = {
     "find": r"\*(Find|Suchen)\*",
     "levels": r"\*(Cluster|Application|Access|Overview|Components|Internals|Objects|Traffic|Anwendung)\*|Ebene \*",
     "timeline": r"\b(timeline|Zeitleiste)\b",
-    "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b|\b([Uu]pload|hochladen)\b",
+    "panes": r"(?<!\*)\*(Deployment|Service|Job|CronJob|ConfigMap|Pod with a volume|StatefulSet)\*|\bexample manifest",
+    "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
 }
 
 
