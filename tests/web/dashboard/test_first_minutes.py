@@ -96,6 +96,12 @@ def packet(hand: Hand, machine: Machine) -> None:
     expect(hand.page.locator("#inspector")).to_contain_text("DNAT")
 
 
+def reset_in_presentation_mode(hand: Hand, machine: Machine) -> None:
+    hand.page.keyboard.press("b")
+    hand.press("Reset")
+    expect(hand.page.locator("#said")).not_to_be_empty()
+
+
 def reset(hand: Hand, machine: Machine) -> None:
     hand.click("#menu > summary")
     hand.press("Reset")
@@ -120,6 +126,7 @@ TASKS: dict[str, tuple[Callable[[Hand, Machine], None], int]] = {
     "apply a manifest": (applied, 4),
     "trace a packet": (packet, 2),
     "reset the cluster": (reset, 2),
+    "reset it while presenting": (reset_in_presentation_mode, 1),
     "start a lab": (lab, 2),
 }
 
