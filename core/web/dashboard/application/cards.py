@@ -120,7 +120,10 @@ class Cards:
             card.name = trn("{count} Pod", "{count} Pods", len(pods)) if kind == "Pod" else shortened(name, NAME_MAX)
 
     def fold_owners(self, references: Sequence[Reference], subjects: Collection[Address]) -> None:
-        """Fold an old ReplicaSet into its Deployment, and a workload into the only card that it owns."""
+        """Fold an old ReplicaSet into its Deployment, and a workload into the only card that it owns.
+
+        Without subjects, a ReplicaSet whose Pods differ folds into a failing one, so that the failure stays in sight.
+        """
         kept = {*subjects}
         owned: dict[Address, list[Address]] = defaultdict(list)
         for reference in references:
@@ -139,9 +142,12 @@ class Cards:
         for children in owned.values():
             if len(active := set(children) - old.keys()) > 1:  # as in a rollout
                 kept |= active
+        owned_by_kept = {each for owner in kept for each in owned.get(owner, ())}
         for resource in FOLDING_ORDER:
             for owner in [each for each in owned if each[0] == resource and each not in kept]:
                 cards = {self.of(each).id for each in owned[owner] if each not in old}
+                if resource == "replicasets.apps" and not subjects and owner not in owned_by_kept:
+                    cards = set(sorted(each for each in cards if self[each].tone == "bad")[:1]) or cards
                 if len(cards) == 1 and self.addresses[card_id := cards.pop()][0] == "pods":
                     self._fold(owner, self[card_id])
         for address, owner in old.items():

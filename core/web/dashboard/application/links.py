@@ -71,6 +71,8 @@ def links_of(cards: Cards, references: Iterable[Reference]) -> Iterator[Link]:
 def _is_drawn(cards: Cards, reference: Reference) -> bool:
     if reference.state == State.BROKEN or reference.kind in ONLY_IF_BROKEN:
         return reference.is_problem
+    if reference.kind == Kind.OWNER and reference.found and reference.found[0].resource == "replicasets.apps":
+        return not cards.of(reference.found[0].address).object.startswith("pods/")  # folded into one of its Pods
     if reference.kind == Kind.STORAGE_CLASS:  # a bound claim leads to its class through its volume
         return not cards.objects.get(reference.source.address, {}).get("spec", {}).get("volumeName")
     return True

@@ -12,6 +12,7 @@ from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.lib.kube.errors import AlreadyExists
 from core.lib.kube.objects import clone, owner_reference
 from core.lib.kube.resources import REGISTRY
+from core.simulator.faults import act
 from core.teaching.labs.loading.loader import read_lab
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.document import Query, document_of
@@ -158,6 +159,17 @@ def test_an_open_stack_shows_each_pod_and_the_containers_in_start_order(world):
     assert len(pods) == 3
     assert [row.key for row in rows if row.is_heading] == ["Init container prepare", "Container nginx"]
     assert {"$URL", "$PASSWORD", "/db/PASSWORD", "readinessProbe:"} <= {row.key for row in rows}
+
+
+def test_a_failed_node_adds_no_owners_to_the_overview(world):
+    act(world.cluster, "kill", "node/worker-2", now=world.clock.now)
+    run(world, 2)
+    document = drawn(world)
+    tones = {card.id: card.tone for card in pods_in(document)}
+    assert len(tones) == 2
+    assert "bad" in tones.values()
+    assert not {"Deployment", "ReplicaSet"} & {card.kind for card in document.cards}
+    assert not [edge for edge in document.edges if edge.source in tones and edge.target in tones]
 
 
 def test_a_rollout_shows_both_replicasets(world):
