@@ -2,9 +2,11 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from math import floor
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.packet_ends import can_send
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import LOOKUP_REASONS, failure_references, pods_in
 from core.analysis.references.model import Reference, State
@@ -106,7 +108,17 @@ class _Traffic:
             return ""
         calls = [edge for edge in self.edges.values() if edge.target == service.id]
         callers = (self.shown[edge.source].subject for edge in sorted(calls, key=lambda edge: edge.state == State.MET))
-        return f"{next((each for each in callers if each.startswith('pod/')), '')},{service.subject},,1"
+        senders = chain((each for each in callers if each.startswith("pod/")), self._possible_clients(service))
+        return f"{next(senders, '')},{service.subject},,1"
+
+    def _possible_clients(self, service: Card) -> Iterator[str]:
+        """Yield the running Pods of a Service's namespace that it does not select."""
+        selector = self.cards.objects[self.cards.addresses[service.id]]["spec"].get("selector") or {}
+        for card in self.shown.values():
+            if card.group == service.group and card.object.startswith("pods/"):
+                pod = self.cards.objects[self.cards.addresses[card.id]]
+                if can_send(self.view, pod) and selector.items() - (pod["metadata"].get("labels") or {}).items():
+                    yield card.subject
 
     def _caller(self, group: str) -> Card | None:
         """A drill does not show which Pods a Service selects, so there the calls of those Pods start at the Service."""

@@ -76,6 +76,17 @@ def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> Non
     assert len(picked) > 1
 
 
+def test_a_request_to_a_service_without_callers_starts_in_its_namespace() -> None:
+    world = failing_clients()
+    kubectl(world, "create namespace other")
+    world.run(2)
+    kubectl(world, "run backend -n other --image=nginx:1.27 --port=80 --expose")
+    kubectl(world, "run frontend -n other --image=nginx:1.27")
+    world.run(15)
+    service = card_of(document_of(view_of(world), Query()), "service/other/backend")
+    assert service.request == "pod/other/frontend,service/other/backend,,1"
+
+
 def test_a_request_ends_where_it_fails() -> None:
     world = failing_clients()
     kubectl(world, "create service clusterip empty --tcp=80")
