@@ -57,6 +57,7 @@ def test_demo_has_at_most_5_controls_and_one_caption(browser: Browser, empty_mac
                 expect(page.locator("#caption .turn")).to_contain_text(f"{number} /")
                 expect(page.locator("[data-turn=on]")).to_be_visible(timeout=90_000)
                 expect_controls(page, 5)
+                expect(page.locator("#application-bar > [value]:visible")).to_have_count(0)
                 expect(page.locator(":is(#guide, #levels, #speeds, #quorum):visible")).to_have_count(0)
 
 
