@@ -46,6 +46,10 @@ def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
         embedded = [request for request in requests if "/embed/" in request.url and request.response()]
         assert {request.header_value("cookie") for request in embedded} == {None}
 
+        page.locator("iframe").evaluate("(frame) => { frame.style.width = '360px'; }")
+        frame.locator("#levels [value=application]").click()
+        frame.locator("#levels [value=components]").click()
+
         open_page.locator("#take-back").click()
         expect(frame.locator(".shut-veil")).to_be_visible()
         expect(frame.locator("#picture")).to_be_hidden()
