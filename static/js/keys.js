@@ -39,7 +39,7 @@ export function listenInPicture(svg, open) {
   };
   svg.addEventListener('click', (event) => {
     const hit = event.target.closest('.hit, [data-opens]'); // some things have a second place, for the pointer only
-    if (hit && !(hit.dataset.folds && event.detail > 1)) activate(hit);
+    if (hit && !((hit.dataset.folds || hit.matches('.app-toggle')) && event.detail > 1)) activate(hit);
   });
   svg.addEventListener('focusin', (event) => {
     const hit = event.target.closest('.hit');

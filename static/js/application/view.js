@@ -26,7 +26,11 @@ export class ApplicationView {
   svg = /** @type {SVGElement} */ (this.root.querySelector('svg'));
   scroller = /** @type {HTMLElement} */ (this.svg.parentElement);
   schedule = new Schedule();
-  bar = new Bar((scope) => (this.chosen = scope));
+  bar = new Bar((scope) => {
+    this.chosen = scope;
+    this.problem = '';
+    this.scroller.scrollTo(0, 0);
+  });
   /** @type {import('./bar.js').Scope | null} What the user has chosen. It outlasts steps and scenes. */
   chosen = null;
   /** @type {Set<string>} The ids of the cards that the user has opened. */
@@ -64,8 +68,16 @@ export class ApplicationView {
     return isZoomedOut ? { focus: scope.focus } : scope;
   }
 
+  /** The id of the edited object's card. Without a focus, that card must open to have a row for the cursor. */
+  get editedCardId() {
+    const object = this.cursor?.object;
+    if (!object || this.scope.focus?.length) return '';
+    return this.content?.cards.find((card) => card.object === object)?.id ?? `object/${object}`;
+  }
+
   get query() {
-    const fields = Object.entries({ ...this.scope, level: level(), open: [...this.opened], at: this.inspector.at });
+    const open = [...this.opened, this.editedCardId];
+    const fields = Object.entries({ ...this.scope, level: level(), open, at: this.inspector.at });
     const pairs = fields.flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
     return new URLSearchParams(pairs.filter(([, value]) => value));
   }

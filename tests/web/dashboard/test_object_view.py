@@ -48,6 +48,30 @@ def test_the_object_view_follows_the_cluster_and_opens_its_panels(page: Page, ma
         eventually(lambda: not cut_off_labels(page, "#application"))
 
 
+def test_the_overview_shows_the_field_at_the_editors_cursor(page: Page, machine: Machine) -> None:
+    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
+    for path, field in (("services", "targetPort"), ("deployments.apps", "replicas")):
+        page.evaluate(f"location.hash = 'edit/{path}/default/web'")
+        page.locator("#editor .cm-line", has_text=f" {field}: ").first.click()
+        expect(page.locator(".app-row.is-selected")).to_contain_text(field)
+
+
+def test_a_double_click_opens_a_card_and_a_new_scope_starts_at_the_top(page: Page, machine: Machine) -> None:
+    page.set_viewport_size({"width": 1366, "height": 450})
+    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
+    toggle = page.locator('[data-card^="stack/default/"] .app-toggle').first
+    for count in (1, 2):
+        toggle.dispatch_event("click", {"detail": count})
+    expect(page.locator(".app-row", has_text="podIP")).to_be_attached()
+    pane = page.locator("#application > [data-scrolls]")
+    assert pane.evaluate("(pane) => { pane.scrollTop = 9999; return pane.scrollTop; }") > 0
+    scroll_after_change = """(select) => {
+      select.dispatchEvent(new Event('change'));
+      return document.querySelector('#application > [data-scrolls]').scrollTop;
+    }"""
+    assert page.locator("#application-bar select").evaluate(scroll_after_change) == 0
+
+
 def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level(page: Page, machine: Machine) -> None:
     lab = lab_named("five-wanted")
     page.goto(f"http://127.0.0.1:{machine.port}/labs/")
