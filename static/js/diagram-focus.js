@@ -45,7 +45,8 @@ export class DiagramFocus {
       subject === selected ||
       Boolean(found?.has(subject)) ||
       highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
-    return { expanded, selected, isPinned, hasFocus: highlights.length > 0, firstStep: this.step.index };
+    const hasFocus = document.body.hasAttribute('data-has-focus');
+    return { expanded, selected, isPinned, hasFocus, hasSubjects: highlights.length > 0, firstStep: this.step.index };
   }
 
   /**

@@ -8,8 +8,9 @@ function presentStep() {
   const title = article?.querySelector('h3')?.textContent; // unique within a lab
   if (!article || title === current) return;
   current = title;
-  const { level, highlight = '', parts = '', focus = '' } = article.dataset;
-  present({ level, parts: parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean) });
+  const { level, highlight = '', parts = '', focus = '', kind, defaultFocus } = article.dataset;
+  present({ level, parts: parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean),
+    isDefaultFocus: !focus || defaultFocus === 'true', isPrediction: kind === 'predict' });
 }
 
 document.addEventListener('htmx:after:swap', presentStep);

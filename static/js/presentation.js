@@ -3,7 +3,7 @@
 //   present({ level: 'overview', highlight: ['pod/default/web-*', 'node/worker-1'] });
 //
 // A highlight is a ring around its subject. Nothing else is dimmed, because the highlight stays for as long as the step does.
-import { canonicalLevel, isApplication, setLevel } from './level.js';
+import { canonicalLevel, isApplication, levelFor, setLevel } from './level.js';
 import { setParts } from './parts/open.js';
 import { elementsFor, shape, spotsOf } from './spotlight.js';
 
@@ -15,9 +15,10 @@ document.getElementById('spotlight').after(layer);
 let patterns = [];
 let drawn = '[]';
 let isRevealed = true;
+let lastNamed = '';
 
 /** What the current step asks for. The Application view fills its pane with the subjects in `focus`. */
-export const presented = { level: '', focus: [] };
+export const presented = { level: '', focus: [], hidesFields: false };
 
 /** Whether showing `level` would undo a user's own switch to the Application view, or away from it. */
 const undoesChoice = (level) => Boolean(presented.level) && [level, presented.level].every((name) => isApplication(name) !== isApplication());
@@ -26,7 +27,12 @@ const undoesChoice = (level) => Boolean(presented.level) && [level, presented.le
  * Call this once when a step begins. An empty `level` keeps the current one; `highlight` replaces the previous highlights, and `parts` the
  * open parts. Without `focus`, the highlights are the focus, except on the traffic map.
  */
-export function present({ level = '', highlight = [], parts = null, focus = [] }) {
+export function present({ level: named = '', highlight = [], parts = null, focus = [], isDefaultFocus = !focus.length, isPrediction = false }) {
+  lastNamed = named || lastNamed;
+  const needed = levelFor(lastNamed, highlight);
+  const level = named || canonicalLevel(needed) !== presented.level ? needed : '';
+  presented.hidesFields = lastNamed === 'objects' && isPrediction && isDefaultFocus;
+  document.body.toggleAttribute('data-has-focus', !isDefaultFocus);
   patterns = highlight;
   isRevealed = !highlight.length;
   document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: [...highlight, ...focus].map((subject) => subject.split('#')[0]) }));

@@ -83,7 +83,8 @@ document.addEventListener('told', ({ detail }) => {
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
   const { act, level, layout, highlight, focus, parts, opens, waits, clockState } = told.dataset;
-  present({ level: act === arranged ? '' : level, parts: act === arranged ? null : parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean) });
+  present({ level: act === arranged ? '' : level, parts: act === arranged ? null : parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean),
+    isDefaultFocus: !focus || focus.startsWith(highlight) }); // the default focus begins with the highlights
   if (layout && act !== arranged) document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout } }));
   arranged = act;
   const links = [...told.querySelectorAll('[data-points]')].map((link) => link.dataset.points);

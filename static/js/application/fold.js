@@ -71,3 +71,17 @@ function foldCard(card, edges, step) {
   const status = step >= FOLD.statuses && !card.tone ? '' : card.status;
   return { ...card, rows, status, isFolded: rows.length < card.rows.length };
 }
+
+/**
+ * Returns the document with only names and statuses, except on the cards that the user opened.
+ *
+ * @template {{ cards: { is_open?: boolean }[], edges: object[] }} T
+ * @param {T} content
+ * @returns {T}
+ */
+export const withoutFields = (content) => ({
+  ...content,
+  cards: content.cards.map((card) => (card.is_open ? card : { ...card, rows: [] })),
+  edges: content.edges.map((edge) => ({ ...edge, source_row: '', target_row: '', label: '', message: '' })),
+  notes: [],
+});

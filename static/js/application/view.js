@@ -11,6 +11,7 @@ import { follow } from '../spotlight.js';
 import { Bar } from './bar.js';
 import { draw } from './draw.js';
 import { rowsAt } from './fields.js';
+import { withoutFields } from './fold.js';
 import { firstProblem, layOut } from './layout.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
@@ -85,16 +86,16 @@ export class ApplicationView {
   /** Requests the document if it is out of date. The page calls this while it is visible and connected. */
   async tick() {
     const began = performance.now();
-    if (!this.isShown || !this.schedule.begin(String(this.query), began)) return;
+    if (!this.isShown || !this.schedule.begin(String([this.query, presented.hidesFields]), began)) return;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
     this.schedule.end(began, performance.now());
     if (content?.is_changing) this.schedule.invalidate('traffic');
     if (!content) {
       this.schedule.invalidate('failure');
       this.bar.setNotes(tr('The server is not responding. Retrying…'));
-    } else if (content === this.content) this.drawBar();
+    } else if (content === this.content && !presented.hidesFields) this.drawBar();
     else {
-      this.content = content;
+      this.content = presented.hidesFields ? withoutFields(content) : content;
       this.fit();
     }
   }

@@ -30,6 +30,7 @@ import { serviceCards } from './service-cards.js';
 export const CARD_MARGIN = 8;
 const CARD = { low: 36, roomy: 46, gap: 5, widest: 260 };
 const ARROW = 16; // before a Service that has callers
+const API_SERVICE = 'service/default/kubernetes';
 const INSET = 5;
 const LANE = 5; // below the cards, for arrows that pass a card
 const BETWEEN = 6; // two strips
@@ -157,17 +158,20 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
  * @param {import('./types.js').View} view
  * @returns {Strip[]}
  */
-export function stripsOf(state, { traffic, level, problems, hasFocus, isPinned }) {
+export function stripsOf(state, { traffic, level, problems, hasFocus, hasSubjects, isPinned }) {
+  const hidesApi = hasSubjects && !state.isDrill && !isPinned?.(API_SERVICE) && !isPinned?.('services/');
   const services = {
     kind: 'Service',
     subject: 'services/',
     label: tr('Services'),
-    cards: serviceCards(state, traffic).map((card) => withProblem(card, problems, state.tones)),
+    cards: serviceCards(state, traffic)
+      .filter(({ subject }) => !hidesApi || subject !== API_SERVICE)
+      .map((card) => withProblem(card, problems, state.tones)),
   };
   const others = [...(level === 'internals' ? [workloadStrip(state)] : []), volumes(state), waitingPods(state)];
   const strips = [services, ...others.filter(({ cards }) => cards.length)];
   const isNeeded = (/** @type {Card} */ card) => isPinned?.(card.subject) || card.tone !== 'mute' || card.load;
-  if (!hasFocus) return strips;
+  if (!hasFocus) return strips.filter(({ cards }) => cards.length || !hidesApi);
   return strips
     .map((strip) => (isPinned?.(strip.subject) ? strip : { ...strip, cards: strip.cards.filter(isNeeded) }))
     .filter(({ cards }) => cards.length);

@@ -86,6 +86,7 @@ def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level
     )
     page.locator("#show-cluster").click()
     page.wait_for_function(IS_RINGED, arg="component/kubelet/worker-1")
+    expect(page.locator('#picture [data-inspect="service/default/kubernetes"]')).to_have_count(0)
     page.keyboard.press("V")
     page.wait_for_function(IS_RINGED, arg="node/worker-1")
     page.evaluate("htmx.ajax('GET', lab.dataset.step, {source: lab, target: lab, swap: 'innerMorph'})")

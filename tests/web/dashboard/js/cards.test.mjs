@@ -30,6 +30,7 @@ test('a focus keeps its subjects and what fails', () => {
       .filter(({ subject, text }) => subject === `service/default/${text}`)
       .map(({ text }) => text);
   assert.deepEqual(services({}), ['db', 'mail', 'web']);
+  assert.deepEqual(services({ hasSubjects: true }), ['db', 'mail', 'web']);
   assert.deepEqual(services({ hasFocus: true, isPinned: (subject) => subject === 'service/default/db' }), [
     'db',
     'web',

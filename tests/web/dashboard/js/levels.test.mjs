@@ -8,7 +8,7 @@ import { isEmpty } from '../../../../static/js/first-command.js';
 import { onOneWire } from '../../../../static/js/flows.js';
 import { tr } from '../../../../static/js/language.js';
 import { WHOLE } from '../../../../static/js/layout.js';
-import { initialLevel } from '../../../../static/js/level.js';
+import { initialLevel, levelFor } from '../../../../static/js/level.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { along, route } from '../../../../static/js/ways.js';
 import { worded } from '../../../../static/js/words.js';
@@ -176,4 +176,11 @@ const OPENINGS = [
 ];
 test('a page opens at the level of its link, its lab or its visitor', () => {
   for (const [query, remembered, isScripted, level] of OPENINGS) assert.equal(initialLevel(new URLSearchParams(query), remembered, isScripted), level, query);
+});
+
+test('the level objects shows highlighted components in the Cluster view', () => {
+  for (const subject of ['member/etcd-1', 'scheduler/', 'node/*', 'component/kubelet/*'])
+    assert.equal(levelFor('objects', ['pod/default/web', subject]), 'components');
+  assert.equal(levelFor('objects', ['pod/default/web']), 'objects');
+  assert.equal(levelFor('application', ['node/*']), 'application');
 });
