@@ -104,6 +104,10 @@ def _merged(edges: list[Edge], cards: list[Card]) -> list[Edge]:
         edge.source_row = edge.source_row if (edge.source, edge.source_row) in rows else ""
         edge.target_row = edge.target_row if (edge.target, edge.target_row) in rows else ""
     merged = {(edge.source, edge.target, edge.source_row, edge.target_row): edge for edge in edges}
+    by_rows = {(edge.source, edge.target, edge.state) for edge in edges if edge.source_row or edge.target_row}
+    for source, target, state in by_rows:  # a plain edge between the titles would say the same
+        if merged.get((source, target, "", "")) == Edge(source, target, state=state):
+            del merged[source, target, "", ""]
     return [merged[key] for key in sorted(merged) if key[0] != key[1]]
 
 
