@@ -45,7 +45,20 @@ function computeGrid({ cards, edges }) {
   layout(graph);
   const nodes = cards.map(({ id }) => graph.node(names.get(id)));
   const ranks = ascending(nodes.map(({ x }) => x));
-  return new Map(nodes.map(({ x, y }, index) => [cards[index].id, { x: 2 * ranks.indexOf(x), y }]));
+  const sign = isReversed(nodes.map((node, index) => ({ ...node, name: cards[index].name }))) ? -1 : 1;
+  return new Map(nodes.map(({ x, y }, index) => [cards[index].id, { x: 2 * ranks.indexOf(x), y: sign * y }]));
+}
+
+/**
+ * Returns whether the names in the columns mostly descend. The mirror image of a layout has as few crossings.
+ * @type {(nodes: (Point & {name: string})[]) => boolean}
+ */
+function isReversed(nodes) {
+  const columns = groupBy(nodes, ({ x }) => x).map((column) => column.sort((one, other) => one.y - other.y));
+  const steps = columns.flatMap((column) =>
+    column.slice(1).map(({ name }, index) => name.localeCompare(column[index].name, 'en', { numeric: true })),
+  );
+  return mean(steps) < 0;
 }
 
 /** @type {(numbers: number[]) => number[]} */

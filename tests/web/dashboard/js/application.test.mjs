@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { rowsAt } from '../../../../static/js/application/fields.js';
+import { withoutFields } from '../../../../static/js/application/fold.js';
 import { firstProblem, layOut } from '../../../../static/js/application/layout.js';
 import { portOffset } from '../../../../static/js/application/measure.js';
 import { Schedule } from '../../../../static/js/application/schedule.js';
@@ -246,4 +247,24 @@ test('in a low window, the editor takes turns with the terminal below the view',
   const center = (...open) => columnsOf(['lesson', 'diagram', ...open], 1366, 602, true)[1];
   assert.deepEqual(center('terminal', 'editor'), ['diagram', 'editor']);
   assert.deepEqual(center('editor', 'terminal'), ['diagram', 'terminal']);
+});
+
+test('the cards of a column are in the order of their names', () => {
+  for (const count of [2, 3, 11]) {
+    const names = times(count, (index) => `db-${index}`);
+    const cards = ['service', ...names].map((name) => card(name, 1));
+    const layout = layOut({ cards, edges: names.map((name) => edge('service', name)), groups: [] }, HUGE);
+    const drawn = layout.cards.sort((one, other) => one.y - other.y).map((box) => box.card.id);
+    assert.deepEqual(
+      drawn.filter((id) => id !== 'service'),
+      names,
+    );
+  }
+});
+
+test('a document without fields keeps its cards, and has no value', () => {
+  const edges = [edge('a', 'b', { message: 'not port 80' })];
+  const content = withoutFields({ cards: [card('a', 2), card('b', 1)], edges, notes: ['80'] });
+  assert.equal(content.cards.length, 2);
+  assert.doesNotMatch(JSON.stringify(content), /80/);
 });
