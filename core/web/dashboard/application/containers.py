@@ -73,7 +73,7 @@ def _heading(pod: Obj, path: Path, container: Obj, status: Obj) -> Row:
 
 
 def _local_volumes(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
-    """An emptyDir or hostPath refers to no object, so no link adds its mount."""
+    """No link adds the mount of an emptyDir, a hostPath or a claim."""
     volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()}
     for place, mount in values_at(container, ["volumeMounts", "*"], path):
         volume = volumes.get(mount["name"], {})
@@ -81,6 +81,8 @@ def _local_volumes(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
             row = named_row(place, mount["mountPath"], f"hostPath {host['path']}")
             row.note = "readOnly" if mount.get("readOnly") else ""
             yield row
+        elif claim := volume.get("persistentVolumeClaim"):
+            yield named_row(place, mount["mountPath"], claim["claimName"])
         elif (settings := volume.get("emptyDir")) is not None:
             row = named_row(place, mount["mountPath"], f"emptyDir {mount['name']}")
             row.note = shortened(" ".join(map(str, settings.values())))

@@ -6,6 +6,7 @@ from typing import Any
 
 from core.analysis.references.model import Path
 from core.lib.kube.objects import Obj
+from core.lib.language import tr
 from core.web.dashboard.application.model import Row
 
 TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
@@ -113,6 +114,8 @@ def field_rows(resource: str, obj: Obj, *, is_open: bool) -> Iterator[Row]:
                 if path[-1] == "host":  # with several rules, each path names its own
                     continue
                 row.key = shortened(obj["spec"]["rules"][path[2]].get("host", "") + row.key)
+            if resource == "resourcequotas" and (used := obj.get("status", {}).get("used", {}).get(path[-1])):
+                row.note = tr("{amount} used", amount=shortened(str(used)))
             yield row
 
 

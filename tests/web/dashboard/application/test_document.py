@@ -16,6 +16,7 @@ from core.simulator.faults import act
 from core.teaching.labs.loading.loader import read_lab
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.fields import field_rows
 from core.web.dashboard.application.objects import objects_of, subject_of
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
@@ -363,3 +364,9 @@ def test_a_finished_pod_shows_its_empty_dir_and_no_failed_sidecar(world):
     (card,) = pods_in(drawn(world, "pod/default/export"))
     assert [row.tone for row in card.rows if row.is_heading] == ["gone", "gone"]
     assert ("/logs", "emptyDir logs", "1Mi") in [(row.key, row.value, row.note) for row in card.rows]
+
+
+def test_a_quota_shows_how_much_is_used():
+    quota = {"spec": {"hard": {"pods": "4", "secrets": "1"}}, "status": {"used": {"pods": "3"}}}
+    rows = field_rows("resourcequotas", quota, is_open=False)
+    assert [(row.value, row.note) for row in rows] == [("4", "3 used"), ("1", "")]
