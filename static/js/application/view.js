@@ -88,6 +88,7 @@ export class ApplicationView {
     const began = performance.now();
     if (!this.isShown || !this.schedule.begin(String([this.query, presented.hidesFields]), began)) return;
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
+    document.getElementById('application-loading')?.remove();
     this.schedule.end(began, performance.now());
     if (content?.is_changing) this.schedule.invalidate('traffic');
     if (!content) {
