@@ -17,6 +17,7 @@ const GAP = { cards: 16, lines: 5, columns: 44, label: 14, steep: 36 };
 const [LABEL_MAX, LOOP, SWEEPS, CELL] = [150, 16, 8, 100];
 const CALL_LABEL = 64; // has room for the share of failures, so that a failure moves nothing
 
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 const GRIDS_MAX = 200;
 /** @type {Map<string, Grid>} dagre is slow, and most documents differ from the last one only in their text. */
 const grids = new Map();
@@ -56,7 +57,7 @@ function computeGrid({ cards, edges }) {
 function isReversed(nodes) {
   const columns = groupBy(nodes, ({ x }) => x).map((column) => column.sort((one, other) => one.y - other.y));
   const steps = columns.flatMap((column) =>
-    column.slice(1).map(({ name }, index) => name.localeCompare(column[index].name, 'en', { numeric: true })),
+    column.slice(1).map(({ name }, index) => compareNames(name, column[index].name)),
   );
   return mean(steps) < 0;
 }

@@ -3,7 +3,7 @@
 /** @import {Box, Fitted, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
 import { clamp } from '../words.js';
-import { boundsOf, frameAround, groupBy, layOutConnected } from './columns.js';
+import { boundsOf, compareNames, frameAround, groupBy, layOutConnected } from './columns.js';
 import { FOLD, fold } from './fold.js';
 import { FRAME, wrap } from './measure.js';
 import { withPairs } from './pairs.js';
@@ -105,12 +105,12 @@ const scaleOf = (size, space) => Math.min(SCALE_MAX, space.width / size.width, s
  * @type {(graph: Graph) => Graph[]}
  */
 function componentsOf(graph) {
-  const cards = graph.cards.toSorted((one, other) => one.id.localeCompare(other.id, 'en'));
+  const cards = graph.cards.toSorted((one, other) => compareNames(one.id, other.id));
   const roots = new Map(cards.map(({ id }) => [id, id]));
   const keyOf = (/** @type {Graph['edges'][0]} */ edge) =>
     String([edge.source, edge.target, edge.source_row, edge.target_row, edge.label, edge.message]);
   const edges = graph.edges.filter(({ source, target }) => roots.has(source) && roots.has(target));
-  edges.sort((one, other) => keyOf(one).localeCompare(keyOf(other), 'en'));
+  edges.sort((one, other) => compareNames(keyOf(one), keyOf(other)));
   /** @type {(id: string) => string} */
   const rootOf = (id) => (roots.get(id) === id ? id : rootOf(roots.get(id) ?? id));
   for (const { source, target } of edges) roots.set(rootOf(target), rootOf(source));
