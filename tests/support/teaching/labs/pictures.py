@@ -84,8 +84,10 @@ class Pictures:
             for subject in (*step.focus, *step.presentation.highlight, *marks):
                 if not subject.startswith("packet/") and not any(_shows(card, subject) for card in cards):
                     yield f"{step.id} lacks {subject}"
-            if any(card.id == "service/default/kubernetes" or card.group == "kube-system" for card in cards):
-                yield f"{step.id} draws a system object"
+            named = [subject for subject in step.focus if "/kube-system/" in subject]
+            others = [card for card in cards if not any(_shows(card, subject) for subject in named)]
+            if any(card.id == "service/default/kubernetes" or card.group == "kube-system" for card in others):
+                yield f"{step.id} draws a system object that it does not name"
 
     def _wrong_text(self) -> Iterator[str]:
         for table in (SHOWN, ANSWERS):
