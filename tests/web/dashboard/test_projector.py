@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlencode
 
 import pytest
 from django.core.management import call_command
@@ -60,6 +61,9 @@ def scenes(database: Any) -> dict[str, Responses]:
                 paths += [f"part?name={part}" for part in context["presentation"].parts if "/" in part]
                 is_changed = any(action.word != "highlight" for action in play.act.actions)
                 responses = responses_of(driver.world, *paths) if is_changed else {}
+                if (level := context["presentation"].level) in ("application", "traffic"):
+                    query = urlencode({"level": level, "focus": context["presentation"].focus}, doseq=True)
+                    responses |= responses_of(driver.world, f"application.json?{query}")
                 responses[f"{CLUSTER}showing/do/on"] = render_to_string("labs/caption.html", context).encode()
                 found[f"{script.name} {number + 1}"] = responses
                 driver.world.run(2 * driver.speed)  # the audience reads
