@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 
 def expect_controls(page: Page, most: int) -> None:
     controls = visible_controls(page)
-    assert len(controls) <= most, controls
+    assert len(controls) <= most, ", ".join(controls)
 
 
 def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browser, empty_machine: Machine) -> None:
@@ -41,6 +41,7 @@ def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browse
         expect(page.locator("#timeline .marks")).not_to_contain_text(re.compile(r"term|\+\d"))
         page.get_by_role("button", name="Pause the clock").click()
         expect(page.locator("[data-clock=step]")).to_be_visible()
+        expect_controls(page, 20)
         expect(page.locator("#guide")).to_be_hidden()
         page.locator("#menu > summary").click()
         assert violations(page, ".top, #timebar") == []
