@@ -58,8 +58,9 @@ export function columnCounts(names, wide) {
  */
 function hasTwoLines(card, style, w) {
   if (style === STYLES.large || style === STYLES.narrow) return !(card.isGroup && card.isSystem);
-  if (card.isHealthy || card.isDown) return false;
-  return AROUND + shortNameWidth(card) + 6 + width(statusWord(card), 'small strong') > w;
+  if ((card.isHealthy && !card.failsRequests) || card.isDown) return false;
+  const status = card.isHealthy ? tr('requests fail') : statusWord(card);
+  return AROUND + shortNameWidth(card) + 6 + width(status, 'small strong') > w;
 }
 
 /**

@@ -20,6 +20,7 @@ import { shortPodName } from '../words.js';
  * @property {string[]} notes The most important first.
  * @property {string} [fault] The words for an injected fault.
  * @property {boolean} isHealthy
+ * @property {boolean} [failsRequests]
  * @property {boolean} [isDown] The API lists the Pod as running, but its machine is off.
  * @property {boolean} [isUnready]
  * @property {boolean} [isSystem]
@@ -72,6 +73,7 @@ export function podCard(state, key, belief, isPinned) {
     tone: isBroken ? 'bad' : tone,
     word,
     notes: notes.filter(Boolean),
+    failsRequests: Boolean(state.failingPods?.has(`pod/${key}`)),
     isHealthy: (tone === 'ok' && !isUnready && !isBroken) || tone === 'done',
     isDown,
     isUnready,
@@ -126,6 +128,7 @@ function groupCard({ key, kind, members }) {
     key,
     keys: members.map((pod) => pod.key),
     notes: first.isUnready ? [tr('not ready')] : [],
+    failsRequests: members.some((pod) => pod.failsRequests),
     isGroup: true,
   };
   if (kind !== 'system' && members.every(({ owner }) => owner === first.owner)) {
