@@ -78,8 +78,8 @@ def _local_volumes(pod: Obj, path: Path, container: Obj) -> Iterator[Row]:
     for place, mount in values_at(container, ["volumeMounts", "*"], path):
         volume = volumes.get(mount["name"], {})
         if host := volume.get("hostPath"):
-            row = named_row(place, mount["mountPath"], f"hostPath {host['path']}")
-            row.note = "readOnly" if mount.get("readOnly") else ""
+            row = named_row(place, mount["mountPath"], host["path"])
+            row.note = "hostPath, readOnly" if mount.get("readOnly") else "hostPath"
             yield row
         elif claim := volume.get("persistentVolumeClaim"):
             yield named_row(place, mount["mountPath"], claim["claimName"])
