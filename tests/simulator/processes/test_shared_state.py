@@ -11,6 +11,7 @@ from core.analysis.incidents.predictions import prediction_requests
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.requests import Request
 from core.models import Cluster
+from core.simulator import periodic
 from core.simulator.processes import shared_state
 from core.simulator.processes.request_totals import RequestTotals
 from core.simulator.processes.shared_state import SharedState
@@ -29,12 +30,16 @@ def other(monkeypatch):
     monkeypatch.setattr(shared_state, "CLAIM_SECONDS", 600)
     monkeypatch.setattr(shared_state, "TIMEOUT", 60)
     monkeypatch.setattr(prediction_requests, "ABANDONED_AFTER", 600)
+    monkeypatch.setattr(shared_state, "_claimants", set())
+    monkeypatch.setattr(periodic, "_threads", {})
     with redis_server() as url:
         line, own, other = Wakeups(url), SharedState(url), SharedState(url)
         eventually(lambda: answers(line))
         for module in (attempts, checks, prediction_requests):
             monkeypatch.setattr(module, "shared", lambda: own)
         yield other
+        for thread in periodic._threads.values():
+            thread.stop()
         for state in (own, other):
             with state._lock:  # closing its connection during a renewal can block the thread for the whole timeout
                 state._claims.clear()
