@@ -26,6 +26,7 @@ DELETE = "from core.simulator.engine import clusters; clusters.delete(Cluster.ob
 
 def test_any_text_can_be_stored_and_slices_commit_once():
     files = ["tests/models/test_fields.py", "tests/models/test_store.py", "tests/simulator/processes/test_slices.py"]
+    files.append("tests/analysis/references/test_table.py::test_a_closed_port_is_broken_only_for_a_known_image")
     files.append(ONLY_ON_POSTGRESQL)
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)
