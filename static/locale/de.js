@@ -439,7 +439,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Replay slowly": "Zeitlupe",
 "the last election": "die letzte Wahl",
 "{loop} failed": "{loop} gestört",
-"{name} controller, {deed}": "Controller {name}, {deed}",
+"{name} controller, {action}": "Controller {name}, {action}",
 "{watchers} on nodes": "{watchers} auf Nodes",
 "last minute": "letzte Minute",
 "latency {time}": "Latenz {time}",

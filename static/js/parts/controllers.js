@@ -39,8 +39,8 @@ export function drawLoops(pen, state, area, plan, isLit) {
   for (const [i, loop] of ordered().entries()) {
     const { name, failure } = loop;
     const [x, y] = places[i];
-    const deed = failure ? tr('failed: {error}', { error: failure.error }) : loop.note || tr('idle');
-    const says = tr('{name} controller, {deed}', { name, deed });
+    const action = failure ? tr('failed: {error}', { error: failure.error }) : loop.note || tr('idle');
+    const says = tr('{name} controller, {action}', { name, action });
     const classes = `loop${isLit(loop) ? ' lit' : ''}${failure ? ' failed' : ''}${down}`;
     pen.button(`loop-${name}`, `controller/${name}`, says, classes, (/** @type {Pen} */ inside) => {
       inside.rect('area', x, y - pitch / 2, loop.w, pitch, CORNER.chip, 'area');

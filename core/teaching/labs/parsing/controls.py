@@ -14,7 +14,8 @@ MENTIONS = {
     "levels": r"\*(Cluster|Application|Access|Overview|Components|Internals|Objects|Traffic|Anwendung)\*|Ebene \*",
     "timeline": r"\b(timeline|Zeitleiste)\b",
     "panes": r"(?<!\*)\*(Deployment|Service|Job|CronJob|ConfigMap|Pod with a volume|StatefulSet)\*|\bexample manifest",
-    "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
+    "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b"
+    r"|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
 }
 
 
