@@ -15,9 +15,10 @@ from core.analysis.why.subjects import PACKET, Thing, UnknownSubject, address_of
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
-from core.lib.language import tr
+from core.lib.language import marked, tr
 
 OBJECTS_MAX = 200  # of each resource
+NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
 
 Step = tuple[Thing, Answer]
 
@@ -31,7 +32,7 @@ def explain(view: ClusterView, address: str) -> Chain | None:
         raise NothingThere(CLOSED)
     kind, _, subject = address.partition("/")
     if kind == PACKET and view.is_past:
-        raise NotKept(tr("you can send packets only in the live view, because past iptables rules are not recorded"))
+        raise NotKept(tr(NO_PAST_PACKETS))
     walk = packets.read(view, *packets.parts_of(subject)).walk if kind == PACKET else None
     return ask(view, address, walk)
 

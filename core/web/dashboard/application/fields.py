@@ -5,6 +5,7 @@ from itertools import islice
 from typing import Any
 
 from core.analysis.references.model import Path
+from core.lib.apimachinery.podsecurity.labels import PREFIX as POD_SECURITY
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
 from core.web.dashboard.application.model import Row
@@ -89,7 +90,7 @@ SHORT_KEYS = {
     "ingressClassName": "class",
     "imageID": "digest",
     "ownerReferences": "owner",
-    "pod-security.kubernetes.io/enforce": "pod-security…/enforce",
+    f"{POD_SECURITY}enforce": "pod-security…/enforce",
     "namespaces.from": "allowedRoutes",
     "status.replicas": "current",
     "conditions.type": "condition",

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 
 from django.utils.module_loading import import_string
 
+from core.analysis.incidents.explanations import NO_PAST_PACKETS
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked
 from core.web.dashboard.inspect.panel import Panel
@@ -17,7 +18,7 @@ FILES = ("files", "secret-file")
 ONLY_NOW: Mapping[str, str] = {
     **dict.fromkeys(FILES, marked("files are shown only in the live view, because their history is not recorded")),
     "workers": marked("worker processes are shown only in the live view, because their history is not recorded"),
-    "packet": marked("you can send packets only in the live view, because past iptables rules are not recorded"),
+    "packet": NO_PAST_PACKETS,
     **dict.fromkeys(
         COMMANDS, marked("you cannot make changes while viewing the past: select Live to return to the present")
     ),
