@@ -6,6 +6,7 @@ import sqlite3
 import subprocess
 import tempfile
 import zipfile
+from collections import Counter
 from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from random import Random
@@ -14,6 +15,7 @@ import pytest
 import yaml
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
+from core.hosting.backup.operations import SKIPPED_IDS
 from core.lib.instance.environment import DATABASE
 from core.web.dashboard.routing import TERMINAL_MESSAGE_MAX
 from tests.support.hosting.clients import Browser, Kubectl
@@ -131,7 +133,10 @@ def check_deleting_returns_space(machine, teacher):
 
 
 def check_postgresql(backup, again):
-    """The backup goes into an empty PostgreSQL database, then over a full one, and comes out the same."""
+    """The backup goes into an empty PostgreSQL database, then over a full one, and comes out the same.
+
+    A restore only holds back the scores, and skips the IDs that a learning platform can have links to.
+    """
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         machine = Machine(environment={"DATABASE_URL": url})
         with machine.folder:
@@ -140,6 +145,10 @@ def check_postgresql(backup, again):
             machine.manage("backup", str(again))
     first, second = contents(backup), contents(again)
     assert first.keys() == second.keys()
+    first["core_course"] = [row | {"holds_scores": 1} for row in first["core_course"]]
+    sequences = Counter({row["name"]: row["seq"] for row in first["sqlite_sequence"]})
+    sequences.update(core_classroom=SKIPPED_IDS, core_week=SKIPPED_IDS)
+    first["sqlite_sequence"] = [{"name": name, "seq": last} for name, last in sorted(sequences.items())]
     assert [name for name in first if first[name] != second[name]] == []
 
 
