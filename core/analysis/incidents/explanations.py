@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel import packets
-from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, NotKept
+from core.analysis.readmodel.cluster_view import NO_PAST_PACKETS, ClusterView, NothingThere, NotKept
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
 from core.analysis.why.asking import answers, ask, chain_of
@@ -15,10 +15,9 @@ from core.analysis.why.subjects import PACKET, Thing, UnknownSubject, address_of
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
-from core.lib.language import marked, tr
+from core.lib.language import tr
 
 OBJECTS_MAX = 200  # of each resource
-NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
 
 Step = tuple[Thing, Answer]
 

@@ -43,6 +43,8 @@ from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
 from core.simulator.engine.nodes.volume_contents import volumes_beside
 
+NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
+
 
 class NothingThere(LookupError):
     """The requested subject does not exist. The message is shown to the user."""

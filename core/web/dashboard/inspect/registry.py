@@ -4,8 +4,7 @@ from collections.abc import Callable, Mapping
 
 from django.utils.module_loading import import_string
 
-from core.analysis.incidents.explanations import NO_PAST_PACKETS
-from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import NO_PAST_PACKETS, ClusterView
 from core.lib.language import marked
 from core.web.dashboard.inspect.panel import Panel
 
