@@ -12,12 +12,13 @@ from core.teaching.labs.parsing.controls import mentioned_controls
 NEEDS = {
     # words in a step → what shows them; any one is enough
     r"\bqueue\b": {"workload", "scheduler"},
-    r"maxSurge|Busy workers|CPU throttling|kubectl autoscale": {"workload"},
+    r"maxSurge": {"workload", "field rollingUpdate"},
+    r"Busy workers|CPU throttling|kubectl autoscale": {"workload"},
     r"FailedScheduling|term:filtering|(so|yet) the Pod stays `Pending`": {"scheduler"},
     r"election timeout|\bfollowers?\b": {"etcd"},
     r"admission controller rejects the|several stages|policy's verdict|`Forbidden` error": {"apiserver"},
     r"backs off|seconds without a heartbeat": {"node"},
-    r"\barrows?\b|users appear in the diagram": {"level traffic"},
+    r"\barrows?\b|users appear in the diagram": {"level traffic", "a Service's requests"},
     r"\[\[(component|controllers|scheduler)/|\[\[term:scheduler": {"level components", "scheduler"},
     r"diagram shows this chain|right of its owner": {"level application"},
     r"\bthe (speed|clock)\b": {"control clock"},
@@ -35,6 +36,9 @@ def shown_by(step: Step, controls: set[str]) -> set[str]:
     shown |= {part.partition("/")[0] for part in presentation.parts}
     if not any("/" in part for part in presentation.parts):  # such a part takes the place of the level
         shown |= {f"level {presentation.level}", "whole cluster"}
+    if "level application" in shown:
+        shown |= {f"field {name}" for subject in step.focus for name in subject.partition("#")[2].split("+")}
+        shown |= {"a Service's requests" for subject in step.focus if subject.startswith("service/")}
     return shown
 
 
