@@ -35,7 +35,7 @@ SHOWN = {
     ("admin-rbac", "role", "end"): r"Role pod-reader .*pods: \S*list",
     ("apps-daemonsets", "create", "end"): r"worker-2 .*dedicated=db NoSchedule",
     ("apps-gateways", "weights", "end"): r"canary:80 weight 1",
-    ("operations-admission", "bind", "end"): r"expression: .*replicas",
+    ("operations-admission", "policy", "end"): r"expression: .*replicas",
     ("operations-image-builds", "stale", "end"): r"digest: (\S+)[\s\S]*digest: \1",
 }
 """What a picture must say, by lab, step and moment."""
