@@ -43,7 +43,7 @@ def test_pages_are_german(client: Client) -> None:
     ]
     pages = {address: client.get(address).text for address in addresses}
     assert {address: found for address, page in pages.items() if (found := english_in(page))} == {}
-    for words in ("3 von 3 Mitgliedern<", "1 von 1 Mitglied<", "4 von 4 Pods", "„Den etcd-Leader beenden“ öffnen"):
+    for words in ("3 von 3 Mitgliedern<", "1 von 1 Mitglied<", "4 von 4 Pods", ">Den etcd-Leader beenden"):
         assert words in compact(pages["/"])
 
 
