@@ -59,8 +59,10 @@ def test_menu_of_what_is_broken_closes_by_key_and_by_click_elsewhere(page: Page)
 
 def test_nothing_is_claimed_before_something_is_known(page: Page) -> None:
     page.route("**/snapshot.json?compact", lambda route: None)
+    page.route(re.compile(r"/application\.json"), lambda route: None)
     page.reload()
     expect(page.get_by_text("Loading the cluster")).to_be_visible()
+    expect(page.get_by_text("Loading the objects")).to_be_hidden()
     expect(page.get_by_text(re.compile("Healthy"))).to_have_count(0)
     page.unroute_all()
 
