@@ -1,4 +1,4 @@
-"""What a question is answered with: clauses, each with a verdict and a proof, and what happens next, and when."""
+"""The parts of an answer: clauses, each with a verdict and evidence, and what happens next."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -6,6 +6,7 @@ from enum import StrEnum
 from functools import partial
 from typing import NamedTuple
 
+from core.analysis.references.model import Address, Field, Reference
 from core.analysis.why.spoken import sentence
 from core.analysis.why.symptoms import Symptom
 from core.lib.language import tr
@@ -13,7 +14,7 @@ from core.lib.language.durations import span
 
 
 class Verdict(StrEnum):
-    """Of a clause: it is as it should be, something is awaited that will come by itself, or something is in the way."""
+    """Whether a clause states a plain fact, a wait that ends by itself, or a failure."""
 
     HOLDS = "holds"
     WAITS = "waits"
@@ -21,10 +22,10 @@ class Verdict(StrEnum):
 
 
 class Proof(NamedTuple):
-    """Where one sees that a clause is true.
+    """Where you can verify a clause.
 
     subject   the panel that shows it, by its address: `node/worker-1`
-    what      what there: a field of the object, an entry of the journal, an event, a rule, a line of the log
+    what      the place in that panel: a field of the object, an entry of the journal, an event, a rule, a line of the log
     at        the time at which it is shown, in virtual seconds; None: now
     """
 
@@ -33,12 +34,36 @@ class Proof(NamedTuple):
     at: float | None = None
 
 
+class Mismatch(NamedTuple):
+    """A field whose value does not fit what the cluster has. It never holds a Secret's value.
+
+    field      the place to edit: in the workload, not in its Pod
+    wanted     what the field asks for
+    found      what exists instead; empty if nothing does
+    reference  the row of the table of references, if it comes from there
+    advice     what to do or decide, as a full sentence
+    """
+
+    field: Field
+    wanted: str
+    found: str
+    reference: Reference | None = None
+    advice: str = ""
+
+
 class Clause(NamedTuple):
-    """A link of the chain. Its reason is the next one."""
+    """One step of an explanation. The next step is its reason.
+
+    message   the untranslated text that it quotes from a component or a log
+    cited     the objects that it names
+    """
 
     text: str
     verdict: Verdict
     proof: Proof
+    message: str = ""
+    cited: tuple[Address, ...] = ()
+    mismatch: Mismatch | None = None
 
 
 class Next(NamedTuple):
@@ -58,12 +83,12 @@ class Next(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What one question says of one thing.
+    """The result of one question about one subject.
 
     symptom   what there is to explain
     clauses   why, the nearest reason first
     next      what happens next
-    because   the address of another thing whose state is the reason of the last clause, or of the symptom if there is none
+    because   the address of another subject whose state is the reason of the last clause, or of the symptom if there is none
     """
 
     symptom: Symptom
@@ -73,7 +98,7 @@ class Answer:
 
 
 def answer(symptom: Symptom, *clauses: Clause, then: Next | Iterable[Next] = (), because: str = "") -> Answer:
-    """An `Answer`, written as it is read: `then` is what happens next."""
+    """Return an `Answer`. `then` is what happens next."""
     return Answer(symptom, clauses, (then,) if isinstance(then, Next) else tuple(then), because)
 
 
@@ -87,18 +112,28 @@ class Chain:
 
     @property
     def is_wrong(self) -> bool:
-        """Whether something is in the way, so that to wait is not enough."""
+        """Whether a clause reports a failure, which waiting does not end."""
         return any(clause.verdict == Verdict.FAILS for clause in self.clauses)
 
 
-def clause(verdict: Verdict, text: str, subject: str, what: str = "", at: float | None = None) -> Clause:
-    """`text` begins as a sentence does and has no full stop yet; a name at its beginning stays as it is."""
-    return Clause(f"{text}.", verdict, Proof(subject, what, at))
+def clause(
+    verdict: Verdict,
+    text: str,
+    subject: str,
+    what: str = "",
+    at: float | None = None,
+    *,
+    message: str = "",
+    cited: Iterable[Address] = (),
+    mismatch: Mismatch | None = None,
+) -> Clause:
+    """Return a clause. `text` is a sentence without its final period."""
+    return Clause(f"{text}.", verdict, Proof(subject, what, at), message, tuple(cited), mismatch)
 
 
 holds, waits, fails = (partial(clause, verdict) for verdict in Verdict)
 
 
 def worst(clauses: tuple[Clause, ...]) -> Verdict:
-    """Of what they say together."""
+    """Return the most severe verdict."""
     return max((one.verdict for one in clauses), key=list(Verdict).index, default=Verdict.WAITS)
