@@ -16,6 +16,7 @@ PAGE = 100  # entries that are read at a time
 WINDOW = 10.0  # virtual seconds that current figures cover, as on the traffic map
 SLOW_MILLIS = 250
 FAILING_SHARE = 0.01
+SAMPLE_MIN = 20  # requests from which a share is taken
 REFUSALS = (Outcome.REFUSED, Outcome.CLOSED)
 REFUSAL_MILLIS = 1  # a quicker HTTP error is how a proxy passes a refusal on
 RECOVERED = 30  # virtual seconds without a failure that end a period of failures
@@ -153,7 +154,7 @@ def is_failing(edge: EdgeCount) -> bool:
     return edge.failed > FAILING_SHARE * edge.requests
 
 
-def failed_percent(edge: EdgeCount) -> int:
+def failed_percent(edge: EdgeCount | Totals) -> int:
     """Return the share of failed requests, rounded as in the diagram, but never down to zero."""
     return max(min(edge.failed, 1), int(100 * edge.failed / max(edge.requests, 1) + 0.5))
 
@@ -168,9 +169,25 @@ class RecentTraffic(NamedTuple):
 
     edges: list[EdgeCount]
     paths: list[PathCount]
+    counts: Sequence[RequestCount] = ()
+
+    def failed_percent(self, service: str) -> int:
+        """Return the share of the requests to the Service `namespace/name` that fail now.
+
+        The seconds before the first failure would dilute it, so they count only if too few requests came after them.
+        """
+        counts = [count for count in self.counts if count.service == service]
+        first = min((count.second for count in counts if count.outcome != Outcome.SUCCESS), default=0)
+        for start in (first + 1, first):
+            total = totals_of(count for count in counts if count.second >= start)
+            if total.failed and total.requests >= SAMPLE_MIN:
+                return failed_percent(total)
+        edges = [edge for edge in self.edges if edge.target == f"Service/{service}"]
+        return failed_percent(sum_of_edges(edges)) if edges else 0
 
 
 def recent_in(entries: Sequence[RequestsCounted]) -> RecentTraffic:
     """Add up the request counts of the last `WINDOW` seconds that `entries` cover."""
     recent = [entry for entry in entries if entry.end > entries[-1].end - WINDOW]
-    return RecentTraffic(edges_in(recent), [path for entry in recent for path in entry.paths])
+    paths = [path for entry in recent for path in entry.paths]
+    return RecentTraffic(edges_in(recent), paths, [count for entry in recent for count in entry.counts])

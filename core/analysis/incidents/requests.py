@@ -11,7 +11,7 @@ from core.analysis.why import target_port
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Thing
 from core.journal.events import EdgeCount, Outcome
-from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, failed_percent, is_failing, is_troubled, sum_of_edges
+from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.lib.kube.objects import Obj, condition, key_of
 from core.lib.kube.pods import is_ready
@@ -35,7 +35,7 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
     for key in dict.fromkeys(edge.target.removeprefix(SERVICE) for edge in troubled):
         paths = (path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS)
         pods = tuple(sorted({f"pod/{path.pod}" for path in paths if path.pod}))
-        symptom = _symptom(incoming(view, key))
+        symptom = _symptom(incoming(view, key), view.recent_traffic.failed_percent(key))
         warn_at = NEVER if _is_rollout_loss(view, key) else NOW
         yield Problem(f"service/{key}", f"Service {key}", symptom, warn_at, Source.REQUESTS, pods)
 
@@ -57,10 +57,10 @@ def _ready_seconds(view: ClusterView, pod: Obj) -> float:
     return view.age((condition(pod, "Ready") or {}).get("lastTransitionTime")) or 0.0
 
 
-def _symptom(edges: list[EdgeCount]) -> str:
+def _symptom(edges: list[EdgeCount], percent: int) -> str:
     total = sum_of_edges(edges)
     if any(map(is_failing, edges)):
-        return tr("{percent} % of requests fail", percent=failed_percent(total))
+        return tr("{percent} % of requests fail", percent=percent)
     return tr("requests take {time}", time=latency_text(total.millis))
 
 

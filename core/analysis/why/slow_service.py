@@ -10,7 +10,7 @@ from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount
-from core.journal.traffic import SLOW_MILLIS, failed_percent, is_failing, is_troubled, sum_of_edges
+from core.journal.traffic import SLOW_MILLIS, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.kubernetes.controllers.workloads.autoscaler.behavior import TOO_MANY
 from core.lib.kube.objects import Obj, condition, is_deleting, key_of
@@ -48,7 +48,7 @@ def why(view: View, service: Thing) -> Answer | None:
     if not causes and not further:
         further += _unready(pods)
     because = further[0].proof.subject if further else ""
-    found = answer(symptom, _figures(service, total), *causes, *further, because=because)
+    found = answer(symptom, _figures(view, service, total), *causes, *further, because=because)
     is_waiting = not further and server is not None and server.lacks_workers
     return dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) else found
 
@@ -57,12 +57,12 @@ def _percent(part: int, edge: EdgeCount) -> int:
     return ceil(100 * part / max(edge.requests, 1))
 
 
-def _figures(service: Thing, total: EdgeCount) -> Clause:
+def _figures(view: View, service: Thing, total: EdgeCount) -> Clause:
     name, time = service.key.name, latency_text(total.millis)
     proof = service.address, trc("a proof", "its requests")
     if not total.failed:
         return holds(tr("Requests to {name} take {time} on average", name=name, time=time), *proof)
-    percent = failed_percent(total)
+    percent = view.recent_traffic.failed_percent(str(service.key))
     return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *proof)
 
 

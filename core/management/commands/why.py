@@ -8,12 +8,13 @@ from typing import Any
 from core.analysis.incidents.detection import with_cached_reads
 from core.analysis.incidents.explanations import explain, explanation_of, problems
 from core.analysis.incidents.grouping import Incident, incidents
+from core.analysis.incidents.story import cause_text
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why import subjects
 from core.analysis.why.plain import as_text
 from core.analysis.why.spoken import ago, some
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
-from core.web.dashboard.incident_reports import cause_text, incident_fields
+from core.web.dashboard.incident_reports import incident_fields
 
 
 class Command(ClusterCommand):

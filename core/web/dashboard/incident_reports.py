@@ -11,18 +11,16 @@ from core.analysis.incidents.active_faults import active_faults
 from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.commands import commands_for
 from core.analysis.incidents.ended import Ended, ended_incidents
-from core.analysis.incidents.explanations import explanation_of, steps_of
+from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.file_diffs import changed_lines, is_public
-from core.analysis.incidents.grouping import CauseState, Incident, incidents
-from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.grouping import Incident, incidents
+from core.analysis.incidents.problem import Problem
 from core.analysis.incidents.repairs import protected_objects, removes_protected
-from core.analysis.incidents.step_times import step_times
+from core.analysis.incidents.story import cause_text, change_text, story_of
 from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import Outcome, Result, can_undo, is_overwritten
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.spoken import some
 from core.analysis.why.subjects import address_of
-from core.journal.sentences import actor_name
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key
 from core.lib.language import marked, tr, trn
@@ -35,12 +33,6 @@ from core.web.dashboard.inspect.panel import Reason
 from core.web.dashboard.time_links import seconds_on_clock
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
-WITHOUT_CAUSE = {
-    CauseState.UNKNOWN: marked("The cause is unknown: no recorded change fits the explanation."),
-    CauseState.EXPIRED: marked("The cause is unknown: it may be older than the history that this cluster keeps."),
-    CauseState.UNEXAMINED: marked("The cluster has too many incidents to look for the cause of this one."),
-    CauseState.HIDDEN: marked("This exercise hides the cause."),
-}
 RESULTS = {
     Outcome.ENDS: marked("Confirmed: on a copy of the cluster, undoing this change ends the incident within {span}."),
     Outcome.ENDS_ANYWAY: marked(
@@ -127,15 +119,6 @@ def undoable_incident(view: ClusterView, cause_id: str) -> tuple[Incident, Chang
     raise NothingToDo(tr("this change is not the cause of a current incident"))
 
 
-def cause_text(incident: Incident) -> str:
-    """Say who changed what, or why the incident has no cause."""
-    if (cause := incident.cause) is None:
-        return tr(WITHOUT_CAUSE[incident.cause_state])
-    if not cause.related:
-        return _summary(cause)
-    return tr("{cause} (also: {others})", cause=_summary(cause), others=some(list(map(_summary, cause.related))))
-
-
 def result_text(result: Result) -> str:
     """Say what the test of a cause has shown."""
     return tr(RESULTS[result.outcome], span=span(result.seconds), message=result.message)
@@ -165,7 +148,7 @@ def _cause(view: ClusterView, change: Change, may_read_values: bool) -> dict[str
 
 def _change(change: Change) -> dict[str, Any]:
     fields = {name: getattr(change, name) for name in ("id", "action", "kind", "namespace", "name", "actor", "time")}
-    return fields | {"summary": _summary(change)}
+    return fields | {"summary": change_text(change)}
 
 
 def _file_diff(edit: FileEdit, may_read_values: bool) -> Iterator[tuple[str, str | None, str | None]]:
@@ -175,12 +158,6 @@ def _file_diff(edit: FileEdit, may_read_values: bool) -> Iterator[tuple[str, str
         is_shown = may_read_values and is_public(edit, row)
         old, new = (line and (line[:VALUE_MAX] if is_shown else HIDDEN) for line in row[1:])
         yield tr("line {number}", number=row[0]), old, new
-
-
-def _summary(change: Change) -> str:
-    """The event log's sentence about some faults does not name their actor."""
-    actor = actor_name(change.actor)
-    return f"{change.summary} ({actor})" if change.event and actor not in change.summary else change.summary
 
 
 def _on_clock(view: ClusterView, time: float | None) -> float | None:
@@ -197,13 +174,9 @@ def _beginning(view: ClusterView, incident: Incident) -> dict[str, Any]:
 
 
 def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str, Any]:
-    first, cause, failures = incident.problems[0], incident.cause, incident.failures
-    chain = explanation_of(view, first)
-    clauses, upcoming = linked(view, chain, first.subject)
-    times = step_times(view, incident, chain.clauses)
-    steps = [_step(clause, _on_clock(view, time)) for clause, time in zip(clauses, times, strict=True)]
-    if first.source == Source.REQUESTS and chain.clauses[0].proof.subject == first.subject:
-        steps = steps[1:] or steps  # the first repeats the title
+    story, cause, failures = story_of(view, incident), incident.cause, incident.failures
+    clauses, upcoming = linked(view, story.as_chain(view.now), incident.problems[0].subject)
+    steps = [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)]
     may_undo = may_work and not view.is_past and cause is not None and can_undo(cause)
     refusal = _undo_refusal(view, incident) if may_undo else ""
     return {

@@ -6,10 +6,10 @@ import pytest
 
 from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.pod_inputs import PRIORITY_CLASSES
+from core.analysis.incidents.story import cause_text
 from core.lib.language import speaking
 from core.linux.network.objects import POLICIES
 from core.simulator.faults import act
-from core.web.dashboard.incident_reports import cause_text
 from tests.support.analysis.incidents.generator import DEPLOYMENTS, running
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
