@@ -20,11 +20,15 @@ COMMAND_SECONDS = 2.0  # between the writes of one command, at most
 
 
 class Candidate(NamedTuple):
-    """A change to an input. `undone` is the time at which a later change reversed it."""
+    """A change to an input. `undone` is the time at which a later change reversed it.
+
+    `trigger` is the later change that set off its effect.
+    """
 
     change: Change
     weight: Weight
     undone: float = inf
+    trigger: Change | None = None
 
 
 def best(log: ChangeLog, inputs: Iterable[Input], onset: Onset | None) -> Candidate | None:
@@ -38,7 +42,7 @@ def best(log: ChangeLog, inputs: Iterable[Input], onset: Onset | None) -> Candid
     chosen = _choose([each for each in found if each.weight < Weight.LATENT], onset)
     chosen = chosen and chosen._replace(change=behind_restore(log, chosen.change))
     if latent := next((each for each in found if each.weight == Weight.LATENT and each.undone == inf), None):
-        return joined(latent, [chosen.change] if chosen else [])
+        return joined(latent, [chosen.change])._replace(trigger=chosen.change) if chosen else latent
     return chosen and joined(chosen, (each.change for each in found if _is_same_command(chosen, each)))
 
 
@@ -57,7 +61,7 @@ def _is_recent_undo(change: Change, found: list[Candidate], onset: Onset, now: f
 
 
 def _reverses(later: Change, earlier: Change) -> bool:
-    if (later.resource, later.namespace, later.name) != (earlier.resource, earlier.namespace, earlier.name):
+    if later.address != earlier.address:
         return False
     if later.action == earlier.action == Action.UPDATE:
         return all(earlier.fields.get(path) == (new, old) for path, (old, new) in later.fields.items())

@@ -12,16 +12,17 @@ from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.component_inputs import needed_component, of_component
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.inputs import Faults, Weight, missing, text_of
-from core.analysis.incidents.objects import pod_warn_at, warnings
-from core.analysis.incidents.onsets import Outages, outages
+from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
+from core.analysis.incidents.onsets import Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import used_by
 from core.analysis.why.answer import Answer
 from core.analysis.why.request_paths import calls_of, pods_of
+from core.analysis.why.rollout import SETS
 from core.analysis.why.slow_service import AUTOSCALERS
-from core.analysis.why.subjects import Thing, thing_at
+from core.analysis.why.subjects import Thing, address_of, thing_at
 from core.journal.traffic import is_troubled
 from core.lib.impairments import ETCD
 from core.lib.kube.objects import condition, is_true, key_of
@@ -41,6 +42,7 @@ class Finding(NamedTuple):
     candidate: Candidate | None = None
     since: float | None = None
     is_examined: bool = True
+    has_worked: bool = True
 
     @property
     def cause(self) -> Change | None:
@@ -188,7 +190,8 @@ class CauseFinder:
             inputs += service_inputs.of_service(view, root, None)
             inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
         onset = evidence.onset_of(view, root, self.outages) or evidence.onset_of(view, thing, self.outages)
-        own = Finding(root.address, best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None)
+        candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
+        own = Finding(_workload_address(view, root), candidate, since, has_worked=_has_worked(root, candidate, onset))
         return self._with_dependencies(own, self._dependencies(root, answer))
 
     def _dependencies(self, thing: Thing, answer: Answer) -> Iterator[str]:
@@ -210,6 +213,28 @@ class CauseFinder:
         after = own.cause.time if own.cause and own.is_firm else 0.0
         closer = [each for each in others if each.cause and after < each.cause.time <= (own.since or self.view.now)]
         return _first_firm([*closer, own])
+
+
+def _workload_address(view: ClusterView, thing: Thing) -> str:
+    """A workload stands for its Pods, which come and go."""
+    if thing.kind not in ("pods", JOBS):
+        return thing.address
+    resource, owner = workload_of(view.objects, thing.kind, thing.obj, ("pods", SETS, JOBS))
+    return address_of(resource, key_of(owner))
+
+
+def _has_worked(thing: Thing, candidate: Candidate | None, onset: Onset | None) -> bool:
+    """Where no status records it, assume that a subject worked until it was changed."""
+    if (onset and onset.has_worked) or not thing.obj:
+        return True
+    if candidate is None:
+        return False
+    change = candidate.change
+    if change.replaced and change.as_update.fields:
+        return is_healthy(change.resource, change.replaced)
+    if change.action == Action.UPDATE:
+        return onset is None or onset.reach < inf
+    return change.action != Action.CREATE
 
 
 def _signature(view: ClusterView, problem: Problem) -> str:

@@ -1,5 +1,6 @@
 """The changes that came from outside the cluster: writes, deletions, injected faults and edits of a node's files."""
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -12,11 +13,13 @@ from django.db import connection
 from django.db.models import Q, QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Address
 from core.journal.actors import OF_NO_PERSON
 from core.journal.effects import Decoder
 from core.journal.events import Effect, Intervened, Written
 from core.journal.sentences import actor_name, sentence
 from core.kubernetes.apiserver.store.watchcache import place_of
+from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.runtime.node_edits import edits_on
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key, Obj, is_deleting
@@ -29,6 +32,9 @@ from core.simulator.engine.nodes.disks import load_disk
 SLACK = 0.01  # seconds, for the rounding of stored times
 WRITES_MAX, FAULTS_MAX = 2000, 500  # the newest that are examined
 VERSIONS_MAX = 200  # of those writes, for one resource and namespace
+RECREATION_SECONDS = 600  # after a deletion, in which an object of the same name is its successor
+TOKEN_VOLUME = re.compile(r"kube-api-access-\w+")
+ASSIGNED = (("metadata", "creationTimestamp"), ("spec", "clusterIP"), ("spec", "clusterIPs"), ("spec", "nodeName"))
 TARGET_KINDS = {"node": "Node", "pod": "Pod", "service": "Service"}
 NOT_CONFIGURATION = ("status", "metadata.managedFields", "metadata.generation", "metadata.resourceVersion")
 
@@ -55,7 +61,8 @@ class Change:
 
     A write has its `resource` and the object `before` and `after`. These can hold Secrets, so never show them directly.
     A fault has its `event` and the `effects` that it started. A file has its `edit`, and its `name` is `NODE:PATH`.
-    `related` are the other changes that it took to cause an incident.
+    `related` are the other changes that it took to cause an incident. A creation has the object of the same name
+    that a user had deleted shortly before as `replaced`.
     """
 
     action: Action
@@ -72,6 +79,7 @@ class Change:
     effects: tuple[Effect, ...] = ()
     edit: FileEdit | None = field(default=None, compare=False, repr=False)
     related: tuple["Change", ...] = field(default=(), compare=False, repr=False)
+    replaced: Obj = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def id(self) -> str:
@@ -93,6 +101,18 @@ class Change:
         name = str(Key(self.namespace, self.name))
         return sentence(self.event or Written(self.actor, VERBS[self.action], self.kind, self.resource, name))
 
+    @property
+    def address(self) -> Address:
+        """The object that was written."""
+        return self.resource, self.namespace, self.name
+
+    @cached_property
+    def as_update(self) -> "Change":
+        """A deletion and a creation of one name as one update. Any other change is returned as it is."""
+        if not self.replaced:
+            return self
+        return replace(self, action=Action.UPDATE, before=_with_identity(self.replaced, self.after))
+
     def together_with(self, others: Iterable["Change"]) -> "Change":
         """Return this change with more related ones."""
         changes = dict.fromkeys(each for other in (self, *others) for each in (other, *other.related))
@@ -104,6 +124,21 @@ class Change:
         """The old and the new value of each field that a write changed."""
         old, new = fields_of(self.before), fields_of(self.after)
         return {path: (old.get(path), new.get(path)) for path in old | new if old.get(path) != new.get(path)}
+
+
+def _with_identity(old: Obj, new: Obj) -> Obj:
+    """Return a deleted object with the values that the cluster assigned to its successor, which no user has changed."""
+    text = orjson.dumps(old).decode().replace(old["metadata"]["uid"], new["metadata"]["uid"])
+    for name in TOKEN_VOLUME.findall(str(new))[:1]:
+        text = TOKEN_VOLUME.sub(name, text)
+    obj: Obj = orjson.loads(text)
+    for part, name in ASSIGNED:
+        if obj.get(part, {}).get(name, "None") not in ("None", ["None"]):  # a user chooses a headless Service
+            del obj[part][name]
+            obj[part] |= {name: new[part][name]} if name in new.get(part, ()) else {}
+    if obj["metadata"].get("annotations", {}).pop(REVISION, None) and not obj["metadata"]["annotations"]:
+        del obj["metadata"]["annotations"]
+    return obj
 
 
 def fields_of(value: Any, path: str = "") -> dict[str, Any]:
@@ -155,10 +190,14 @@ class ChangeLog:
         """Return the namespaces with writes to a resource."""
         return [namespace for each, namespace in self._index if each == resource]
 
+    def all_writes(self) -> list[Change]:
+        """Return the writes to all objects, newest first."""
+        return sorted((each for key in self._index for each in self.writes(*key)), key=lambda each: -each.number)
+
     def writes(self, resource: str, namespace: str) -> list[Change]:
         """Return the writes to the objects of one resource and namespace, newest first."""
         if (resource, namespace) not in self._loaded:
-            self._loaded[resource, namespace] = list(self._load(resource, namespace))
+            self._loaded[resource, namespace] = _with_replaced(list(self._load(resource, namespace)))
         return self._loaded[resource, namespace]
 
     def _load(self, resource: str, namespace: str) -> Iterator[Change]:
@@ -191,6 +230,17 @@ class ChangeLog:
                 if effect.is_active:
                     active[key], ended[change] = change, None
         return list(ended.items())
+
+
+def _with_replaced(changes: list[Change]) -> list[Change]:
+    deletions: dict[str, Change] = {}
+    for index, change in reversed(list(enumerate(changes))):
+        if change.action == Action.DELETE and not is_deleting(change.before):
+            deletions[change.name] = change
+        deletion = deletions.pop(change.name, None) if change.action == Action.CREATE else None
+        if deletion and change.time - deletion.time <= RECREATION_SECONDS:
+            changes[index] = replace(change, replaced=deletion.before)
+    return changes
 
 
 @prepared

@@ -4,11 +4,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
+from zlib import crc32
 
 from django.db.models import QuerySet
 
 from core.analysis.incidents.causes import CauseFinder, Finding
-from core.analysis.incidents.changes import SLACK, Change
+from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.problem import Problem, Source
@@ -16,6 +17,7 @@ from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
 from core.kubernetes.runtime.node_edits import ROOT
+from core.lib.kube.objects import controller_of
 from core.models import JournalEntry
 from core.models.prepared import prepared
 from core.simulator.engine.history.past import earliest
@@ -35,15 +37,32 @@ class CauseState(StrEnum):
     UNEXAMINED = "unexamined"
 
 
+class Origin(StrEnum):
+    """Whether the application has an injected fault, worked before, or never worked."""
+
+    FAULT = "fault"
+    CHANGE = "change"
+    NEW = "new"
+
+
 @dataclass(frozen=True, slots=True)
 class Incident:
-    """The first of `problems` is the one that users notice. `failures` are its failed requests."""
+    """The first of `problems` is the one that users notice. `failures` are its failed requests.
+
+    id          the same for as long as the cause is, or without a cause the root of the explanation
+    trigger     the later change that set off the cause, such as the rollout after an edit of a ConfigMap
+    healthy_at  a cluster time just before the incident; None if that is unknown, or if the application never worked
+    """
 
     problems: tuple[Problem, ...]
     cause: Change | None
     cause_state: CauseState
     since: float | None = None
     failures: Failures | None = None
+    id: str = ""
+    origin: Origin = Origin.CHANGE
+    trigger: Change | None = None
+    healthy_at: float | None = None
 
     @property
     def failed_requests(self) -> int:
@@ -55,7 +74,10 @@ def incidents(view: ClusterView, problems: Sequence[Problem] | None = None) -> l
     """Return the incidents of a cluster, most urgent first. Pass its failing `problems` if you have them already."""
     problems = failing(view) if problems is None else problems
     if view.hidden:  # even the grouping would show what the problems have in common
-        return [Incident((problem,), None, CauseState.HIDDEN) for problem in problems]
+        return [
+            Incident((problem,), None, CauseState.HIDDEN, id=_id_of(problem.subject + problem.fault))
+            for problem in problems
+        ]
     finder = CauseFinder(view)
     findings = [(problem, finder.find(problem)) for problem in problems]
     found = (_incident(finder, group) for group in _groups(findings))
@@ -89,7 +111,49 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
         cause = replace(cause, related=tuple(each for each in cause.related if not _is_set_up(view, each)))
     known = cause if state == CauseState.KNOWN else None
     failures = failures_of(view, _service(problems[0]), outage.start) if outage else None
-    return Incident(tuple(problems), known, state, since, failures)
+    origin = _origin(known, group)
+    known = known.as_update if known and origin == Origin.CHANGE else known
+    triggers = (finding.candidate.trigger for _, finding in group if known and finding.candidate)
+    trigger = next(filter(None, triggers), None)
+    start = last.time if (last := trigger or known) else since
+    healthy_at = None if start is None or origin == Origin.NEW else start - SLACK
+    name = _id_of(min(each.id for each in (cause, *cause.related)) if cause else group[0][1].root)
+    return Incident(tuple(problems), known, state, since, failures, name, origin, trigger, healthy_at)
+
+
+def _id_of(text: str) -> str:
+    return f"{crc32(text.encode()):08x}"
+
+
+def _origin(cause: Change | None, group: Group) -> Origin:
+    if cause and cause.event:
+        return Origin.FAULT
+    return Origin.CHANGE if any(finding.has_worked for _, finding in group) else Origin.NEW
+
+
+def candidate_changes(view: ClusterView, incident: Incident) -> list[Change]:
+    """Return the changes by users that could matter to an incident, likeliest first. None that an exercise hides.
+
+    After the cause come the writes since the application was healthy, and then the earlier edits and deletions in its
+    namespaces, whose effect can be delayed.
+    """
+    if incident.cause_state == CauseState.HIDDEN:
+        return []
+    writes = ChangeLog(view).all_writes()
+    replaced = {each.replaced["metadata"]["uid"] for each in writes if each.replaced}
+    words = {word for problem in incident.problems for word in problem.subject.split("/")[1:]}
+    start = incident.healthy_at or incident.since or 0.0
+
+    def could_matter(change: Change) -> bool:
+        is_replaced = change.action == Action.DELETE and change.before["metadata"]["uid"] in replaced
+        if is_replaced or controller_of(change.before or change.after) or not change.fields:
+            return False
+        return change.time >= start or (change.action != Action.CREATE and change.namespace in {"", *words})
+
+    others = [each.as_update for each in writes if could_matter(each.as_update) and not _is_set_up(view, each)]
+    others.sort(key=lambda each: (each.time < start, each.namespace not in words, each.name not in words))
+    causes = [incident.cause, *incident.cause.related] if incident.cause else []
+    return list(dict.fromkeys([*(each.as_update for each in causes), *others]))
 
 
 def _service(problem: Problem) -> str:

@@ -12,6 +12,7 @@ from core.analysis.why.rollout import LOOPS
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.traffic import edges_of, is_troubled, newest_rows
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready
 from core.models.fields import load_json
 
 QUIET_SECONDS = 15.0  # without slow or failing requests, after which an outage is over
@@ -136,6 +137,13 @@ def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float)
             observed = version.obj.get("status", {}).get("observedGeneration", 0)
             return observed >= workload["metadata"]["generation"] and is_complete(version.obj)
     return False
+
+
+def is_healthy(resource: str, obj: Obj) -> bool:
+    """Return whether the status of a Pod or a workload says that it works. True for any other object."""
+    if resource == "pods":
+        return is_ready(obj)
+    return resource not in LOOPS or is_complete(obj)
 
 
 def is_complete(workload: Obj) -> bool:
