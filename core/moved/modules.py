@@ -288,6 +288,7 @@ MOVED = {
     "teaching.labs.demos.shelf": "teaching.labs.demos.script_registry",
     "teaching.labs.drills.checks": "teaching.labs.runner.checks",
     "teaching.labs.drills.requirements": "teaching.labs.model.requirements",
+    "teaching.labs.drills.saving.manifests": "lib.kube.manifests",
     "teaching.labs.drills.server": "teaching.labs.runner.server",
     "teaching.labs.drills.virtual_cluster": "teaching.labs.runner.virtual_cluster",
     "teaching.labs.fields": "teaching.labs.parsing.fields",

@@ -39,6 +39,7 @@ KUBERNETES, ORPHAN, FOREGROUND = "kubernetes", "orphan", "foregroundDeletion"
 TLS_SECRET, REGISTRY_SECRET = "kubernetes.io/tls", "kubernetes.io/dockerconfigjson"  # types of Secrets
 REGISTRY_SECRET_KEYS = {"kubernetes.io/dockercfg": ".dockercfg", REGISTRY_SECRET: ".dockerconfigjson"}  # by type
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+RESTARTED = "kubectl.kubernetes.io/restartedAt"
 MIRROR = "kubernetes.io/config.mirror"  # a pod that the kubelet runs from a file, shown to the API server
 CONFIG_HASH = "kubernetes.io/config.hash"  # the UID of a static Pod, which is a hash of its manifest
 CONFIG_SOURCE, CONFIG_SEEN = "kubernetes.io/config.source", "kubernetes.io/config.seen"

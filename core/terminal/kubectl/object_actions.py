@@ -15,11 +15,11 @@ from core.lib.kube.objects import Obj, annotations_of, controller_of, labels_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import Resource
 from core.lib.kube.times import timestamp
+from core.lib.kube.wellknown import RESTARTED
 from core.lib.language import marked, tr
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.target import Target
 
-RESTARTED = "kubectl.kubernetes.io/restartedAt"
 CHANGE_CAUSE = "kubernetes.io/change-cause"
 TRIES = 5  # of a step up or down that somebody else's comes before
 

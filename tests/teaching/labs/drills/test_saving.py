@@ -9,12 +9,12 @@ import pytest
 import yaml
 from django.core import signing
 
+from core.lib.kube.manifests import merge_patch
 from core.models import Cluster
 from core.teaching.labs.authoring.uploads import remove
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.saving import views
 from core.teaching.labs.drills.saving.files import as_markdown, as_yaml
-from core.teaching.labs.drills.saving.manifests import merge_patch
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.registry import drill_catalog
 from core.teaching.labs.parsing.text import displayed_text, html, misfits

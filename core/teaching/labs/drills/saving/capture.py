@@ -14,6 +14,7 @@ from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.lib.impairments import IMPAIRMENTS
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.controlplane import with_static_pods
+from core.lib.kube.manifests import manifest_of, merge_patch, template_of
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.storage import PROVISIONED_BY
@@ -23,7 +24,6 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults.stacked_etcd import implied
 from core.teaching.labs.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_of, reference
 from core.teaching.labs.drills.reading import WORKERS_MAX
-from core.teaching.labs.drills.saving.manifests import manifest_of, merge_patch, template_of
 from core.teaching.labs.drills.setup import DERIVED, IN_EVERY_NAMESPACE, NODES_READY
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster

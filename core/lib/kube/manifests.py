@@ -5,6 +5,7 @@ from typing import Any
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.pods import containers_of
 from core.lib.kube.storage import BOUND_BY_CONTROLLER
+from core.lib.kube.wellknown import RESTARTED
 
 ADDED_KEYS = (
     *("kubectl.kubernetes.io/last-applied", "deployment.kubernetes.io/", "deprecated.daemonset.", "pod-template-hash"),
@@ -42,6 +43,18 @@ def manifest_of(obj: Obj) -> Obj:
             for holder, key in ((spec, "volumes"), *((each, "volumeMounts") for each in containers_of(spec))):
                 holder[key] = [each for each in holder.get(key, ()) if not each["name"].startswith(TOKEN_VOLUME)]
     return {"apiVersion": obj["apiVersion"], "kind": obj["kind"]} | found
+
+
+def configuration_of(obj: Obj) -> Obj:
+    """Return an object without its status, the metadata that the cluster adds, and the time of its last restart."""
+    found = {key: value for key, value in clone(obj).items() if key != "status"}
+    found["metadata"] = _metadata(obj["metadata"])
+    if obj["apiVersion"] == "apps/v1" and "spec" in obj:
+        metadata = found["spec"]["template"]["metadata"]
+        annotations = metadata.pop("annotations", {})
+        _remove(annotations, RESTARTED)
+        metadata |= _present({"annotations": annotations})
+    return found
 
 
 def template_of(workload: Obj) -> Obj:
