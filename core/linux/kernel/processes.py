@@ -1,6 +1,7 @@
 """Creates processes, delivers signals to them and ends them."""
 
 from collections.abc import Mapping, Sequence
+from posixpath import join, normpath
 
 from core.linux.kernel import streams
 from core.linux.kernel.capacity import WORKER
@@ -17,6 +18,7 @@ CHILD, SIGNALS = "child", "signal"
 """Events that a process can wait for, besides those of its open files."""
 DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 OOM_KILLED = "OOMKilled"
+APP = "/app"
 INTERPRETERS_MAX = 4
 LAZY_PIDS = 4  # in the range of each lazy process
 PAUSE_PID, PAUSE_UID = 1, 65535  # in a Pod that shares its process namespace
@@ -29,7 +31,8 @@ def locate(files: FileSystem, argv: Sequence[str], search_path: str) -> tuple[st
         try:
             path, content = find_executable(files, words[0], search_path)
         except SystemCallError as error:
-            if error.errno == Errno.ENOENT and (program := files.overlay.spec.fallback(words[0])) is not None:
+            is_absent = error.errno == Errno.ENOENT or _is_assumed_directory(files, words[0])
+            if is_absent and (program := files.overlay.spec.fallback(words[0])) is not None:
                 return program, words
             raise
         if content.startswith(EXECUTABLE):
@@ -40,6 +43,14 @@ def locate(files: FileSystem, argv: Sequence[str], search_path: str) -> tuple[st
         command, _, argument = interpreter.partition(" ")
         words = [command, *filter(None, [argument.strip(" \t")]), path, *words[1:]]
     raise SystemCallError(Errno.ELOOP)
+
+
+def _is_assumed_directory(files: FileSystem, command: str) -> bool:
+    """An unknown image gets a directory /app, but in the real image, that can be the program."""
+    spec = files.overlay.spec
+    if spec.application.get("known") is not False or normpath(join(spec.cwd, command)) != APP:
+        return False
+    return not any(f"{path}/".startswith(f"{APP}/") for path in (spec.cwd, *(mount.path for mount in spec.mounts)))
 
 
 def find_executable(files: FileSystem, command: str, search_path: str) -> tuple[str, str]:

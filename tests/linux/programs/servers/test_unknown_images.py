@@ -153,3 +153,10 @@ def test_an_image_that_cannot_exist_is_not_pulled(image, message):
 )
 def test_any_other_image_is_pulled(image):
     assert pull(image, logins=["ci:secret"]).layers
+
+
+@pytest.mark.parametrize("command", [("/app",), ("./app", "-port=80"), ("sh", "-c", "exec /app")])
+def test_the_program_can_be_named_like_the_assumed_directory(command):
+    app = Node().start(APP, *command, ports=(80,))
+    assert status(app) is None
+    assert app.sh("/etc").status == 126
