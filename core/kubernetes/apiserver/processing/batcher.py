@@ -21,6 +21,7 @@ from core.lib.kube.errors import ApiError, StoreTimeout, TooManyRequests, Unavai
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.models import Cluster
+from core.models.store import store
 
 LEADER_TIMEOUT = REQUEST_TIMEOUT  # wall seconds that a request waits for a leader
 WAIT_MAX = 60.0  # wall seconds that a write waits for its commit on a slow clock; kube-apiserver's --request-timeout
@@ -63,7 +64,7 @@ class Batcher:
 
     `wall` returns the wall clock in seconds, and `timeout` is how long a request waits for an etcd leader.
 
-    run_until   runs a cluster that has a manual clock up to a virtual time, while a write waits for its commit
+    run_until   runs a cluster that has a manual clock up to a virtual time, while a write waits
     host_delay  makes a `HostDelay`, if the cluster follows the wall clock
     """
 
@@ -104,11 +105,14 @@ class Batcher:
     def finish(self, submission: Submission) -> Obj | ApiError:
         """Return the final response to a submitted request, waiting for its commit or retrying it if necessary."""
         request = submission.request
-        answer = self._retry(
-            submission.began,
-            self._wait_for_commit(submission.result()),
-            lambda: self._wait_for_commit(self._attempt([request], submission.began)[0].result()),
-        )
+
+        def ask() -> Obj | ApiError:
+            return self._wait_for_commit(self._attempt([request], submission.began)[0].result())
+
+        answer = self._retry(submission.began, self._wait_for_commit(submission.result()), ask)
+        if self._run_until is not None and isinstance(answer, ApiError) and answer.premature:
+            self._run_until(self.server.now(store.cluster(self.server.cluster_id)) + CONTROLLER_TIMEOUT)
+            answer = ask()
         if isinstance(answer, ApiError) and wait_reason(answer):
             self.server.conclude(request, answer)
         return answer
