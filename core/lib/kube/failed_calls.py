@@ -23,6 +23,10 @@ class Cause(StrEnum):
     REFUSED = "refused"
     DROPPED = "dropped"
     NO_RULE = "no-rule"
+    WRONG_PASSWORD = "wrong-password"
+    NO_SUCH_USER = "no-such-user"
+    NO_SUCH_DATABASE = "no-such-database"
+    NO_DISRUPTION = "no-disruption"
 
 
 class FailedCall(NamedTuple):
@@ -31,6 +35,8 @@ class FailedCall(NamedTuple):
     target  the looked-up name, the API resource, the Service, or the host and path; it can come from a Secret
     port    the port of `pod`, or the port that the client asked for if the call led to no Pod
     policy  the NetworkPolicies that dropped the calls, separated by commas
+    verb    that of an API request; for a database login, the variable with the wrong value, if the program has one
+    is_exec the caller is a command of `kubectl exec`, and not the container's own program
     """
 
     client: str
@@ -43,6 +49,7 @@ class FailedCall(NamedTuple):
     verb: str = ""
     namespace: str = ""
     calls: int = 0
+    is_exec: bool = False
 
 
 def denied_call(client: str, message: str) -> FailedCall | None:

@@ -105,11 +105,13 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
         kernel.schedule(server, thread, opens)
 
 
-def count_failure(kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int) -> None:
+def count_failure(
+    kernel: KernelTables, task: Task, client: Connection, route: Route, errno: int, *, is_exec: bool = False
+) -> None:
     """Report a connection that could not be established, unless the rates of steady load include it."""
     is_steady = client.mode in (PROFILE, EXAMPLE) and client.protocol == TCP
     if not is_steady and (call := failed_connection(task.pod.name, route, outcome_of(errno))):
-        kernel.network.count_failure(call, client.weight)
+        kernel.network.count_failure(call._replace(is_exec=is_exec), client.weight)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:

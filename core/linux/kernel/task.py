@@ -128,6 +128,10 @@ class Task:
         held = sum(self.overlay.usage(mount.path)[0] for mount in in_memory.values())
         return usage.memory_mib(self.state) * (1 << 20) + held
 
+    def is_exec(self, process: Process) -> bool:
+        """Return whether a process descends from a command of `kubectl exec`. Probes and threads have negative sessions."""
+        return process.session >= 0 and process.session != self.state.init
+
     def add_file(self, file: OpenFile) -> str:
         """Store an open file, and return its key."""
         self.state.last_key += 1

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.linux.kernel.calls import System
+from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import NO_INTERNET, UDP
 from core.linux.kernel.spec import BUSYBOX
@@ -89,7 +90,7 @@ def _search(system: System, config: Config, name: str) -> Host | None:
         is_replayed = len(system.process.results) == recorded
         if not is_replayed:
             call = FailedCall(system.task.pod.name, cause, name.lower().removesuffix("."))
-            system.kernel.network.count_failure(call, system.process.weight)
+            system.kernel.network.count_failure(call._replace(is_exec=system.origin == EXEC), system.process.weight)
 
     try:
         responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])

@@ -6,11 +6,12 @@ Neither the metrics nor the dashboard count those attempts as requests.
 
 from dataclasses import replace
 
-from core.journal.events import RequestAnswered
+from core.journal.events import FailuresCounted, RequestAnswered
 from core.kubernetes.apiserver.processing.in_flight import REQUEST_TIMEOUT, InFlight
 from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.etcd import Transaction
-from core.lib.kube.errors import ApiError, StoreTimeout
+from core.lib.kube.errors import ApiError, StoreTimeout, TooManyRequests
+from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
 from core.lib.language import noted
@@ -36,6 +37,11 @@ class RequestJournal:
 
     def record(self, transaction: Transaction, trace: Trace, answer: Obj | ApiError) -> bool:
         """Journal that a request has completed or started to wait, if a dashboard is open. Return whether it completed."""
+        if isinstance(answer, TooManyRequests) and trace.request.subresource == "eviction":
+            call = FailedCall(
+                "", Cause.NO_DISRUPTION.value, "", f"{trace.request.namespace}/{trace.request.name}", calls=1
+            )
+            transaction.record(FailuresCounted(transaction.now, transaction.now, (call,)))
         waiting = self._waiting(trace.request, answer)
         if waiting is None or not (reason := wait_reason(answer)):
             if waiting is not None and waiting.entry:

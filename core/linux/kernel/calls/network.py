@@ -22,6 +22,7 @@ FIRST_PORT, PORTS = 32768, 28232  # net.ipv4.ip_local_port_range
 LISTENERS_MAX = 128
 NODE_DAEMON = "node"  # the built-in server for the ports of the kubelet and kube-proxy
 PROFILE_TRIES = 16
+LONG_WAIT = 30 * SECOND  # for a connection; a policy's drops are reported before such a wait ends
 
 
 class SocketInfo(NamedTuple):
@@ -190,12 +191,15 @@ class NetworkCalls(DescriptorCalls):
         except SystemCallError as error:
             del self.task.state.open_files[key]
             later = [at for at in times if at > self.kernel.now and connection.mode != PROFILE]
+            is_exec = self.task.is_exec(self.process)
             if error.errno == Errno.ETIMEDOUT and later:
+                if route.policy and later[-1] - opened > LONG_WAIT:
+                    sockets.count_failure(self.kernel, self.task, connection, route, error.errno, is_exec=is_exec)
                 self._block(wake=later[0])
             if error.errno == Errno.ECONNREFUSED and opened == self.kernel.now and self._is_about_to_run(route.pod):
                 self._block(wake=opened + 1)
             self._add_delay(connection.delay)
-            sockets.count_failure(self.kernel, self.task, connection, route, error.errno)
+            sockets.count_failure(self.kernel, self.task, connection, route, error.errno, is_exec=is_exec)
             streams.count(self.kernel, self.task, connection, outcome_of(error.errno))
             raise
         return self._install(key, fd), route

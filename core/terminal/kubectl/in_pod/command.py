@@ -42,10 +42,10 @@ NO_WAITING = (
 class PodBackend(builtin.Backend):
     """Connects a verb to the engine's API server, and stands for its `Batcher`."""
 
-    def __init__(self, pod: PodProcess, engine: Engine, pod_name: str = "") -> None:
+    def __init__(self, pod: PodProcess, engine: Engine, pod_name: str = "", *, is_exec: bool = False) -> None:
         super().__init__(cast("Process", pod))  # the verbs that need the rest of the protocol are refused
         self.pod, self._engine, self._server = pod, engine, ""
-        self._pod_name = pod_name
+        self._pod_name, self._is_exec = pod_name, is_exec
 
     async def run(self) -> int:
         """Return the exit status."""
@@ -80,7 +80,7 @@ class PodBackend(builtin.Backend):
 
     def _count_denial(self, response: Obj | ApiError) -> None:
         if isinstance(response, ApiError) and (call := denied_call(self._pod_name, response.message)):
-            self._engine.network.count_failure(call, 1)
+            self._engine.network.count_failure(call._replace(is_exec=self._is_exec), 1)
 
     async def call(self, function: Callable[[], T]) -> T:
         """Run a function, after other processes have had their turn."""

@@ -58,7 +58,8 @@ def _start(call: Call, *, is_repeated: bool) -> Running:
     process = PodProcess(call.engine.cluster, call.node, list(caller.argv), dict(env), caller.cwd)
     if is_repeated and not _only_reads(process):
         raise HostCallError(LOST)
-    return Running(caller, process, PodBackend(process, call.engine, call.task.pod.name).run())
+    backend = PodBackend(process, call.engine, call.task.pod.name, is_exec=call.task.is_exec(caller))
+    return Running(caller, process, backend.run())
 
 
 def _only_reads(process: PodProcess) -> bool:
