@@ -193,6 +193,12 @@ PROXY_LATENCY = Leniency(
     release="0.2.0",
     is_inherited=True,
 )
+DATABASE_LOGINS = Leniency(
+    "database-logins",
+    noted("WordPress works without a password, and with a user or a database that does not exist"),
+    release="0.2.0",
+    is_inherited=True,
+)
 UPLOAD_CHECKS = Leniency(
     "upload-checks", noted("an upload only warns about a misspelled field or an impossible answer")
 )
@@ -252,7 +258,7 @@ LENIENCIES = (
     *(SYSCTLS, RUNTIME_HANDLERS, APPARMOR_ANNOTATIONS, PING, STATIC_POD_ORDER),
     *(IMAGE_NAMES, IMAGE_CONTENTS, ENDLESS_JOBS, CAPACITY, CLOSED_PROBE_PORTS, GNU_OPTIONS),
     *(EVICTED_STATUS, UNUSED_VOLUMES, HEY_CONNECTIONS),
-    *(FIELD_CHECKS, KUBELET_ADMISSION, CONTAINER_SETUP, PROXY_LATENCY),
+    *(FIELD_CHECKS, KUBELET_ADMISSION, CONTAINER_SETUP, PROXY_LATENCY, DATABASE_LOGINS),
     *(UPLOAD_CHECKS, SOLUTION_OUTPUT, GAME_DAY_OBJECTIVES, SERVER_KUBECONFIGS),
     *(OWN_PROGRAMS, WORKAROUNDS, ACCESS_RAILS, *GUARD_RAILS.values()),
 )

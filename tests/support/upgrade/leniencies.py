@@ -185,6 +185,17 @@ CASES = [
         "0/1",
     ),
     Case(
+        leniencies.DATABASE_LOGINS,
+        [
+            "kubectl run db --image mysql:8.4 --env MYSQL_ROOT_PASSWORD=secret --port 3306 --expose",
+            "kubectl run x --image wordpress --env WORDPRESS_DB_HOST=db --port 80 --expose",
+            "kubectl run client --image nginx",
+        ],
+        "Error establishing",
+        "stand-in server",
+        "kubectl exec client -- curl -s x",
+    ),
+    Case(
         leniencies.PROXY_LATENCY,
         [],
         "rules: 0",

@@ -86,7 +86,10 @@ def mysql_entrypoint(system: System) -> None:
         if not system.kind_of(f"{directory}/{MYSQL_MARK}"):
             check_variables(system, env)
             _initialize_mysql(system, directory, command)
-            system.write_file(f"{directory}/{logins.ACCOUNTS_FILE}", logins.accounts_of(env), permissions=0o600)
+            has_scripts = _skip_scripts(system) or standin.option(command, "--init-file")
+            system.print("[Note] [Entrypoint]: Database files initialized")
+            accounts = logins.accounts_of(env, is_complete=not has_scripts)
+            system.write_file(f"{directory}/{logins.ACCOUNTS_FILE}", accounts, permissions=0o600)
     execute(system, command)
 
 
@@ -160,16 +163,17 @@ def _initialize_mysql(system: System, directory: str, command: Sequence[str]) ->
             f"mysqld: Can't create/write to file '{directory}/is_writable' (OS errno {int(error.errno)} - {error})",
         )
     _create(system, f"{directory}/ibdata1", "[ERROR] [InnoDB] Cannot create ibdata1")
-    _skip_scripts(system)
-    system.print("[Note] [Entrypoint]: Database files initialized")
 
 
-def _skip_scripts(system: System) -> None:
+def _skip_scripts(system: System) -> bool:
+    """Return whether there are any."""
     with suppress(SystemCallError):
         if names := [name for name in system.listdir(INIT_SCRIPTS) if not name.startswith(".")]:
             system.print(
                 f"cluster-viz: the database is not simulated, so {', '.join(names)} in {INIT_SCRIPTS} did not run"
             )
+            return True
+    return False
 
 
 def _make_directories(system: System, directory: str) -> None:

@@ -3,26 +3,37 @@
 from collections.abc import Mapping
 from hashlib import sha256
 
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.leniencies import DATABASE_LOGINS
 from core.linux.kernel.calls import System
+from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import SystemCallError
+from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.servers import web
 from core.linux.programs.servers.lifecycle import published
 
-LOGIN_PATH, DENIED = "/cluster-viz/login", 401
+LOGIN_PATH, DENIED, NO_USER, NO_DATABASE = "/cluster-viz/login", 401, 407, 424
+CAUSES = {DENIED: Cause.WRONG_PASSWORD, NO_USER: Cause.NO_SUCH_USER, NO_DATABASE: Cause.NO_SUCH_DATABASE}
+DATABASE_MARK = "/"  # begins the line with the only database
 ACCOUNTS_FILE = "mysql/accounts"  # in the data directory
 POSTGRES_ACCOUNTS_FILE = "global/accounts"
 CONNECT_SECONDS = 10
 
 
-def accounts_of(env: Mapping[str, str]) -> str:
-    """Return a line `user:hash` for each account that the variables create, or nothing if they hold a password's hash."""
+def accounts_of(env: Mapping[str, str], *, is_complete: bool = False) -> str:
+    """Return a line `user:hash` for each account that the variables create, or nothing if they hold a password's hash.
+
+    If no script can have created more, the list `is_complete`, and a last line has the database.
+    """
     if any(value for name, value in env.items() if name.endswith("_PASSWORD_HASH")):
         return ""
-    user, password, root = (
-        env.get(f"MARIADB_{name}") or env.get(f"MYSQL_{name}", "") for name in ("USER", "PASSWORD", "ROOT_PASSWORD")
+    user, password, root, database = (
+        env.get(f"MARIADB_{name}") or env.get(f"MYSQL_{name}", "")
+        for name in ("USER", "PASSWORD", "ROOT_PASSWORD", "DATABASE")
     )
-    return "\n".join(_line(*account) for account in [("root", root), *[(user, password)] * bool(user)])
+    lines = [_line(*account) for account in [("root", root), *[(user, password)] * bool(user)]]
+    return "\n".join([*lines, DATABASE_MARK + database] if is_complete else lines)
 
 
 def postgres_accounts_of(env: Mapping[str, str]) -> str:
@@ -35,21 +46,32 @@ def postgres_accounts_of(env: Mapping[str, str]) -> str:
 def read_accounts(system: System, directory: str, file: str = ACCOUNTS_FILE) -> list[str]:
     """Return the lines in a data directory. An earlier release wrote none."""
     try:
-        return system.read_file(f"{directory}/{file}").splitlines()[:2]
+        return system.read_file(f"{directory}/{file}").splitlines()[:3]
     except SystemCallError:
         return []
 
 
 def status_of_login(system: System, body: str) -> int:
-    """In the server, refuse the wrong password of a known account. A script may have created any other account."""
-    user, _, password = body.partition(":")
-    lines = [line for line in published(system, "accounts") or () if line.startswith(f"{user}:")]
-    return DENIED if lines and _line(user, password) not in lines else 200
+    """In the server, refuse the wrong password of a known account.
+
+    A login that names a database can also fail in other ways, unless a script may have created accounts and databases.
+    """
+    login, _, database = body.partition("\0")
+    user, _, password = login.partition(":")
+    lines = published(system, "accounts") or ()
+    is_known, is_accepted = any(line.startswith(f"{user}:") for line in lines), _line(user, password) in lines
+    if is_known and not is_accepted and (password or not database):
+        return DENIED
+    databases = [line.removeprefix(DATABASE_MARK) for line in lines if line.startswith(DATABASE_MARK)]
+    is_refused = database and databases and not (is_accepted and database in (*databases, "mysql"))
+    if not is_refused or apply_leniency(system, DATABASE_LOGINS):
+        return 200
+    return NO_DATABASE if is_accepted else DENIED if is_known else NO_USER
 
 
 def is_denied(system: System, address: str, user: str, password: str) -> bool:
     """In a client, return whether the server at `host:port` refuses a login. Raises FetchError."""
-    return web.fetch(system, address + LOGIN_PATH, "POST", f"{user}:{password}", CONNECT_SECONDS).status == DENIED
+    return _log_in(system, address, f"{user}:{password}", {DENIED: ""}) == DENIED
 
 
 def reaches_database(system: System, variables: Mapping[str, str]) -> bool:
@@ -57,10 +79,27 @@ def reaches_database(system: System, variables: Mapping[str, str]) -> bool:
     host, user, password = (system.env.get(variables[part], "") for part in ("host", "user", "password"))
     if not host:
         return True
+    login, refusals = f"{user if password else ''}:{password}", {DENIED: variables["password"]}
+    if name := system.spec.application.get("database_name"):
+        refusals |= {NO_USER: variables["user"], NO_DATABASE: name["variable"]}
+        reads_files = any(f"{variable}_FILE" in system.env for variable in refusals.values())
+        if not reads_files:
+            login = f"{user}:{password}\0{system.env.get(name['variable']) or name['default']}"
     try:
-        return not is_denied(system, host if ":" in host else f"{host}:3306", user if password else "", password)
+        return _log_in(system, host if ":" in host else f"{host}:3306", login, refusals) not in refusals
     except web.FetchError:
         return False
+
+
+def _log_in(system: System, address: str, login: str, refusals: Mapping[int, str]) -> int:
+    """Return the server's status. `refusals` has the variable that is wrong for each status that refuses the login."""
+    recorded = len(system.process.results)
+    status = web.fetch(system, address + LOGIN_PATH, "POST", login, CONNECT_SECONDS).status
+    is_replayed = len(system.process.results) == recorded
+    if status in refusals and not is_replayed:
+        call = FailedCall(system.task.pod.name, CAUSES[status], address.partition(":")[0], verb=refusals[status])
+        system.kernel.network.count_failure(call._replace(is_exec=system.origin == EXEC), system.process.weight)
+    return status
 
 
 def _line(user: str, password: str) -> str:

@@ -6,6 +6,8 @@ from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.servers.client import get, status
 
 ACCOUNTS = {"MYSQL_ROOT_PASSWORD": "secret", "MYSQL_USER": "blog", "MYSQL_PASSWORD": "word"}
+DATABASE = {"MYSQL_DATABASE": "wordpress"}
+LOGIN = {"USER": "blog", "PASSWORD": "word"}
 
 
 @pytest.mark.parametrize("image", ["mysql:8.4", "mariadb"])
@@ -37,7 +39,7 @@ def test_postgres_checks_the_password_of_a_client_on_the_network(command, method
 
 def test_wordpress_fails_unless_it_can_log_in_to_its_database():
     node = Node()
-    address = node.start("mysql:8.4", env=ACCOUNTS).address
+    address = node.start("mysql:8.4", env=ACCOUNTS | DATABASE).address
 
     def status_with(host, password):
         env = {"WORDPRESS_DB_HOST": host, "WORDPRESS_DB_USER": "blog", "WORDPRESS_DB_PASSWORD": password}
@@ -46,6 +48,27 @@ def test_wordpress_fails_unless_it_can_log_in_to_its_database():
     assert status_with(address, "word") == 200
     assert status_with(address, "guess") == 500
     assert status_with(f"{address}:3307", "word") == 500
+
+
+@pytest.mark.parametrize(
+    ("tag", "variables", "server", "code"),
+    [
+        ("6", {"PASSWORD": "secret"}, {"env": ACCOUNTS | DATABASE}, 500),
+        ("6", {"USER": "blog"}, {"env": ACCOUNTS | DATABASE}, 500),
+        ("6", LOGIN, {"env": ACCOUNTS}, 500),
+        ("6", LOGIN | {"NAME": "other"}, {"env": ACCOUNTS | DATABASE}, 500),
+        ("6", LOGIN | {"NAME": "other"}, {"env": ACCOUNTS | {"MYSQL_DATABASE": "other"}}, 200),
+        ("6", {"USER": "blog", "PASSWORD_FILE": "/run/word"}, {"env": ACCOUNTS | DATABASE}, 200),
+        ("6", {}, {"env": ACCOUNTS, "files": {"/docker-entrypoint-initdb.d/users.sql": ""}}, 200),
+        ("6", {"USER": "root"}, {"files": {"/var/lib/mysql/mysql/accounts": "root:of-an-earlier-release"}}, 200),
+        ("4.8-apache", {"PASSWORD": "secret"}, {"env": ACCOUNTS}, 200),
+    ],
+)
+def test_wordpress_needs_a_user_and_a_database_that_can_exist(tag, variables, server, code):
+    node = Node()
+    variables = variables | {"HOST": node.start("mysql:8.4", **server).address}
+    env = {f"WORDPRESS_DB_{name}": value for name, value in variables.items()}
+    assert get(node.start(f"wordpress:{tag}", env=env)).status == code
 
 
 @pytest.mark.parametrize(("path", "code"), [("/var/cache/nginx/pages", None), ("/data/nginx/cache", 1)])
