@@ -1,0 +1,11 @@
+"""Proposes an edit for an object that has never worked. docs/reference/fixes.md lists the rules.
+
+A healthy copy does not prove that an edit is right: any Secret satisfies a mount. So each rule yields every edit that is
+plausible for a broken reference, and an edit is proposed only if it has no alternative.
+
+Start with: `table.py`.
+"""
+
+from core.analysis.incidents.fixes.proposals.table import propose_edit
+
+__all__ = ["propose_edit"]

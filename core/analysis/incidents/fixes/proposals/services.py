@@ -1,0 +1,99 @@
+"""The rules for the selectors and ports of Services."""
+
+from collections.abc import Iterator
+
+from core.analysis.incidents.fixes.proposals.containers import declared_port, listening_ports
+from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of, value_at
+from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near, is_typo
+from core.analysis.references.inputs import PODS, Inputs, template_of
+from core.analysis.references.model import Field, Reference
+from core.analysis.references.selectors import SELECTOR
+from core.kubernetes.controllers.network.endpointutil import selector_of, target_port
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
+from core.lib.kube.pods import is_finished, workload_of
+from core.lib.kube.resources import WORKLOADS
+
+
+def selector(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Select the workload with near labels, or the only one on the target port that has no Service."""
+    source = reference.source
+    service = inputs.get(*source.address) or {}
+    written, near = service["spec"]["selector"], set()
+    for pod in _pods(inputs, source.namespace):
+        if labels := corrected_labels(written, labels_of(pod), is_typo if _is_served(inputs, pod) else is_near):
+            near.add(workload_of(pod))
+            yield Proposal(source.address, {SELECTOR: labels})
+    unserved = _unserved(inputs, service)
+    if len(unserved) == 1 and near.isdisjoint(unserved):
+        (pod,) = unserved.values()
+        empty = (
+            each
+            for each in inputs.all("services", source.namespace)
+            if selector_of(each) and not _selected(inputs, each)
+        )
+        if sum(_listens(inputs, pod, each) for each in empty) == 1 and (
+            labels := exclusive_labels(inputs, pod, written)
+        ):
+            yield Proposal(source.address, {SELECTOR: labels})
+
+
+def only_listener(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Target the port on which the Pods listen, unless another port of the Service already does."""
+    source = reference.source
+    service = inputs.get(*source.address) or {}
+    if _unserved(inputs, service):  # the selector may be wrong instead
+        yield Proposal(source.address, {})
+    for pod in _selected(inputs, service):
+        taken = {target_port(each, pod) for each in service["spec"]["ports"]}
+        for port in listening_ports(inputs, pod):
+            if port in taken:
+                yield Proposal(source.address, {})
+            else:
+                yield declared_port(pod, source.value, port, Proposal(source.address, {source.path: port}))
+
+
+def only_service_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
+    """Send a route to the port that its Service has."""
+    source = reference.source
+    for port in (int(each.value) for each in reference.found if each.path):
+        if source.resource == INGRESSES:
+            yield Proposal(source.address, {(*source.path, "service", "port"): {"number": port}})
+        else:
+            yield Proposal(source.address, {(*source.path, "port"): port})
+
+
+def exclusive_labels(inputs: Inputs, pod: Obj, written: Obj) -> dict[str, str]:
+    """Return labels that select a Pod's workload and no other, with the keys in `written` if those suffice."""
+    address = owner_of(inputs, Field.of(PODS, pod).address)
+    owner = inputs.get(*address)
+    labels = dict(labels_of(template_of(address[0], owner).pod if owner and address[0] in WORKLOADS else pod))
+    for keys in (written, value_at(owner, (*SELECTOR, "matchLabels")) or (), labels):
+        chosen = {key: labels[key] for key in keys if key in labels}
+        if chosen and set(map(workload_of, inputs.selected(address[1], {"matchLabels": chosen}))) == {workload_of(pod)}:
+            return chosen
+    return {}
+
+
+def _unserved(inputs: Inputs, service: Obj) -> dict[str, Obj]:
+    pods = (pod for pod in _pods(inputs, key_of(service).namespace) if not _is_served(inputs, pod))
+    return {workload_of(pod): pod for pod in pods if _listens(inputs, pod, service)}
+
+
+def _listens(inputs: Inputs, pod: Obj, service: Obj) -> bool:
+    targets = {target_port(each, pod) for each in service["spec"].get("ports") or ()}
+    declared = {port["containerPort"] for each in pod["spec"]["containers"] for port in each.get("ports") or ()}
+    return bool(targets) and targets <= (listening_ports(inputs, pod) or declared)
+
+
+def _is_served(inputs: Inputs, pod: Obj) -> bool:
+    return any(pod in _selected(inputs, each) for each in inputs.all("services", key_of(pod).namespace))
+
+
+def _selected(inputs: Inputs, service: Obj) -> list[Obj]:
+    labels = selector_of(service)
+    return inputs.selected(key_of(service).namespace, {"matchLabels": labels}) if labels else []
+
+
+def _pods(inputs: Inputs, namespace: str) -> list[Obj]:
+    return [pod for pod in inputs.all(PODS, namespace) if not is_finished(pod) and not is_deleting(pod)]
