@@ -25,6 +25,7 @@ class QuorumState(NamedTuple):
     spare      how many more may fail, whichever they are
     fatal      whether any one more failure stops all writes; with spare 0 and not fatal, some would
     caveat     how slow or lossy links and disks, or held messages, affect writes; empty if they do not
+    has_leader whether a member on the side of `together` leads
     """
 
     total: int
@@ -37,6 +38,7 @@ class QuorumState(NamedTuple):
     spare: int
     fatal: bool
     caveat: str = ""
+    has_leader: bool = True
 
     @property
     def tone(self) -> str:
@@ -86,6 +88,7 @@ def quorum_state_of(members: Mapping[int, Voter]) -> QuorumState:
         voteless=sum(members[id].blank for id in running),
         spare=spare,
         fatal=fatal,
+        has_leader=any(members[id].leads for id in side),
     )
 
 

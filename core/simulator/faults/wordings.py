@@ -97,7 +97,9 @@ RELIEVED = noted("the resources of {node} were freed; its kubelet keeps reportin
 
 def members_left(found: QuorumState) -> str:
     """`2 of 3 members run, a quorum needs 2: writes go on`."""
-    if found.quorum:
+    if found.quorum and not found.has_leader:
+        outcome = found.caveat or noted("writes continue after an election")
+    elif found.quorum:
         outcome = found.caveat or noted("writes continue")
     elif found.voteless:
         outcome = noted("writes are blocked until more members return with their data")
