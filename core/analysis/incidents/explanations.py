@@ -57,10 +57,10 @@ def subjects(view: ClusterView) -> Iterator[str]:
                 yield address_of(resource, key_of(obj))
 
 
-def steps_of(view: ClusterView, subject: str) -> list[Step]:
+def steps_of(view: ClusterView, subject: str, *, is_named: bool = False) -> list[Step]:
     """Return each subject that the explanation passes through, with what it says there. The root comes last."""
     try:
-        return list(answers(view, thing_at(view, subject)))
+        return list(answers(view, thing_at(view, subject, is_named=is_named)))
     except UnknownSubject:
         return []
 

@@ -64,6 +64,10 @@ class Incident:
     trigger: Change | None = None
     healthy_at: float | None = None
 
+    def affects(self, subject: str) -> bool:
+        """Return whether a subject has one of the problems, or fails with it."""
+        return any(subject in (problem.subject, *problem.affected) for problem in self.problems)
+
     @property
     def failed_requests(self) -> int:
         """The number of requests in `failures`."""

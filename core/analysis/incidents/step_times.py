@@ -21,11 +21,15 @@ from core.lib.language import trc
 
 
 def step_times(view: ClusterView, incident: Incident, clauses: Sequence[Clause]) -> list[float | None]:
-    """Return a cluster time for each clause: that of its proof, or else since when its subject has been failing."""
+    """Return a cluster time for each clause: that of its proof, or else since when its subject has been failing.
+
+    A step that would begin after one of its effects has only recurred then, and gets no time.
+    """
     since = cache(lambda proof: _failing_since(view, proof))
     earliest = incident.cause.time if incident.cause else 0.0
     times = (each.proof.at or (None if each.verdict == Verdict.HOLDS else since(each.proof)) for each in clauses)
-    return [max(time, earliest) if time and earliest - 1 < time < view.now else None for time in times]
+    known = [max(time, earliest) if time and earliest - 1 < time < view.now else None for time in times]
+    return [time if time and time == min(filter(None, known[number:])) else None for number, time in enumerate(known)]
 
 
 def _failing_since(view: ClusterView, proof: Proof) -> float | None:

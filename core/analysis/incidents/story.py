@@ -1,20 +1,31 @@
 """Describes an incident from its cause to its symptom. The dashboard, recordings and `manage.py why` all show this."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
+from math import inf
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import Change
 from core.analysis.incidents.commands import commands_for
-from core.analysis.incidents.explanations import explanation_of, steps_of
 from core.analysis.incidents.grouping import CauseState, Incident
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.step_times import step_times
+from core.analysis.incidents.still_working import still_working
+from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.answer import Chain, Clause, Next, Proof, Verdict
+from core.analysis.why.answer import Chain, Clause, Mismatch, Next, Proof, Verdict, fails
+from core.analysis.why.containers import reported
+from core.analysis.why.mismatches import field_text
 from core.analysis.why.spoken import some
+from core.analysis.why.subjects import ETCD, address_of
+from core.analysis.why.symptoms import SILENT
 from core.journal.sentences import actor_name
+from core.journal.traffic import is_failing, is_troubled
+from core.kubernetes.kubelet.backoff import RESET_AFTER
+from core.lib.kube.objects import Key
 from core.lib.language import marked, tr
 
-STEPS_MAX = 5
+NEXT_MAX = 2
 WITHOUT_CAUSE = {
     CauseState.UNKNOWN: marked("The cause is unknown: no recorded change fits the explanation."),
     CauseState.EXPIRED: marked("The cause is unknown: it may be older than the history that this cluster keeps."),
@@ -60,7 +71,7 @@ class Story:
     cause: str
     trigger: str = ""
     steps: tuple[StoryStep, ...] = ()
-    mismatches: tuple[Any, ...] = ()
+    mismatches: tuple[Mismatch, ...] = ()
     advice: str = ""
     still_works: str = ""
     next: tuple[Upcoming, ...] = ()
@@ -80,20 +91,86 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     first = incident.problems[0]
     if view.hidden:
         return Story(first.text, cause_text(incident))
-    chain = explanation_of(view, first)
-    clauses = chain.clauses[::-1][:STEPS_MAX]
+    explanations = explanations_of(view, incident)
+    sections = sections_of(view, incident, explanations)
+    clauses = select_steps(view, sections) or [fails(first.text, first.subject)]
     times = step_times(view, incident, clauses)
-    subjects = [*(each.subject for each in incident.problems), *(each.proof.subject for each in clauses)]
+    mismatches = {each.mismatch.field: each.mismatch for each in clauses if each.mismatch}
+    advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
+    subjects = [
+        *(each.subject for each in incident.problems),
+        *(each.proof.subject for each in clauses),
+        *(address_of(each.resource, Key(each.namespace, each.name)) for each in mismatches),
+    ]
+    percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
     return Story(
-        title=first.text,
+        title=_title(view, first, percent),
         cause=cause_text(incident),
+        trigger=change_text(incident.trigger) if incident.trigger else "",
         steps=tuple(StoryStep(*each[:3], time) for each, time in zip(clauses, times, strict=True)),
-        next=tuple(Upcoming(text, None if after is None else view.now + after, who) for text, after, who in chain.next),
-        failed_percent=view.recent_traffic.failed_percent(first.subject.removeprefix("service/")),
+        mismatches=tuple(mismatches.values()),
+        advice=" ".join(dict.fromkeys(filter(None, advice))),
+        still_works=" ".join(still_working(view, incident)),
+        next=_upcoming(view, sections),
+        failed_percent=percent,
         failed_requests=incident.failed_requests,
         focus=tuple(dict.fromkeys(subjects)),
-        commands=tuple(commands_for(incident, steps_of(view, first.subject))),
+        commands=tuple(commands_for(incident, explanations[0] if explanations else [])),
     )
+
+
+def _upcoming(view: ClusterView, sections: list[Section]) -> tuple[Upcoming, ...]:
+    events = {about_workloads(view, each.text): each for section in sections for each in section.next}
+    found = (
+        Upcoming(text, None if each.after is None else view.now + each.after, each.subject)
+        for text, each in events.items()
+    )
+    return tuple(sorted(found, key=lambda each: each.time or inf)[:NEXT_MAX])
+
+
+def _title(view: ClusterView, problem: Problem, percent: int) -> str:
+    """Say what users notice, in words that stay the same while a container restarts or a probe flaps."""
+    name, etcd = problem.name.replace(" default/", " "), view.status["etcd"]
+    service = problem.subject.removeprefix("service/")
+    requests, target = incoming(view, service), service.removeprefix("default/")
+    if any(map(is_failing, requests)):
+        if percent == 100:
+            return tr("All requests to {name} fail", name=target)
+        return tr("{percent} % of the requests to {name} fail", percent=percent, name=target)
+    if any(map(is_troubled, requests)):
+        return tr("Requests to {name} are slow", name=target)
+    if problem.subject == f"{ETCD}/" and not problem.fault:
+        if not etcd["quorum"]:
+            return tr("etcd has lost its quorum, and accepts no writes")
+        if etcd.get("held") or etcd["leader"]:
+            return tr("Writes to etcd are delayed")
+        return tr("etcd is electing a leader")
+    if problem.source == Source.SILENT_NODE:
+        return SILENT.said_of(name)
+    if problem.source == Source.OBJECT and _keeps_restarting(view, (*problem.affected, problem.subject)[0]):
+        return tr("{name} keeps restarting", name=name)
+    return f"{name}: {problem.symptom}".replace("ErrImagePull", "ImagePullBackOff")
+
+
+def _keeps_restarting(view: ClusterView, subject: str) -> bool:
+    kind, _, key = subject.partition("/")
+    pod = view.objects.get("pods", *key.partition("/")[::2]) if kind == "pod" else None
+    if pod is None or pod["spec"].get("restartPolicy") != "Always":
+        return False
+    exits = (each.last_end.get("finishedAt") for each in reported(pod) if each.restarts)
+    return any((view.age(stamp) or 0.0) < RESET_AFTER for stamp in exits if stamp)
+
+
+def story_fields(view: ClusterView, story: Story) -> dict[str, Any]:
+    """Return a story as `why --json` and the control API have it."""
+    return {each.name: getattr(story, each.name) for each in fields(story)} | {
+        "steps": [step._asdict() | {"evidence": step.evidence._asdict()} for step in story.steps],
+        "mismatches": [
+            {"field": field_text(view, each.field), "wanted": each.wanted, "found": each.found}
+            for each in story.mismatches
+        ],
+        "next": [each._asdict() for each in story.next],
+    }
 
 
 def cause_text(incident: Incident) -> str:

@@ -43,6 +43,15 @@ def why(view: View, scaler: Thing) -> Answer | None:
     return replace(found, clauses=(override, *found.clauses)) if found else answer(OVERRIDDEN, override)
 
 
+def next_check(view: View) -> Next:
+    """Return when the autoscalers decide again."""
+    return Next(
+        tr("the autoscaler checks the metrics again"),
+        next_multiple(view.now, PERIOD) - view.now,
+        "controller/horizontalpodautoscaler",
+    )
+
+
 def _override(view: View, scaler: Thing) -> Clause | None:
     """`kubectl apply` resets `replicas` if the manifest has that field."""
     target = scaler.obj["spec"]["scaleTargetRef"]
@@ -72,11 +81,7 @@ def _from_conditions(view: View, scaler: Thing) -> Answer | None:
             tr("The desired number of replicas is not being calculated: {silence}", silence=silence), silence.subject
         )
         return answer(IDLE, nobody, because=silence.subject)
-    look = Next(
-        tr("the autoscaler checks the metrics again"),
-        next_multiple(view.now, PERIOD) - view.now,
-        "controller/horizontalpodautoscaler",
-    )
+    look = next_check(view)
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):
         if found[kind].get("status") == "False":

@@ -84,6 +84,19 @@ def busiest(view: View, pods: Iterable[Obj]) -> Server | None:
     return max(servers, key=lambda each: (each.usage.refused, each.usage.wait, each.usage.throttled), default=None)
 
 
+def last_overloaded(view: View, pods: Iterable[Obj]) -> Server | None:
+    """Return the newest Pod that was recently overloaded, with its figures of that time."""
+    newest = sorted(filter(node_of, pods), key=lambda pod: pod["metadata"].get("creationTimestamp", ""), reverse=True)
+    for pod in newest[:NODES_MAX]:
+        for past in _samples(view, node_of(pod)):
+            servers = (Server(row, past.event) for row in past.event.pods if row.pod == str(key_of(pod)))
+            if server := next((each for each in servers if each.is_overloaded and each.usage.arrivals), None):
+                return server
+            if past.age > BEFORE_EXIT:
+                break
+    return None
+
+
 def queue_clauses(server: Server) -> Iterator[Clause]:
     """Say that a server is overloaded, if it is."""
     usage, name = server.usage, server.name

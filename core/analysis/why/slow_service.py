@@ -1,10 +1,11 @@
 """Requests slow or failing: a Service is blocked, impaired or overloaded, or waits for a Service that is."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from math import ceil
 
 from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
-from core.analysis.why.answer import Answer, Clause, answer, fails, holds
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
+from core.analysis.why.autoscaler import next_check
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
@@ -14,7 +15,7 @@ from core.journal.traffic import SLOW_MILLIS, is_failing, is_troubled, sum_of_ed
 from core.journal.traffic_text import latency_text
 from core.kubernetes.controllers.workloads.autoscaler.behavior import TOO_MANY
 from core.lib.kube.objects import Obj, condition, is_deleting, key_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.pods import is_ready, workload_of
 from core.lib.language import marked, tr, trc
 
 FAILING = Symptom(marked("Why are requests failing?"), marked("Requests to {subject} are failing"))
@@ -67,10 +68,15 @@ def _figures(view: View, service: Thing, total: EdgeCount) -> Clause:
 
 
 def _overload(view: View, service: Thing, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
-    """Retries are the root cause if the first attempts alone would fit, so they then come last."""
-    if server is None:
-        return
-    yield from saturation.queue_clauses(server)
+    if server is not None:
+        yield from saturation.queue_clauses(server)
+        yield from added_load(view, service, server, total, saturation.cpu_clauses(server))
+
+
+def added_load(
+    view: View, service: Thing, server: Server, total: EdgeCount, limits: Iterable[Clause] = ()
+) -> Iterator[Clause]:
+    """Yield the injected load, the retries and `limits`. Retries come last if the first attempts alone would fit."""
     if server.is_overloaded and (rate := request_paths.injected_rate(view, service.address)):
         text = tr("Injected load adds {rate} requests a second to {name}", rate=rate, name=service.key.name)
         yield holds(text, service.address, trc("a proof", "its faults"))
@@ -79,7 +85,7 @@ def _overload(view: View, service: Thing, server: Server | None, total: EdgeCoun
     is_storm = has_retries and server.usage.arrivals * (1 - percent / 100) < server.usage.capacity
     if has_retries and not is_storm:
         yield fails(tr("Retries add to the load: they are {percent} % of the requests", percent=percent), *proof)
-    yield from saturation.cpu_clauses(server)
+    yield from limits
     if is_storm:
         text = tr(
             "A retry storm keeps {name} overloaded: {percent} % of its requests are retries, and it could serve the rest",
@@ -103,7 +109,7 @@ def _further_cause(
         suspects = suspects or [edge for edge in calls if edge.millis >= SLOW_MILLIS / 10]
     else:  # its own CPU explains it, unless more CPU would only move the queue to a dependency
         suspects = [edge for edge in suspects if _is_overloaded(view, edge.target)]
-    return _dependency(view, service, suspects, total) or [*_autoscaler_at_maximum(view, server)] or [*_unready(pods)]
+    return _dependency(view, service, suspects, total) or [*autoscaler_at_maximum(view, server)] or [*_unready(pods)]
 
 
 def _is_overloaded(view: View, target: str) -> bool:
@@ -145,13 +151,21 @@ def _unready(pods: list[Obj]) -> Iterator[Clause]:
         yield fails(text, address_of("pods", key_of(pod)), "status.conditions[Ready]")
 
 
-def _autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
-    namespace = server.usage.pod.partition("/")[0]
-    for scaler in view.objects.all(AUTOSCALERS, namespace):
-        target, limited = scaler["spec"]["scaleTargetRef"], condition(scaler, "ScalingLimited") or {}
-        if (
-            f"{target['kind']}/{namespace}/{target['name']}" == server.usage.workload
-            and limited.get("reason") == TOO_MANY[0]
-        ):
+def autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
+    """Yield a clause if the autoscaler of a server's workload has reached `maxReplicas`."""
+    for scaler in _autoscalers(view, server.usage.workload):
+        if (condition(scaler, "ScalingLimited") or {}).get("reason") == TOO_MANY[0]:
             text = tr("The autoscaler {name} cannot add any more Pods", name=key_of(scaler).name)
             yield fails(text, address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]")
+
+
+def autoscaler_check(view: View, service: Thing) -> Iterator[Next]:
+    """Yield the next decision of the autoscaler behind a Service, if it has one."""
+    if any(_autoscalers(view, workload_of(pod)) for pod in request_paths.pods_of(view, service.obj)[:1]):
+        yield next_check(view)
+
+
+def _autoscalers(view: View, workload: str) -> list[Obj]:
+    kind, namespace, name = workload.split("/")
+    scalers = view.objects.all(AUTOSCALERS, namespace)
+    return [each for each in scalers if each["spec"]["scaleTargetRef"].items() >= {("kind", kind), ("name", name)}]

@@ -3,16 +3,18 @@
 import json
 from argparse import ArgumentParser
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from core.analysis.incidents.detection import with_cached_reads
 from core.analysis.incidents.explanations import explain, explanation_of, problems
 from core.analysis.incidents.grouping import Incident, incidents
-from core.analysis.incidents.story import cause_text
+from core.analysis.incidents.story import Story, story_fields, story_of
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why import subjects
+from core.analysis.why.mismatches import field_text
 from core.analysis.why.plain import as_text
-from core.analysis.why.spoken import ago, some
+from core.analysis.why.spoken import ago
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.web.dashboard.incident_reports import incident_fields
 
@@ -40,31 +42,63 @@ class Command(ClusterCommand):
         with command_errors(subjects.UnknownSubject, NothingThere):
             address = subjects.named(subject) if subject is not None else ""
             chain = explain(view, address) if address else None
-        found = [each for each in incidents(view) if not address or _affects(each, address)]
+        found = [each for each in incidents(view) if not address or each.affects(address)]
         if options["json"]:
             self.stdout.write(json.dumps([_as_json(view, each) for each in found], indent=2))
             return
-        chains = [(subject, chain)] if address else [(name.rstrip("/"), each) for name, each in problems(view)]
-        parts = [*(as_text(*each) for each in chains), *("\n".join(_cause_lines(view, each)) for each in found)]
+        if address:
+            parts = [
+                as_text(subject, chain),
+                *("\n".join(_heading(view, each, story_of(view, each))) for each in found),
+            ]
+        else:
+            parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found)]
         self.stdout.write("\n\n".join(parts) or "nothing is waiting or failing")
-
-
-def _affects(incident: Incident, address: str) -> bool:
-    return any(address in (problem.subject, *problem.affected) for problem in incident.problems)
 
 
 def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
     chain = explanation_of(view, incident.problems[0])
     explanation = {"steps": [clause.text for clause in chain.clauses], "next": [step.said for step in chain.next]}
-    return incident_fields(view, incident, may_read_values=True) | explanation
+    return (
+        incident_fields(view, incident, may_read_values=True)
+        | explanation
+        | {"story": story_fields(view, story_of(view, incident))}
+    )
 
 
-def _cause_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
-    yield f"Incident: {some([problem.name for problem in incident.problems])}"
+def _other_subjects(view: ClusterView, found: list[Incident]) -> Iterator[str]:
+    """Explain what waits or fails outside the incidents, without repeating a step."""
+    printed: set[tuple[str, str]] = set()
+    for subject, chain in problems(view):
+        if view.hidden or not any(incident.affects(subject) for incident in found):
+            clauses = tuple(each for each in chain.clauses if (each.text, each.proof.subject) not in printed)
+            printed.update((each.text, each.proof.subject) for each in clauses)
+            text = as_text(subject.rstrip("/"), replace(chain, clauses=clauses, next=chain.next if clauses else ()))
+            yield text if clauses else f"{text} See above."
+
+
+def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
+    story = story_of(view, incident)
+    yield from _heading(view, incident, story)
+    yield from (f"  {number}. {step.text}" for number, step in enumerate(story.steps, 1))
+    yield from (f"  Field: {field_text(view, each.field)}" for each in story.mismatches)
+    if story.advice:
+        yield f"  What to do: {story.advice}"
+    if story.still_works:
+        yield f"  {story.still_works}"
+    yield from (f"  → {each.seen_from(view.now).said}" for each in story.next)
+    yield "  Affected:"
+    yield from (f"    {problem.subject.rstrip('/')}: {problem.symptom}" for problem in incident.problems)
+
+
+def _heading(view: ClusterView, incident: Incident, story: Story) -> Iterator[str]:
+    yield f"Incident: {story.title}"
     if incident.cause is None:
-        yield f"  {cause_text(incident)}"
+        yield f"  {story.cause}"
         return
-    yield f"  Cause: {cause_text(incident)}, {ago(view.now - incident.cause.time)}"
+    yield f"  Cause: {story.cause}, {ago(view.now - incident.cause.time)}"
     for row in incident_fields(view, incident, may_read_values=True)["cause"]["diff"]:
         values = {"-": row["old"], "+": row["new"]}
         yield from (f"    {sign} {row['field']}: {value}" for sign, value in values.items() if value is not None)
+    if story.trigger:
+        yield f"  Triggered by: {story.trigger}"

@@ -116,7 +116,9 @@ def test_history_marks_the_cause_of_an_ended_incident():
 def test_steps_have_times():
     change(world := shop(), "storefront", image="cluster-viz.dev/shop/storefront:1.1")
     world.run(40)
-    [time, *_] = re.findall(r"([\d:]{8}) (?:The queue of|Requests wait)", words(get(world).json()["pane"]))
+    [time, *_] = re.findall(
+        r"([\d:]{8}) (?:With storefront|The Pods of|Requests wait)", words(get(world).json()["pane"])
+    )
     assert "00:00:30" < time < "00:01:10"
 
 

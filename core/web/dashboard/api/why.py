@@ -13,7 +13,17 @@ from core.web.common.found import cluster_named
 def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
     """`subject` as to kubectl, or by the address of a panel. Of what neither waits nor fails the question is null."""
     view, address = ClusterView.of(cluster_named(name)), named(subject)
-    return JsonResponse({"subject": address, **told(view, address, reverse("stage", args=[name]))})
+    fields = {"subject": address, **told(view, address, reverse("stage", args=[name]))}
+    found = _incidents(view, address)
+    return JsonResponse(fields | {"incidents": found} if found else fields)
+
+
+def _incidents(view: ClusterView, address: str) -> list[dict[str, Any]]:
+    from core.analysis.incidents.grouping import incidents  # on first use, like the panels
+    from core.analysis.incidents.story import story_fields, story_of
+
+    found = (each for each in incidents(view) if each.affects(address))
+    return [{"id": each.id, "story": story_fields(view, story_of(view, each))} for each in found]
 
 
 def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:

@@ -1,0 +1,154 @@
+"""Turns the explanations of an incident's problems into a few steps that lead from the cause to the symptom."""
+
+import re
+from typing import NamedTuple
+
+from core.analysis.incidents.changes import SLACK, Action
+from core.analysis.incidents.explanations import Step, steps_of
+from core.analysis.incidents.grouping import Incident, Origin
+from core.analysis.incidents.overload import overload_clauses
+from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.selection import selects
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
+from core.analysis.why.endpoints import NO_ENDPOINT
+from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
+from core.analysis.why.spoken import capitalized
+from core.analysis.why.subjects import ETCD, Thing
+from core.analysis.why.symptoms import NOT_READY
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import workload_of
+from core.lib.language import tr
+
+STEPS_MAX = 5
+PROBLEMS_MAX = 6  # of one incident, that are explained
+RETRY_COUNTS = ("scheduler/", "component/runtime/")  # their facts only say how often they have tried
+
+
+class Section(NamedTuple):
+    """The steps about one workload, Service or component, and what happens to it next."""
+
+    name: str
+    clauses: list[Clause]
+    next: tuple[Next, ...] = ()
+    is_root: bool = False
+    advice: str = ""
+
+
+def explanations_of(view: ClusterView, incident: Incident) -> list[list[Step]]:
+    """Return the explanations of the first problems that have one."""
+    return list(filter(None, (_explanation(view, problem) for problem in incident.problems[:PROBLEMS_MAX])))
+
+
+def _explanation(view: ClusterView, problem: Problem) -> list[Step]:
+    """Between two crashes a workload is complete, so only its Pod has an explanation."""
+    found = (steps_of(view, subject, is_named=True) for subject in (problem.subject, *problem.affected[:1]))
+    return next(filter(None, found), [])
+
+
+def sections_of(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:
+    """Return the first explanation from its root on, with what the others add to it."""
+    if found := _overload(view, incident, explanations):
+        return found
+    sections: dict[str, Section] = {}
+    for explanation in explanations:
+        root, *effects = (_section(incident, *step) for step in reversed(explanation))
+        has_field = any(clause.mismatch for clause in root.clauses)
+        is_effect = root.name in sections and incident.origin != Origin.FAULT
+        if not sections or is_effect or has_field or incident.origin == Origin.NEW:
+            known = set(sections)
+            for section in (root._replace(is_root=True), *effects):
+                earlier = sections.setdefault(section.name, section)
+                if earlier is not section and section.name not in known:  # a workload after its Pod
+                    earlier.clauses.extend(section.clauses)
+    return list(sections.values())
+
+
+def _overload(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:
+    """Look at the changed workload, and then at the last Service of the first explanation."""
+    cause = incident.cause
+    if not explanations or (cause and cause.action == Action.FAULT):
+        return []
+    first, *others = ([each for each, _ in steps if each.kind == "services"] for steps in explanations)
+    changed = [
+        each for found in (first, *others) for each in found if cause and selects(each.obj, cause.after or each.obj)
+    ]
+    for service in changed[:1] or first[-1:]:
+        if clauses := list(overload_clauses(view, incident, service)):
+            advice = tr("Raise the CPU limit, add replicas, or reduce the load.")
+            sections = [Section("", clauses, tuple(autoscaler_check(view, service)), is_root=True, advice=advice)]
+            if first and first[0].address != service.address:
+                text = tr("{name} depends on {other}, so it is affected too", name=first[0].name, other=service.name)
+                sections.append(Section("", [fails(text, first[0].address)], is_root=True))
+            return [*_lost_pods(incident, service, explanations), *sections]
+    return []
+
+
+def _lost_pods(incident: Incident, service: Thing, explanations: list[list[Step]]) -> list[Section]:
+    """Pods that cannot start can be why the others are overloaded."""
+    for subject, answer in (explanation[-1] for explanation in explanations):
+        fields = [each.mismatch.field for each in answer.clauses if each.mismatch]
+        is_probe = any(str(key).endswith("Probe") for field in fields for key in field.path)
+        if fields and not is_probe and subject.obj and selects(service.obj, subject.obj):
+            return [_section(incident, subject, answer)._replace(is_root=True)]
+    return []
+
+
+def _section(incident: Incident, subject: Thing, answer: Answer) -> Section:
+    name = _name(subject)
+    clauses = [each for each in answer.clauses if not _is_redundant(incident, each)]
+    if answer.symptom in (FAILING, SLOW) and len(clauses) > 1 and not clauses[0].mismatch:
+        clauses = clauses[1:]  # the title has the figures
+    elif answer.symptom is NO_ENDPOINT and answer.because.startswith("pod/"):
+        clauses = [fails(answer.symptom.said_of(name), subject.address)]
+    elif subject.kind == ETCD:
+        clauses = [*(each for each in clauses[1:] if each.verdict != Verdict.WAITS), *clauses[:1]]
+    is_probing = subject.kind == "pods" and answer.symptom is NOT_READY
+    return Section(name, clauses, () if is_probing else answer.next)
+
+
+def _name(subject: Thing) -> str:
+    if subject.kind == "pods":
+        kind, _, name = workload_of(subject.obj).split("/")
+        return f"{kind} {name}"
+    return f"{subject.obj['kind']} {subject.key.name}" if subject.obj else subject.name
+
+
+def _is_redundant(incident: Incident, clause: Clause) -> bool:
+    """Return whether a clause only counts retries, or repeats the injected fault that is shown as the cause."""
+    if clause.verdict == Verdict.HOLDS and clause.proof.subject.startswith(RETRY_COUNTS):
+        return not clause.mismatch
+    changes = (incident.cause, *incident.cause.related) if incident.cause else ()
+    return any(each.event and abs(each.time - (clause.proof.at or 0.0)) < SLACK for each in changes)
+
+
+def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:
+    """Return the most important clauses in their order: those that name a field, and then those of a root."""
+    ranks: dict[str, tuple[int, Clause]] = {}
+    for section in sections:
+        for number, clause in enumerate(section.clauses):
+            is_decisive = section.is_root and (not number or bool(clause.message))
+            rank = 0 if clause.mismatch else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
+            text = about_workloads(view, clause.text, clause.message)
+            if not number and len(sections) > 1 and _words(section.name.rpartition(" ")[2]) - _words(text):
+                text = f"{section.name}: {text}"
+            ranks.setdefault(text, (rank, clause._replace(text=text)))
+    kept = sorted(ranks, key=lambda text: ranks[text][0])[:STEPS_MAX]
+    return [clause for text, (_, clause) in ranks.items() if text in kept]
+
+
+def about_workloads(view: ClusterView, text: str, quoted: str = "") -> str:
+    """Replace the generated names of Pods, except those in a message that the text has `quoted`."""
+    words = _words(text) - _words(quoted)
+    for pod in (each for each in view.objects.all("pods") if each["metadata"]["name"] in words):
+        kind, _, workload = workload_of(pod).split("/")
+        if kind not in ("Pod", "StatefulSet"):
+            name, phrase = key_of(pod).name, tr("a Pod of {workload}", workload=workload)
+            text = re.sub(rf"^((The )?Pod )?{name}\b", capitalized(phrase), text)
+            text = re.sub(rf"(?<= )((the )?Pod )?{name}\b", phrase, text)
+            text = re.sub(rf"({phrase}, )+(?={phrase}(?![\w-]))", "", text)
+    return text
+
+
+def _words(text: str) -> set[str]:
+    return set(re.findall(r"[\w-]+", text))
