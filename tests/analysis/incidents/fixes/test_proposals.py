@@ -60,6 +60,13 @@ def lists_pods(account: str, role: str, verb: str = "list") -> tuple[Obj, ...]:
     )
 
 
+def nginx(locations: str, probe: str = "/") -> tuple[Obj, ...]:
+    container = "volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]"
+    container += f", readinessProbe: {{httpGet: {{path: {probe}, port: 80}}}}"
+    config = settings() | {"data": {"a.conf": f"server {{ listen 80; {locations} }}"}}
+    return workload("proxy", container, "volumes: [{name: v, configMap: {name: settings}}]"), config
+
+
 DATA = mounts("persistentVolumeClaim: {claimName: data}")
 NAMES = {
     "other-key": (NONE, reads("db_url"), settings("db_user")),
@@ -96,6 +103,20 @@ NAMES = {
         claim("data-pvc"),
     ),
     "default-class": ("PersistentVolumeClaim storageClassName=standard", DATA, claim("data", "storageClassName: gp2")),
+    "scale-target": (
+        "HorizontalPodAutoscaler name=web",
+        manifest(
+            "HorizontalPodAutoscaler",
+            "a",
+            "spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web-app}}",
+        ),
+        workload(),
+    ),
+    "certificate": (
+        "Ingress secretName=web-tls",
+        ingress("web", 80, "tls: [{secretName: web-tsl}]"),
+        manifest("Secret", "web-tls"),
+    ),
     "unrelated": (NONE, workload("other"), image("ngnix")),
 }
 VOLUMES = {
@@ -133,6 +154,8 @@ CONTAINERS = {
         workload(container="readinessProbe: {httpGet: {path: /up, port: 81}}"),
     ),
     "liveness": ("Deployment port=80", workload(container="livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 1}")),
+    "near-path": ("Deployment path=/healthz", *nginx("location = /healthz { return 200; }", "/health")),
+    "other-path": (NONE, *nginx("location = /healthz { return 200; }", "/ready")),
     "exec-probe": (NONE, workload(container="readinessProbe: {exec: {command: ['false']}}")),
 }
 SERVICES = {
@@ -161,6 +184,7 @@ CALLS = {
     "system-service": (NONE, client("kubernetes")),
     "own-service": (NONE, client("clients"), service("client")),
     "host": ("Deployment 2=http://web/", client("wbe"), *WEB),
+    "upstream": ("ConfigMap a.conf=http://web;", *nginx("location / { proxy_pass http://wbe; }"), service()),
     "home": (NONE, service("blog"), workload("blog")),
     "namespace": ("Deployment 2=http://blog.home/", client("blog")),
     "many-namespaces": (NONE, client("web")),
