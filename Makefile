@@ -197,5 +197,5 @@ bench-week: setup ## run a cluster for a virtual week, and print its rows, disk 
 profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile
 
-incidents: setup ## measure how often an incident names its cause, on HARMFUL (200) random changes from SEED (a fresh one)
-	@$(PY) -m tests.support.analysis.incidents --harmful $(or $(HARMFUL),200) $(if $(SEED),--seed $(SEED))
+incidents: setup ## measure how often an incident names its cause and has a fix, on HARMFUL (200) random changes from SEED (a fresh one); ARGS=--help lists more
+	@$(PY) -m tests.support.analysis.incidents --harmful $(or $(HARMFUL),200) $(if $(SEED),--seed $(SEED)) $(ARGS)

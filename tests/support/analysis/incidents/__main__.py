@@ -1,10 +1,12 @@
-"""Measures how often incidents name the change that began them. It fails below 90 %, or if over 1 % blame another."""
+"""Measures how often a fault raises an incident that names its cause and has a right fix."""
 
+import gc
 import os
-from argparse import ArgumentParser
+from argparse import ArgumentParser, Namespace
 from collections import Counter
 from itertools import count
 from secrets import randbelow
+from time import process_time
 
 import django
 
@@ -12,28 +14,63 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"  # a temporary data fold
 django.setup()
 
 # ruff: noqa: E402
-from django.core.management import call_command
-
+from core.models.schema import update_schema
+from core.simulator.engine.memory import GC_THRESHOLDS
 from tests.support.analysis.incidents.generator import run_trial
+from tests.support.analysis.incidents.mistakes import MISTAKES, run_mistake
+from tests.support.analysis.incidents.readers import why
+from tests.support.analysis.incidents.report import columns_of, is_accurate, seeds_with_symptom, table, try_fix
+
+CHANGED = "changed"
+KINDS = (CHANGED, *MISTAKES)
 
 
 def main() -> None:
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--seed", type=int, default=randbelow(10**9), help="the first seed (default: a fresh one)")
-    parser.add_argument("--harmful", type=int, default=200, help="stop after this many seeds that cause harm")
+    parser.add_argument("--kinds", nargs="+", choices=KINDS, default=KINDS)
+    parser.add_argument("--harmful", type=int, default=200, help=f"seeds of the kind {CHANGED} that show a symptom")
+    parser.add_argument("--each", type=int, default=25, help="seeds of each other kind that harm clients")
+    parser.add_argument("--fixes", type=int, default=10, help="seeds of each kind for which to find and try a fix")
+    parser.add_argument("--replay", action="store_true", help="run one seed, and print its explanation and commands")
     options = parser.parse_args()
-    call_command("migrate", verbosity=0)
-    verdicts: Counter[str] = Counter()
+    update_schema()
+    gc.freeze()
+    gc.set_threshold(*GC_THRESHOLDS)
+    counts, verdicts = {}, {}
+    for kind in options.kinds:
+        counts[kind], verdicts[kind] = measure(kind, options)
+    print(table(counts))
+    for kind in options.kinds:
+        print(f"All seeds of {kind}: {dict(verdicts[kind])}")
+    raise SystemExit(CHANGED in verdicts and not is_accurate(verdicts[CHANGED]))
+
+
+def measure(kind: str, options: Namespace) -> tuple[Counter[str], Counter[str]]:
+    """Print a line for each seed, with its CPU time. Return the counts of the table's columns and of the verdicts."""
+    counts, verdicts = Counter[str](), Counter[str]()
     for seed in count(options.seed):
-        trial = run_trial(seed)
+        start = process_time()
+        trial = run_trial(seed) if kind == CHANGED else run_mistake(kind, seed)
         verdicts[trial.verdict] += 1
-        print(f"{seed} {trial.verdict} ({len(trial.incidents)} incidents): {trial.change}", flush=True)
+        counts.update(columns_of(trial))
+        facts = f"{len(trial.incidents)} incidents, {'harm' if trial.is_harmful else 'no harm'}"
+        print(f"{kind} {seed} {trial.verdict} ({facts}, {process_time() - start:.1f} s): {trial.change}", flush=True)
+        if options.replay:
+            print(why(trial.world))
+        if trial.is_harmful and trial.incidents and counts["searched"] < options.fixes:
+            start = process_time()
+            result, commands = try_fix(trial.world)
+            counts.update(["searched", result])
+            shown = commands if options.replay or result == "wrong fix" else []
+            print(f"  {result} ({process_time() - start:.1f} s)", *shown, sep="\n  ", flush=True)
         trial.world.cluster.delete()
-        if verdicts.total() - verdicts["harmless"] - verdicts["false alarm"] >= options.harmful:
+        remaining = (
+            options.harmful - seeds_with_symptom(verdicts) if kind == CHANGED else options.each - counts["harmful"]
+        )
+        if options.replay or remaining <= 0:
             break
-    print(dict(verdicts))
-    is_accurate = verdicts["named"] >= 0.9 * options.harmful and verdicts["blamed another"] <= 0.01 * options.harmful
-    raise SystemExit(not is_accurate or verdicts["false alarm"] > 0)
+    return counts, verdicts
 
 
 if __name__ == "__main__":

@@ -23,6 +23,7 @@ from core.simulator.faults import NothingToDo, act
 from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from core.web.dashboard import gallery
+from tests.support.analysis.incidents.clients import are_served
 from tests.support.linux.kernel.load.shop import totals
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
@@ -62,6 +63,7 @@ class Trial(NamedTuple):
     change: str
     verdict: str
     incidents: list[Incident]
+    is_harmful: bool = False  # to clients
 
 
 def manifests(application: str) -> list[Obj]:
@@ -82,7 +84,6 @@ def running(application: str, layout: str = "managed") -> World:
 def run_trial(seed: int) -> Trial:
     random = Random(seed)
     application, layout = APPLICATIONS[seed % 3], LAYOUTS[seed // 3 % 2]
-    running(application, layout).cluster.delete()  # so that a seed starts from a copy, whether or not it runs first
     world = running(application, layout)
     for _ in range(2):
         harmless_change(world, random)
@@ -98,7 +99,10 @@ def run_trial(seed: int) -> Trial:
             harmless_change(world, random)
     world.run(75)
     found = incidents(view_of(world))
-    return Trial(world, change, _verdict(world, found), found)
+    is_harmful = are_served(world) is False
+    if found:
+        return Trial(world, change, blame(found), found, is_harmful)
+    return Trial(world, change, "undetected" if is_harmful or _has_symptom(world) else "harmless", found, is_harmful)
 
 
 def _wait_for_pods(world: World) -> None:
@@ -114,16 +118,18 @@ def _has_failing_requests(world: World) -> bool:
     return any(total.failed > 0.05 * total.requests for total in requests)
 
 
-def _verdict(world: World, found: list[Incident]) -> str:
+def blame(found: list[Incident]) -> str:
     actors = {incident.cause.actor if incident.cause else None for incident in found}
     actors |= {each.actor for incident in found if incident.cause for each in incident.cause.related}
     if actors - {CULPRIT.name, None}:
         return "blamed another"
-    if found:
-        return "named" if CULPRIT.name in actors else "unknown"
+    return "named" if CULPRIT.name in actors else "unknown"
+
+
+def _has_symptom(world: World) -> bool:
     _wait_for_pods(world)
     is_failing = _has_failing_requests(world) or not world.all("pods", "default")
-    return "undetected" if is_failing or not all(map(is_ready, world.all("pods", "default"))) else "harmless"
+    return is_failing or not all(map(is_ready, world.all("pods", "default")))
 
 
 def harmless_change(world: World, random: Random) -> None:
@@ -156,25 +162,29 @@ def random_change(world: World, random: Random, objects: list[Obj]) -> str:
                 return description
 
 
-def _values(value: Any, path: tuple[Any, ...]) -> Iterator[tuple[tuple[Any, ...], Any]]:
+def values_in(value: Any, path: tuple[Any, ...]) -> Iterator[tuple[tuple[Any, ...], Any]]:
     if not isinstance(value, dict | list):
         yield path, value
         return
     for step, part in value.items() if isinstance(value, dict) else enumerate(value):
-        yield from _values(part, (*path, step))
+        yield from values_in(part, (*path, step))
+
+
+def wrong_values(old: Any) -> list[Any]:
+    choices = [0, 1, old + 1, old * 10] if isinstance(old, int) else [f"{old}x", f"{old[:-1]}1", f"90{old}", old[1:]]
+    return [each for each in choices if each != old]
 
 
 def _edit(world: World, random: Random, obj: Obj) -> str:
-    values = [each for part in ("spec", "data") for each in _values(obj.get(part, {}), (part,))]
+    values = [each for part in ("spec", "data") for each in values_in(obj.get(part, {}), (part,))]
     if not values:
         return ""
     path, old = random.choice(values)
-    choices = [0, 1, old + 1, old * 10] if isinstance(old, int) else [f"{old}x", f"{old[:-1]}1", f"90{old}", old[1:]]
     resource, name = row_of(obj).name, obj["metadata"]["name"]
     parent = stored = clone(world.get(resource, "default", name))
     for step in path[:-1]:
         parent = parent[step] if step != 0 or "env" not in path else parent[-1]  # a harmless variable comes first
-    parent[path[-1]] = random.choice([each for each in choices if each != old])
+    parent[path[-1]] = random.choice(wrong_values(old))
     world.api("update", resource, "default", name, stored, user=CULPRIT)
     return f"set {'.'.join(map(str, path))} of {obj['kind']} {name} to {parent[path[-1]]!r:.50}"
 

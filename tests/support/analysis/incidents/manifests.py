@@ -31,7 +31,7 @@ def service(name: str = "web", selector: str = "", ports: str = "{port: 80}") ->
 
 def client(host: str, name: str = "client") -> Obj:
     """Its log has `served` or `failed` for each request."""
-    loop = f"while sleep 3; do wget -q -T 2 -O /dev/null http://{host}/ && echo served || echo failed; done"
+    loop = f"while sleep 3; do wget -q -T 2 -O /dev/null http://{host}/ 2>/dev/null && echo served || echo failed; done"
     return workload(name, f"image: busybox, command: [sh, -c, '{loop}']", "terminationGracePeriodSeconds: 1")
 
 

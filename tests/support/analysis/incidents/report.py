@@ -1,0 +1,74 @@
+"""Counts the results of seeds, and tries the commands of their fixes."""
+
+import json
+from collections import Counter
+from contextlib import closing
+
+from core.terminal.workstation.virtual_shell import VirtualShell
+from tests.support.analysis.incidents.clients import are_served
+from tests.support.analysis.incidents.generator import Trial
+from tests.support.analysis.incidents.readers import why
+from tests.support.world import World
+
+COLUMNS = (
+    "seeds",
+    "incident only",
+    "harmful",
+    "raised",
+    "cause named",
+    "wrong cause",
+    "searched",
+    "right fix",
+    "wrong fix",
+    "no commands",
+    "no fix",
+)
+
+
+def columns_of(trial: Trial) -> list[str]:
+    """An incident without harm can be right: the old Pods of a stuck rollout still serve."""
+    applies = {
+        "seeds": True,
+        "incident only": trial.incidents and not trial.is_harmful,
+        "harmful": trial.is_harmful,
+        "raised": trial.is_harmful and trial.incidents,
+        "cause named": trial.is_harmful and trial.verdict == "named",
+        "wrong cause": trial.is_harmful and trial.verdict == "blamed another",
+    }
+    return [column for column in applies if applies[column]]
+
+
+def try_fix(world: World) -> tuple[str, list[str]]:
+    """Run the commands of all incidents' fixes. Return the column that counts the result, and the commands."""
+    fixes = [each["fix"] for each in json.loads(why(world, "--fix", "--json")) if each["fix"]]
+    commands = list(dict.fromkeys(line for fix in fixes for line in fix["commands"]))
+    if not commands:
+        return "no commands" if fixes else "no fix", []
+    return "right fix" if restores_service(world, commands) else "wrong fix", commands
+
+
+def restores_service(world: World, commands: list[str]) -> bool:
+    with closing(VirtualShell(world.driver, world.clock)) as shell:
+        if any(shell.run(line).status for line in commands):
+            return False
+    for _ in range(8):
+        world.run(20)
+        if are_served(world):
+            return True
+    return False
+
+
+def seeds_with_symptom(verdicts: Counter[str]) -> int:
+    return verdicts.total() - verdicts["harmless"] - verdicts["false alarm"]
+
+
+def is_accurate(verdicts: Counter[str]) -> bool:
+    total = seeds_with_symptom(verdicts)
+    return (
+        verdicts["named"] >= 0.9 * total and verdicts["blamed another"] <= 0.01 * total and not verdicts["false alarm"]
+    )
+
+
+def table(counts: dict[str, Counter[str]]) -> str:
+    rows = [(kind, *(f"{row[column]:{len(column)}}" for column in COLUMNS)) for kind, row in counts.items()]
+    return "\n".join("  ".join((f"{kind:9}", *cells)) for kind, *cells in [("kind", *COLUMNS), *rows])
