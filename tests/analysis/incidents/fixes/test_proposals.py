@@ -102,7 +102,7 @@ NAMES = {
         mounts("persistentVolumeClaim: {claimName: dta-pvc}"),
         claim("data-pvc"),
     ),
-    "default-class": ("PersistentVolumeClaim storageClassName=standard", DATA, claim("data", "storageClassName: gp2")),
+    "default-class": ("PersistentVolumeClaim storageClassName=standard", DATA, claim("data", "storageClassName: gold")),
     "scale-target": (
         "HorizontalPodAutoscaler name=web",
         manifest(
@@ -121,7 +121,7 @@ NAMES = {
 }
 VOLUMES = {
     "small-volume": (NONE, DATA, claim("data", "storageClassName: small"), volume("small", "1Gi")),
-    "unused-volume": (NONE, DATA, claim("data", "storageClassName: gp2")),
+    "unused-volume": (NONE, DATA, claim("data", "storageClassName: gold")),
     "volume-class": (
         "PersistentVolumeClaim storageClassName=manual",
         DATA,
@@ -132,7 +132,7 @@ VOLUMES = {
 CLASSES = {
     "unused-class": (
         NONE,
-        claim("data", "storageClassName: gp2"),
+        claim("data", "storageClassName: gold"),
         manifest("StorageClass", "mine", "provisioner: a.example/b"),
     )
 }
@@ -163,6 +163,7 @@ SERVICES = {
     "label": ("Service app=web", service(selector="app: wbe"), workload(), workload("other")),
     "unserved": ("Service app=web", service("shop"), workload(), workload("cache", REDIS)),
     "two-unserved": (NONE, service("shop"), workload(), workload("other")),
+    "own-caller": (NONE, service(), *nginx("location /a { proxy_pass http://web; }")),
     "two-services": (NONE, service("shop"), service("blog"), workload()),
     "served": (NONE, service("app-v1"), workload("app-v2"), service("app-v2")),
     "scaled-down": (NONE, service(), workload(spec="replicas: 0"), workload("other")),
@@ -229,7 +230,7 @@ def test_only_the_one_plausible_edit_is_proposed(group: str) -> None:
         view = view_of(world)
         for namespace, edit in {each: propose_edit(view, [subjects[each]]) for each in subjects}.items():
             found[namespace].append(summary(edit.before, edit.after) if edit else NONE)
-            if edit and len(found[namespace]) <= cases[namespace][0].count(";"):
+            if edit and len(found[namespace]) <= cases[namespace][0].count("; "):
                 world.api("update", *edit[:3], edit.after)
             else:
                 del subjects[namespace]

@@ -1,11 +1,13 @@
 """The rules for the selectors and ports of Services."""
 
+import re
 from collections.abc import Iterator
 
 from core.analysis.incidents.fixes.proposals.containers import declared_port, listening_ports
 from core.analysis.incidents.fixes.proposals.model import Proposal, owner_of, value_at
 from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near, is_typo
-from core.analysis.references.inputs import PODS, Inputs, template_of
+from core.analysis.references.hosts import settings_of
+from core.analysis.references.inputs import PODS, Inputs, PodSource, template_of
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.selectors import SELECTOR
 from core.kubernetes.controllers.network.endpointutil import selector_of, target_port
@@ -77,7 +79,14 @@ def exclusive_labels(inputs: Inputs, pod: Obj, written: Obj) -> dict[str, str]:
 
 def _unserved(inputs: Inputs, service: Obj) -> dict[str, Obj]:
     pods = (pod for pod in _pods(inputs, key_of(service).namespace) if not _is_served(inputs, pod))
-    return {workload_of(pod): pod for pod in pods if _listens(inputs, pod, service)}
+    return {
+        workload_of(pod): pod for pod in pods if _listens(inputs, pod, service) and not _calls(inputs, pod, service)
+    }
+
+
+def _calls(inputs: Inputs, pod: Obj, service: Obj) -> bool:
+    settings = settings_of(inputs.view, PodSource(Field.of(PODS, pod), pod))
+    return any(re.search(rf"://{key_of(service).name}(?![\w-])", text) for _, text, _ in settings)
 
 
 def _listens(inputs: Inputs, pod: Obj, service: Obj) -> bool:
