@@ -1,6 +1,6 @@
 """The steps of an incident in which a workload's CPU limit is too low for its requests.
 
-Probes take the Pods of such a workload in and out of service, so the steps use the last minute and no single Pod's state.
+Probes take the Pods of such a workload in and out of service, so the steps use recent samples and no single Pod's state.
 """
 
 from collections.abc import Iterator

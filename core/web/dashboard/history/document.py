@@ -23,7 +23,7 @@ from core.web.dashboard.lanes import Document, Period, as_document, translate
 def history_of(cluster: Cluster, now: float, start: float | None = None, end: float | None = None) -> Document:
     """Return the history between two times on the cluster's clock, as far as it is stored. Show it with `translated`.
 
-    Without either time, the period is that of the newest incident.
+    Without either time, the period is that of the latest activity.
     """
     stored = Period(cluster, min(now, earliest(cluster)), now)
     hidden = hidden_in(cluster.pk)

@@ -1,4 +1,4 @@
-"""What people did to a cluster, and the incidents that their actions started."""
+"""What people did to a cluster, and the periods of their activity."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -18,8 +18,8 @@ from core.web.dashboard.lanes import LEAD, Period
 
 WRITES_MAX = 200
 TONES = {BREAKS: "bad", HEALS: "ok"}
-TAIL = 600.0  # seconds after an incident's last action; a lost node's Pods are evicted after about 350
-APART = 30.0  # actions with less time between them belong to one incident
+TAIL = 600.0  # seconds after a period's last action; a lost node's Pods are evicted after about 350
+APART = 30.0  # actions with less time between them belong to one period
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ def _writes(period: Period) -> Iterator[Marker]:
 
 
 def incidents_of(markers: Sequence[Marker]) -> list[Incident]:
-    """Group markers, which are oldest first. A repair belongs to the incident before it."""
+    """Group markers, which are oldest first. A repair belongs to the period before it."""
     groups: list[list[Marker]] = []
     for marker in markers:
         if not groups or (marker.tone != "ok" and marker.at - groups[-1][-1].at > APART):
