@@ -4,6 +4,7 @@ from dataclasses import replace
 from functools import cache
 from typing import cast
 
+from core.analysis.incidents.calls import call_problems
 from core.analysis.incidents.components import component_problems
 from core.analysis.incidents.objects import object_problems, stuck_objects
 from core.analysis.incidents.problem import Problem
@@ -22,6 +23,7 @@ def detect(view: ClusterView) -> list[Problem]:
         *stuck_objects(view),
         *closed_ports(view),
         *request_problems(view),
+        *call_problems(view),
     ]
     first: dict[tuple[str, str, str], Problem] = {}
     for problem in sorted(found, key=lambda each: (each.warn_at > view.now, each.source)):

@@ -12,7 +12,7 @@ from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.why.asking import ask
 from core.analysis.why.containers import reported
 from core.analysis.why.cronjob import CRONJOBS
-from core.analysis.why.ingress import lacks_class, missing_backend
+from core.analysis.why.ingress import ROUTES, broken_routes, lacks_class, missing_backend
 from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import address_of
@@ -172,7 +172,7 @@ def _ingresses(objects: Objects) -> Iterator[Problem]:
 
 
 def stuck_objects(view: ClusterView) -> Iterator[Problem]:
-    """Yield the claims, load balancers, webhooks, Ingresses, CronJobs, autoscalers and deletions that make no progress."""
+    """Yield the claims, load balancers, webhooks, routes, CronJobs, autoscalers and deletions that make no progress."""
     for claim in [each for each in view.objects.all(CLAIMS) if not is_bound(each)][:CLAIMS_MAX]:
         yield from _if_blocked(view, CLAIMS, claim, tr("not bound"))
     for service in filter(wants_load_balancer, view.objects.all("services")):
@@ -181,9 +181,7 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
     for resource in WEBHOOK_CONFIGURATIONS:
         for configuration in view.objects.all(resource):
             yield from _if_blocked(view, resource, configuration, tr("writes are blocked"), START_SECONDS)
-    for ingress in view.objects.all(INGRESSES):
-        if lacks_class(view.objects, ingress):
-            yield _problem(INGRESSES, ingress, tr("no controller"), deadlines.link_deadline(ingress))
+    yield from _routes(view)
     for cronjob in view.objects.all(CRONJOBS)[:CRONJOBS_MAX]:
         if not is_deleting(cronjob):
             yield from _if_blocked(view, CRONJOBS, cronjob, "FailedCreate")
@@ -193,6 +191,16 @@ def stuck_objects(view: ClusterView) -> Iterator[Problem]:
             if resource != "pods" or obj["metadata"].get("finalizers"):  # otherwise its node is the problem
                 warn_at = parse_timestamp(obj["metadata"]["deletionTimestamp"]) + START_SECONDS
                 yield _problem(resource, obj, "Terminating", warn_at)
+
+
+def _routes(view: ClusterView) -> Iterator[Problem]:
+    for ingress in view.objects.all(INGRESSES):
+        if lacks_class(view.objects, ingress):
+            yield _problem(INGRESSES, ingress, tr("no controller"), deadlines.link_deadline(ingress))
+    for resource in ROUTES:
+        for route in (each for each in view.objects.all(resource) if resource != INGRESSES or each["spec"].get("tls")):
+            for reference in broken_routes(view, resource, route)[:1]:
+                yield _problem(resource, route, reference.message.removesuffix("."), deadlines.link_deadline(route))
 
 
 def _if_blocked(

@@ -4,9 +4,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache
 
-from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS
+from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.why import target_port
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Thing
@@ -20,7 +22,7 @@ from core.lib.language import tr
 SERVICE = "Service/"
 BRIEF_SECONDS = 3  # of failures in a row, from which they are more than a rollout drops
 ROLLOUT_SHARE = 0.25  # of the recent requests, likewise
-IDLE_MAX = 40  # Services without requests whose ports are examined; each can need the disks of three nodes
+IDLE_MAX = 40  # Services without requests whose ports are examined; each can need a node's disk
 
 
 def incoming(view: ClusterView, service: str) -> list[EdgeCount]:
@@ -33,11 +35,36 @@ def request_problems(view: ClusterView) -> Iterator[Problem]:
     troubled = [edge for edge in view.recent_traffic.edges if edge.target.startswith(SERVICE) and is_troubled(edge)]
     troubled.sort(key=lambda edge: (edge.source.startswith(SERVICE), not is_failing(edge), -edge.millis))
     for key in dict.fromkeys(edge.target.removeprefix(SERVICE) for edge in troubled):
+        if _is_one_command(view, key):
+            continue
         paths = (path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS)
         pods = tuple(sorted({f"pod/{path.pod}" for path in paths if path.pod}))
         symptom = _symptom(incoming(view, key), view.recent_traffic.failed_percent(key))
-        warn_at = NEVER if _is_rollout_loss(view, key) else NOW
+        warn_at = NEVER if _is_rollout_loss(view, key) or _is_starting(view, key) else NOW
         yield Problem(f"service/{key}", f"Service {key}", symptom, warn_at, Source.REQUESTS, pods)
+
+
+def _is_one_command(view: ClusterView, service: str) -> bool:
+    """Return whether the only failure is one connection from `kubectl exec`."""
+    troubled = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
+    if troubled.requests != 1:
+        return False
+    calls = [each.call for series in view.failure_series.values() for each in series if each.call.target == service]
+    return bool(calls) and all(call.is_exec for call in calls)
+
+
+def _is_starting(view: ClusterView, key: str) -> bool:
+    """Return whether a new Service has only refused the clients that started before its Pods."""
+    service = view.objects.get("services", *key.split("/"))
+    if service is None or view.now - created(service) > START_SECONDS or view.status["faults"]:
+        return False
+    failed = [path for path in view.recent_traffic.paths if path.service == key and path.outcome != Outcome.SUCCESS]
+    pods = pods_of(view, service)
+    are_new = all(
+        created(pod) <= created(service) + 2 and (not is_ready(pod) or _ready_seconds(view, pod) <= WINDOW + 2)
+        for pod in pods
+    )
+    return bool(pods and failed) and are_new and all(path.outcome == Outcome.REFUSED for path in failed)
 
 
 def _is_rollout_loss(view: ClusterView, service: str) -> bool:
@@ -68,9 +95,17 @@ def closed_ports(view: ClusterView) -> Iterator[Problem]:
     """Yield the Services without requests whose Pods do not listen on the target port. A new Pod may still open it."""
     busy = {edge.target for edge in view.recent_traffic.edges}
     idle = [each for each in view.objects.all("services") if f"{SERVICE}{key_of(each)}" not in busy]
+    idle = [each for each in idle if each["spec"].get("selector")]
+    if not idle or view.is_past:
+        return
+    references = references_of(view, Kind.TARGET_PORT)
     view = replace(view, disk=cache(view.disk))
     for service in idle[:IDLE_MAX]:
         key = key_of(service)
-        if target_port.why(view, Thing(f"service/{key}", "services", obj=service)):
-            warn_at = view.now - max(_ready_seconds(view, pod) for pod in pods_of(view, service)) + SETTLE_SECONDS
+        if target_port.closed_port(view, Thing(f"service/{key}", "services", obj=service), references):
+            warn_at = (
+                view.now
+                - max((_ready_seconds(view, pod) for pod in pods_of(view, service)), default=0)
+                + SETTLE_SECONDS
+            )
             yield Problem(f"service/{key}", f"Service {key}", tr("target port closed"), warn_at)

@@ -35,7 +35,7 @@ def pods_with_failures(view: ClusterView, failing: Sequence[Problem]) -> list[st
 def _tones(view: ClusterView, problem: Problem) -> Iterator[tuple[str, str]]:
     if problem.source == Source.REQUESTS:
         edges = [edge for edge in view.recent_traffic.edges if edge.target.lower() == problem.subject]
-        yield problem.subject, BAD if any(map(is_failing, edges)) else WAIT
+        yield problem.subject, WAIT if any(map(is_troubled, edges)) and not any(map(is_failing, edges)) else BAD
     elif problem.source == Source.OBJECT:
         yield from ((subject, _object_tone(view, subject)) for subject in (problem.subject, *problem.affected))
     elif problem.source == Source.FAULT:

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
 from typing import Any, Generic, Protocol, TypeVar, cast
 
+from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
 from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
@@ -266,6 +267,14 @@ class ClusterView:
     def newest_failures(self) -> list[Past[FailuresCounted]]:
         """The newest count of failed calls, if there is one."""
         return self.journal(FailuresCounted, most=1)
+
+    @cached_property
+    def failure_series(self) -> Mapping[str, Sequence[FailureSeries]]:
+        """The failed calls of the last minutes, by client Pod. An exercise that hides anything has none."""
+        if self.hidden or not any(past.age < SERIES_SECONDS for past in self.newest_failures):
+            return {}
+        entries = self.journal(FailuresCounted, most=SERIES_ENTRIES_MAX)
+        return series_by_client([(past.age, past.event) for past in entries], self.now)
 
     @cached_property
     def cuts(self) -> Mapping[frozenset[str], float]:

@@ -12,6 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import settings_of
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.names import CONFIGMAPS, SECRETS, used_by
 from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -80,10 +81,43 @@ def failure_references(view: ClusterView, seconds: float = WINDOW) -> Iterator[t
             yield call, describe(view, call, Reference(Kind.CALL, callers[0], "", (), State.BROKEN))
 
 
+def lookup_reference(view: ClusterView, call: FailedCall) -> Reference:
+    """Return the reference of a failed lookup. If the name is in a ConfigMap, the source is that key.
+
+    A name that is in no setting is the image's default, if the Pod has no access to Secrets.
+    """
+    reference = _lookup(view, call, _from_caller(call))
+    pod = view.objects.get(*reference.source.address)
+    if pod is None or reference.desired:
+        return reference
+    used = [each.rstrip("?").partition("/")[::2] for each in used_by(pod)]
+    for resource, name in used if reference.actual else ():
+        obj = view.objects.get(resource, reference.source.namespace, name) if resource == CONFIGMAPS else None
+        for key, text in ((obj or {}).get("data") or {}).items():
+            if _host_pattern(call).search(text):
+                return reference._replace(source=Field(resource, reference.source.namespace, name, ("data", key)))
+    is_public = SECRETS not in dict(used) and pod["spec"].get("serviceAccountName") == "default"
+    return reference._replace(actual=call.target) if is_public else reference
+
+
+def permission_text(view: ClusterView, call: FailedCall) -> str:
+    """Return the verb and the resource of a denied request."""
+    return _denial(view, call, _from_caller(call)).desired
+
+
+def _from_caller(call: FailedCall) -> Reference:
+    namespace, _, name = call.client.partition("/")
+    return Reference(Kind.CALL, Field("pods", namespace, name), "", (), State.BROKEN)
+
+
+def _host_pattern(call: FailedCall) -> re.Pattern[str]:
+    return re.compile(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", re.IGNORECASE)
+
+
 def _lookup(view: ClusterView, call: FailedCall, broken: Reference) -> Reference:
     state = State.UNKNOWN if call.cause == Cause.NO_INTERNET else State.BROKEN
     unnamed = broken._replace(state=state, reason=LOOKUP_REASONS[call.cause])
-    name = re.compile(rf"(?<![\w.-]){re.escape(call.target)}\.?(?![\w.-])", re.IGNORECASE)
+    name = _host_pattern(call)
     pod = view.objects.get(*broken.source.address) if call.client else None
     if pod is None or MASK in view.secrets.masked(pod, call.target):
         return unnamed

@@ -7,20 +7,19 @@ from functools import wraps
 
 from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer, Clause, fails
-from core.analysis.why.request_paths import pods_of
+from core.analysis.why.policies import blocked, peer_of
+from core.analysis.why.request_paths import caller_name, pods_of
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import tr
-from core.linux.network.objects import POLICIES, ListedObjects
-from core.linux.network.policy import EGRESS, INGRESS, Peer, decide
 from core.linux.network.servers import DNS
 
 LOOKUP_PHRASES = ("resol[vu]", "bad address", "not known", "host not found", "no such host", "command timed out")
 LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
 SERVICE = "service/kube-system/kube-dns"
-PROOF = "DNS"
+PROOF, PORT = "DNS", 53
 
 Why = Callable[[View, Thing], Answer | None]
 
@@ -57,15 +56,14 @@ def _obstacle(view: View, pod: Obj) -> Clause | None:
             return fails(tr("No DNS server responds: the Service kube-dns has no ready Pod"), SERVICE, PROOF)
         if floods.dns_symptoms(view):
             return fails(tr("The cluster's DNS is overloaded"), SERVICE, PROOF)
-        server = Peer(ready["status"].get("podIP", ""), ready)
-    objects, client = ListedObjects(view.objects.all), Peer(pod["status"]["podIP"], pod)
-    for direction in (EGRESS, INGRESS):
-        decision = decide(objects, direction, client, server, "udp", 53)
-        if not decision.is_allowed:
-            text = tr(
-                "The NetworkPolicy {name} blocks the DNS queries of {pod}: no rule allows UDP port 53 of CoreDNS",
-                name=decision.policies[0],
-                pod=key_of(pod).name,
-            )
-            return fails(text, f"object/{POLICIES}/{decision.policies[0]}", PROOF)
-    return None
+        server = peer_of(ready)
+    clause = blocked(view, peer_of(pod), server, "udp", PORT)
+    if clause is None or clause.mismatch is None:
+        return None
+    policy = clause.mismatch.field
+    text = tr(
+        "The NetworkPolicy {name} blocks the DNS queries of {pod}: no rule allows UDP port 53 of CoreDNS",
+        name=f"{policy.namespace}/{policy.name}",
+        pod=caller_name(pod),
+    )
+    return fails(text, clause.proof.subject, PROOF, cited=clause.cited, mismatch=clause.mismatch)

@@ -1,42 +1,56 @@
 """No ready endpoints: a Service selects no ready Pod, or its EndpointSlices are out of date."""
 
+import re
 from dataclasses import replace
 from difflib import SequenceMatcher
 
-from core.analysis.why.answer import Answer, Next, answer, fails, waits
+from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.table import references_of
+from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
+from core.analysis.why.mismatches import reference_clause
 from core.analysis.why.silence import silence_of
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
+from core.analysis.why.target_port import closed_port
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
 from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.objects import Key, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.resources import REGISTRY
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import marked, tr, trc
 
 NO_ENDPOINT = Symptom(marked("Why does it have no ready endpoints?"), marked("{subject} has no ready endpoints"))
+SIMILARITY_MIN = 0.6
 CONTROLLER = "controller/endpoint-slice"
 
 
 def why(view: View, service: Thing) -> Answer | None:
     """Whom its selector finds, and what these lack."""
     selector = selector_of(service.obj)
-    if not selector or has_endpoint(view, service):
-        return None  # without a selector others write its endpoints, or it is only a name
+    if service.obj["spec"].get("type") == "ExternalName" or has_endpoint(view, service):
+        return None
+    if not selector:
+        text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
+        advice = tr("Add a selector with the Pods' labels, or create an EndpointSlice yourself.")
+        mismatch = Mismatch(Field.of("services", service.obj, ("spec", "selector")), "", "", advice=advice)
+        is_own = service.key == ("default", "kubernetes")
+        return None if is_own else answer(NO_ENDPOINT, fails(text, service.address, "spec.selector", mismatch=mismatch))
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
     selected = [pod for pod in pods if selector.items() <= labels_of(pod).items()]
     if not selected:
-        return _scaled_to_zero(view, service, selector) or unmatched(service, selector, pods)
+        return _without_pods(view, service)
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod)]
     if not ready:
         first, names = address_of("pods", key_of(selected[0])), some([key_of(pod).name for pod in selected])
         text = tr("No Pod that matches the selector {labels} is ready: {pods}", labels=written(selector), pods=names)
         return answer(NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=first)
     if service.obj["spec"].get("ports") and not any(ports_of(service.obj, pod) for pod in ready):
-        text = tr("Its targetPort is a port name that no container of {pod} defines", pod=key_of(ready[0]).name)
-        return answer(NO_ENDPOINT, fails(text, service.address, "spec.ports"))
+        references = references_of(view, Kind.TARGET_PORT, sources=[("services", *service.key)], reads_nodes=False)
+        if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
+            return replace(found, symptom=NO_ENDPOINT)
     if silence := silence_of(view, "controller-manager"):
         return answer(
             NO_ENDPOINT,
@@ -53,44 +67,60 @@ def why(view: View, service: Thing) -> Answer | None:
     )
 
 
-def _scaled_to_zero(view: View, service: Thing, selector: dict[str, str]) -> Answer | None:
-    """The selector is then right, so another Pod's labels would mislead."""
-    for resource in ("deployments.apps", "statefulsets.apps"):
-        for workload in view.objects.all(resource, service.key.namespace):
-            spec, key = workload["spec"], key_of(workload)
-            if spec.get("replicas") == 0 and selector.items() <= labels_of(spec["template"]).items():
-                text = tr("{kind} {name} is scaled to 0 replicas", kind=workload["kind"], name=key.name)
-                found = unmatched(service, selector, [])
-                return replace(found, clauses=(*found.clauses, fails(text, address_of(resource, key), "spec.replicas")))
+def _without_pods(view: View, service: Thing) -> Answer | None:
+    """If a workload's template matches, the selector is right, and another Pod's labels would mislead."""
+    later = Next(tr("the Service gets an endpoint once a Pod with these labels is ready"), None, CONTROLLER)
+    for reference in references_of(view, Kind.SELECTOR, sources=[("services", *service.key)]):
+        if reference.state == State.BROKEN:
+            return answer(NO_ENDPOINT, _unmatched(view, service, reference), then=later)
+        field = reference.found[0]
+        workload = view.objects.get(*field.address) or {}
+        subject = address_of(field.resource, Key(field.namespace, field.name))
+        names = {"kind": REGISTRY[field.resource].kind, "name": field.name}
+        if workload.get("spec", {}).get("replicas") == 0:
+            mismatch = Mismatch(
+                field._replace(path=("spec", "replicas"), value="0"),
+                "0",
+                "",
+                advice=tr("Scale it to at least one replica."),
+            )
+            text = tr("{kind} {name} is scaled to 0 replicas", **names)
+            return answer(NO_ENDPOINT, fails(text, subject, "spec.replicas", mismatch=mismatch), then=later)
+        text = tr("The selector matches {kind} {name}, which has no running Pods", **names)
+        return answer(NO_ENDPOINT, waits(text, subject, "status"), then=later, because=subject)
     return None
 
 
-def unmatched(service: Thing, selector: dict[str, str], pods: list[Obj]) -> Answer:
-    """No pod has its labels; one may come close."""
-    clauses = [
-        fails(tr("No Pod matches the selector {labels}", labels=written(selector)), service.address, "spec.selector")
-    ]
-    if near := nearest(selector, pods):
-        text = tr(
-            "The closest match is {pod}, with {labels}", pod=key_of(near).name, labels=written(like(selector, near))
+def _unmatched(view: View, service: Thing, reference: Reference) -> Clause:
+    selector = selector_of(service.obj) or {}
+    text = tr("No Pod matches the selector {labels}", labels=written(selector))
+    advice = tr("Create a workload whose Pods have these labels, or correct the selector.")
+    near = tuple(each for each in reference.found if _may_be_meant(view, reference, each))
+    matching = [pod for pod in view.objects.all("pods") if selector.items() <= labels_of(pod).items()]
+    if ended := [pod for pod in matching if key_of(pod).namespace == service.key.namespace]:
+        return fails(
+            tr("{pod} matches the selector, but its containers have exited", pod=key_of(ended[0]).name),
+            f"pod/{key_of(ended[0])}",
+            "status.phase",
         )
-        clauses.append(fails(text, address_of("pods", key_of(near)), "metadata.labels"))
-    later = Next(tr("the Service gets an endpoint once a Pod with these labels is ready"), None, CONTROLLER)
-    return answer(NO_ENDPOINT, *clauses, then=later)
+    if near:
+        text += ". " + tr("The closest match is {pod}, with {labels}", pod=near[0].name, labels=near[0].value)
+        advice = tr("Make the Service's selector and the Pods' labels agree. A Pod needs every label of the selector.")
+    elif matching:
+        text += ". " + tr(
+            "Pods in the namespace {name} do, but a Service selects only in its own", name=key_of(matching[0]).namespace
+        )
+    return reference_clause(view, reference._replace(found=near), text, advice)
 
 
-def nearest(selector: dict[str, str], pods: list[Obj]) -> Obj | None:
-    """The pod whose labels of the same keys read most like the selector: a slip of the pen is the usual reason."""
-
-    def likeness(pod: Obj) -> float:
-        return SequenceMatcher(None, written(selector), written(like(selector, pod))).ratio()
-
-    return max((pod for pod in pods if like(selector, pod)), key=likeness, default=None)
-
-
-def like(selector: dict[str, str], pod: Obj) -> dict[str, str]:
-    """The pod's labels of the keys that the selector names."""
-    return {key: value for key, value in labels_of(pod).items() if key in selector}
+def _may_be_meant(view: View, reference: Reference, labels: Field) -> bool:
+    """A Pod with unrelated labels is no candidate if it has a Service of its own, or comes from `kubectl run`."""
+    wanted, found = (re.sub(r"[^,=]*=", "", each) for each in (reference.desired, labels.value))
+    if SequenceMatcher(None, wanted, found).ratio() >= SIMILARITY_MIN or labels.name.startswith(reference.source.name):
+        return bool(found)
+    own = labels_of(view.objects.get(*labels.address) or {"metadata": {}})
+    selectors = filter(None, map(selector_of, view.objects.all("services", labels.namespace)))
+    return bool(found) and own.keys() != {"run"} and not any(each.items() <= own.items() for each in selectors)
 
 
 def has_endpoint(view: View, service: Thing) -> bool:

@@ -12,6 +12,7 @@ from core.analysis.why import (
     claim,
     cronjob,
     dns,
+    drain,
     endpoints,
     floods,
     image,
@@ -37,9 +38,9 @@ from core.analysis.why import (
     write,
 )
 from core.analysis.why.answer import Answer
+from core.analysis.why.calls import question as calls
 from core.analysis.why.subjects import APISERVER, ETCD, MEMBER, PACKET, Thing
 from core.analysis.why.view import View
-from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
@@ -65,18 +66,21 @@ QUESTIONS = (
     Question("object not deleted", (), undeleted.why),
     Question("image not pulled", ("pods",), image.why),
     Question("system server overloaded", ("pods", "services", APISERVER), floods.why),
-    Question("container restarting", ("pods",), dns.with_lookups(restarting.why)),
-    Question("pod not ready", ("pods",), dns.with_lookups(unready.why)),
+    Question("container restarting", ("pods",), calls.with_calls(dns.with_lookups(restarting.why))),
+    Question("pod not ready", ("pods",), calls.with_calls(dns.with_lookups(unready.why))),
     Question("rollout stuck", tuple(rollout.LOOPS), rollout.why),
+    Question("calls failing", ("pods", "jobs.batch", *rollout.LOOPS), calls.why),
     Question("job not finished", ("jobs.batch",), job.why),
     Question("job not created", (cronjob.CRONJOBS,), cronjob.why),
     Question("claim unbound", (CLAIMS,), claim.why),
+    Question("drain blocked", ("nodes",), drain.why),
     Question("node not ready", ("nodes",), node.why),
     Question("no ready endpoints", ("services",), endpoints.why),
     Question("target port closed", ("services",), target_port.why),
     Question("requests slow or failing", ("services",), slow_service.why),
+    Question("connections failing", ("services",), calls.why),
     Question("load balancer pending", ("services",), balancer.why),
-    Question("backend missing", (INGRESSES,), ingress.why),
+    Question("backend missing", ingress.ROUTES, ingress.why),
     Question("webhook unavailable", tuple(WEBHOOK_CONFIGURATIONS), webhooks.why),
     Question("autoscaler not scaling", ("horizontalpodautoscalers.autoscaling",), autoscaler.why),
     Question("unknown image", ("pods", "jobs.batch"), unknown_image.why),

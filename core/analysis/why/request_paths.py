@@ -1,15 +1,18 @@
 """Where the recent requests of a Service went, and what stopped them before they reached a server."""
 
 from collections.abc import Iterator
+from itertools import islice
 
 from core.analysis.why import impairments, packet
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.policies import blocked, peer_of
 from core.analysis.why.spoken import some
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
 from core.kubernetes.controllers.network.endpointutil import selector_of
 from core.lib.impairments import Links
 from core.lib.impairments.links import combined
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
 from core.lib.kube.rates import parse_rate, rate_at
@@ -43,7 +46,24 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         yield from impairments.clauses(faults)
         affected = [frozenset((fault.target, fault.peer)) for fault in faults]
         yield from packet.partitioned(view, affected if total.failed else ())
-    yield from packet.blocking(filter(None, total.policy.split(",")))
+    if total.policy:
+        calls = sorted(each.call for series in view.failure_series.values() for each in series if each.is_ongoing)
+        clauses = (policy_clause(view, call) for call in calls if call.policy and call.target == service)
+        yield from list(islice(filter(None, clauses), 1)) or packet.blocking(total.policy.split(","))
+
+
+def policy_clause(view: View, call: FailedCall) -> Clause | None:
+    """Return the clause for the NetworkPolicy that would drop a call again."""
+    client, server = (view.objects.get("pods", *key.partition("/")[::2]) for key in (call.client, call.pod))
+    edges = (edge for edge in view.recent_traffic.edges if edge.policy and edge.target == f"Service/{call.target}")
+    if client is None or server is None or any(edge.via for edge in edges):  # a proxy is then the client
+        return None
+    return blocked(view, peer_of(client), peer_of(server), "tcp", call.port)
+
+
+def caller_name(pod: Obj) -> str:
+    """Return the name of a Pod's workload, or its own if it has none."""
+    return workload_of(pod).rpartition("/")[2]
 
 
 def injected_rate(view: View, target: str) -> int:
@@ -76,13 +96,13 @@ def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause
 
 def missing_port(view: View, service: Obj) -> Iterator[Clause]:
     """Name a port that a Service has lost, if its failed requests reach no Pod. The counts do not have their ports."""
-    key, ports = key_of(service), _ports(service)
+    key, ports = key_of(service), service_ports(service)
     failed = [
         path for path in view.recent_traffic.paths if path.service == str(key) and path.outcome != Outcome.SUCCESS
     ]
     if not failed or not ports or any(path.pod for path in failed):
         return
-    earlier = (_ports(version.obj or {}) - ports for version in view.versions("services", *key))
+    earlier = (service_ports(version.obj or {}) - ports for version in view.versions("services", *key))
     if lost := next(filter(None, earlier), None):
         text = tr(
             "The Service {name} has no port {old} anymore, so requests to that port reach no Pod; its ports: {ports}",
@@ -93,7 +113,8 @@ def missing_port(view: View, service: Obj) -> Iterator[Clause]:
         yield fails(text, f"service/{key}", "spec.ports")
 
 
-def _ports(service: Obj) -> set[str]:
+def service_ports(service: Obj) -> set[str]:
+    """Return a Service's ports in the form `80/TCP`."""
     return {f"{each['port']}/{each.get('protocol', 'TCP')}" for each in service.get("spec", {}).get("ports") or ()}
 
 

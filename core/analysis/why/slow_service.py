@@ -6,6 +6,7 @@ from math import ceil
 from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
+from core.analysis.why.calls.question import at_service, unknown_host
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
@@ -36,14 +37,14 @@ def why(view: View, service: Thing) -> Answer | None:
     lookups = (
         [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)] if total.failed else []
     )
-    causes += lookups
+    causes += [*lookups, *unknown_host(view, pods)] if lookups else []
     connections = kept_connections.of_service(view, str(service.key))
     uneven = [*kept_connections.uneven(view, connections, pods, server)]
     causes += [*kept_connections.unreachable(connections), *uneven]
     is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
     further = [] if is_explained else _further_cause(view, service, pods, server, total)
     if not causes and not further:
-        causes += request_paths.missing_port(view, service.obj)
+        causes += at_service(view, service, pods) or request_paths.missing_port(view, service.obj)
     if not causes and not further:
         causes += request_examples.own_behavior(view, service, is_failing=symptom is FAILING)
     if not causes and not further:

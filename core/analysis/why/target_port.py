@@ -1,51 +1,87 @@
 """Target port closed: a Service has ready Pods, but none of them listens on the port to which it forwards."""
 
-from core.analysis.references.model import DNS_METRICS
-from core.analysis.why.answer import Answer, answer, fails
+from collections.abc import Iterable
+
+from core.analysis.references.model import Kind, Reference, State
+from core.analysis.references.table import references_of
+from core.analysis.why.answer import Answer, Clause, answer
+from core.analysis.why.mismatches import reference_clause
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
-from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
-from core.lib.kube.objects import Obj, key_of, labels_of
+from core.kubernetes.controllers.network.endpointutil import target_port
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, node_of
-from core.lib.kube.secret_values import SecretValues
+from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import marked, tr
 from core.linux.kernel.interfaces import TCP
-from core.linux.kernel.state import Listener
 
 REFUSES = Symptom(marked("Why are connections refused?"), marked("{subject} refuses connections"))
-PODS_MAX = 3  # that are examined, because each may need its node's disk
 
 
 def why(view: View, service: Thing) -> Answer | None:
-    """Of the past, nobody knows the open ports."""
-    if view.is_past or not (selector := selector_of(service.obj)):
-        return None
-    pods = [
-        pod for pod in view.objects.all("pods", service.key.namespace) if selector.items() <= labels_of(pod).items()
-    ]
-    ready = [pod for pod in pods_behind(service.obj, pods) if is_ready(pod)][:PODS_MAX]
-    listeners = [each for pod in ready for each in _listeners(view, pod)]
-    if not listeners:
-        return None  # also where the simulator itself serves the port, as for the cluster's DNS
-    for _, port, protocol, _ in ports_of(service.obj, ready[0]):
-        if (
-            protocol == "TCP"
-            and (service.key, port) != DNS_METRICS
-            and not any(each.accepts(port) for each in listeners)
-        ):
-            if ports := some([str(each) for each in sorted({each.port for each in listeners if each.port})]):
-                for pod in ready:
-                    ports = SecretValues(view.versions).masked(pod, ports)
-                text = tr("It forwards to port {port}, but its Pods listen on {ports}", port=port, ports=ports)
-            else:  # only a stand-in listens, which leaves this port to the container that declares it
-                text = tr("It forwards to port {port}, but no process in its Pods listens on that port", port=port)
-            return answer(REFUSES, fails(text, service.address, "spec.ports"), *port_assumption(ready[0]))
+    """The open ports of the past are unknown."""
+    return closed_port(view, service, () if view.is_past else references_of(view, Kind.TARGET_PORT))
+
+
+def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> Answer | None:
+    """Explain the first target port that no Pod has open. A UDP port counts only if the Service has no open port."""
+    own = [each for each in references if each.source.address == ("services", *service.key) and not each.is_optional]
+    open_ports = {each.source for each in own if each.state == State.MET}
+    for reference in (each for each in own if each.source not in open_ports):
+        pods = (view.objects.get(*each.address) for each in reference.found)
+        pod = next((each for each in pods if each and is_ready(each)), None)
+        index = int(reference.source.path[2])
+        for port in service.obj["spec"]["ports"][index : index + 1]:
+            if (
+                pod
+                and (port.get("protocol", "TCP") == "TCP" or not open_ports)
+                and (clause := _clause(view, reference, port, pod))
+            ):
+                return answer(REFUSES, clause, *port_assumption(pod))
     return None
 
 
-def _listeners(view: View, pod: Obj) -> list[Listener]:
-    tasks = (each.task for each in view.disk(node_of(pod)).containers.of_pod(str(key_of(pod))))
-    return [each for task in tasks if task is not None for each in task.listeners if each.protocol == TCP]
+def other_ports(view: View, pod: Obj, port: int) -> str:
+    """Return the TCP ports on which a Pod listens, or nothing if it also listens on `port`."""
+    tasks = () if view.is_past else (each.task for each in view.disk(node_of(pod)).containers.of_pod(str(key_of(pod))))
+    listeners = [each for task in tasks if task is not None for each in task.listeners if each.protocol == TCP]
+    if any(each.accepts(port) for each in listeners):
+        return ""
+    return view.secrets.masked(pod, some([str(each or "*") for each in sorted({each.port for each in listeners})]))
+
+
+def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | None:
+    """The table does not know the ports of an unknown image, but its stand-in refuses those that it does not declare."""
+    number, protocol = target_port(port, pod), port.get("protocol", "TCP")
+    if reference.state == State.UNKNOWN and number and protocol == "TCP" and unknown_containers(pod):
+        if not (assumed := other_ports(view, pod, number)):
+            return None
+        reference = reference._replace(found=(reference.found[0]._replace(value=assumed.strip("*, ")),))
+    elif not reference.is_problem:
+        return None
+    found = some(list(dict.fromkeys(each.value for each in reference.found if each.value)))
+    wanted = reference.desired if reference.desired.isdigit() or not number else f"{reference.desired} ({number})"
+    values = {
+        "name": reference.source.name,
+        "port": wanted if protocol == "TCP" else f"{wanted}/{protocol}",
+        "ports": found or "–",
+    }
+    text = tr("The Service {name} has targetPort {port}, but its Pods listen on {ports}", **values)
+    advice = tr("Set targetPort to the port on which the server listens, or change the server's port.")
+    if not number:
+        text = tr(
+            "The Service {name} has targetPort {port}, but no container has a port with that name. Declared ports: {ports}",
+            **values,
+        )
+        advice = tr("Use the same port name in the Service and the container, or use the number.")
+    elif not found:
+        text = tr("The Service {name} has targetPort {port}, but no process in its Pods listens on that port", **values)
+        advice = tr("Check that the container's command starts a server. containerPort alone opens no port.")
+    elif f"127.0.0.1:{number}" in found.split(", "):
+        advice = tr("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
+    elif protocol != "TCP":
+        advice = tr("Check the protocol of the Service's port.")
+    return reference_clause(view, reference, text, advice)

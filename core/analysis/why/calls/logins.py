@@ -1,0 +1,62 @@
+"""Why a database refuses a login, and where the client has the wrong value. It never shows that value."""
+
+from core.analysis.references.inputs import PodSource
+from core.analysis.references.model import Field, Kind
+from core.analysis.references.table import references_of
+from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why.mismatches import editable_field, field_text
+from core.analysis.why.request_paths import caller_name
+from core.analysis.why.symptoms import Symptom
+from core.analysis.why.view import View
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.objects import Obj
+from core.lib.language import marked, tr
+
+NO_LOGIN = Symptom(marked("Why does the login fail?"), marked("{subject} has failing database logins"))
+REASONS: dict[str, tuple[str, str]] = {
+    Cause.WRONG_PASSWORD: (
+        marked("{host} refuses the login of {caller}, because the password is wrong"),
+        marked("Use the password that the database server had when it created its data directory."),
+    ),
+    Cause.NO_SUCH_USER: (
+        marked("{host} refuses the login of {caller}, because the user does not exist"),
+        marked(
+            "Use the name in the server's MYSQL_USER. The server creates that user only in an empty data directory."
+        ),
+    ),
+    Cause.NO_SUCH_DATABASE: (
+        marked("{host} refuses the login of {caller}, because the database does not exist"),
+        marked(
+            "Use the name in the server's MYSQL_DATABASE. The server creates that database only in an empty data directory."
+        ),
+    ),
+}
+"""The explanation and the advice for each cause."""
+
+
+def explain(view: View, call: FailedCall, caller: Obj) -> Answer:
+    """Name the reason, and the source of the variable if the client has one."""
+    (reason, advice), pod = REASONS[call.cause], Field.of("pods", caller)
+    text = tr(reason, host=view.secrets.masked(caller, call.target), caller=caller_name(caller))
+    source = _source(view, PodSource(pod, caller), call.verb)
+    if source:
+        text += ". " + tr("{variable} comes from {source}", variable=call.verb, source=field_text(view, source))
+    elif call.verb:
+        text += ". " + tr(
+            "{caller} does not set {variable}, so it uses the default", variable=call.verb, caller=caller_name(caller)
+        )
+    field = source or editable_field(view, pod._replace(path=("spec", "containers")))
+    mismatch = Mismatch(field, call.verb, "", advice=tr(advice))
+    return answer(
+        NO_LOGIN, fails(text, f"pod/{call.client}", "spec.containers", cited=[field.address], mismatch=mismatch)
+    )
+
+
+def _source(view: View, pod: PodSource, variable: str) -> Field | None:
+    for path, container in pod.containers():
+        for index, each in enumerate(container.get("env") or ()):
+            if each["name"] == variable and not each.get("valueFrom"):
+                return editable_field(view, pod.field((*path, "env", index)))
+    references = references_of(view, Kind.VARIABLE, sources=[pod.root.address], reads_nodes=False)
+    keys = (key for each in references if each.source.value == variable for key in each.found)
+    return next((key._replace(value="") for key in keys), None)

@@ -1,0 +1,120 @@
+"""Calls failing: a Pod's lookups, connections, logins or API requests keep failing."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import wraps
+
+from core.analysis.readmodel.failure_series import FailureSeries
+from core.analysis.references.calls import LOOKUP_REASONS
+from core.analysis.why import dns, ingress
+from core.analysis.why.answer import Answer, Clause
+from core.analysis.why.calls import connections, logins, lookups, permissions
+from core.analysis.why.containers import reported
+from core.analysis.why.request_paths import pods_named
+from core.analysis.why.subjects import Thing
+from core.analysis.why.view import View
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.pods import is_finished, is_ready
+from core.linux.kernel.processes import OOM_KILLED
+
+CONNECTIONS = (Cause.REFUSED, Cause.DROPPED)
+EXPLAINERS: dict[str, Callable[[View, FailedCall, Obj], Answer | None]] = {
+    **dict.fromkeys(LOOKUP_REASONS, lookups.explain),
+    **dict.fromkeys(CONNECTIONS, connections.explain),
+    **dict.fromkeys(logins.REASONS, logins.explain),
+    Cause.FORBIDDEN: permissions.explain,
+    Cause.NO_RULE: ingress.unrouted,
+}
+NSLOOKUP_ERROR = re.compile(r"can't (?:find|resolve) '?([a-z0-9-]+)")
+SERIES_MAX = 12  # of one client that are examined
+
+
+def why(view: View, thing: Thing) -> Answer | None:
+    """Explain the lasting failure of the calls from a Pod or a workload, or to a Service."""
+    if thing.kind == "services":
+        return _first(view, (each.call for each in _series_to(view, thing) if each.is_lasting))
+    pods = [thing.obj] if thing.kind == "pods" else pods_named(view, f"{thing.obj.get('kind')}/{thing.key}")
+    return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
+
+
+def lasting_failures(view: View, pod: Obj) -> Iterator[tuple[FailedCall, Answer]]:
+    """Yield the calls of a running Pod that keep failing, with their explanations."""
+    series = () if is_finished(pod) or is_deleting(pod) else _series_of(view, pod)
+    for call in sorted(each.call for each in series if each.is_lasting):
+        if not _is_optional(view, call, pod) and (found := _first(view, [call])):
+            yield call, found
+
+
+def with_calls(why: dns.Why) -> dns.Why:
+    """Continue the explanation of a Pod that exits or is not ready with the call that failed."""
+
+    @wraps(why)
+    def continued(view: View, pod: Thing) -> Answer | None:
+        found = why(view, pod)
+        if found is None or found.because or any(each.proof.what == dns.PROOF for each in found.clauses):
+            return found
+        containers = list(reported(pod.obj))
+        if any(each.last_end.get("reason") == OOM_KILLED for each in containers):
+            return found
+        has_exited = is_finished(pod.obj) or any(each.last_end for each in containers)
+        calls = [each.call for each in _series_of(view, pod.obj) if has_exited or each.is_ongoing]
+        cause = _first(view, [*calls, *_direct_queries(view, pod, found)])
+        return replace(found, clauses=(*found.clauses, *cause.clauses), because=cause.because) if cause else found
+
+    return continued
+
+
+def at_service(view: View, service: Thing, pods: list[Obj]) -> tuple[Clause, ...]:
+    """Return why calls to a Service fail, or else the logins of its Pods."""
+    own = (each for pod in pods for each in _series_of(view, pod) if each.call.cause in logins.REASONS)
+    found = _first(view, (each.call for each in (*_series_to(view, service), *own) if each.is_ongoing))
+    return found.clauses if found else ()
+
+
+def unknown_host(view: View, pods: list[Obj]) -> tuple[Clause, ...]:
+    """Return why DNS does not know a name that these Pods look up."""
+    calls = (each.call for pod in pods for each in _series_of(view, pod) if each.is_ongoing)
+    found = _first(view, (call for call in calls if call.cause in lookups.UNKNOWN_NAME))
+    return found.clauses if found and not found.because else ()
+
+
+def service_of(call: FailedCall) -> str:
+    """Return the Service that a connection or a login was for, as `namespace/name`. A DNS query counts for its client."""
+    if call.cause in logins.REASONS:
+        return str(lookups.service_key(call.target, call.client.partition("/")[0]))
+    return call.target if call.cause in CONNECTIONS and call.port != dns.PORT else ""
+
+
+def _series_of(view: View, pod: Obj) -> list[FailureSeries]:
+    return [each for each in view.failure_series.get(str(key_of(pod)), ()) if not each.call.is_exec][:SERIES_MAX]
+
+
+def _series_to(view: View, service: Thing) -> list[FailureSeries]:
+    key = str(service.key)
+    return sorted(each for series in view.failure_series.values() for each in series if service_of(each.call) == key)
+
+
+def _first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
+    for call in calls:
+        caller = view.objects.get("pods", *call.client.partition("/")[::2])
+        if caller and call.cause in EXPLAINERS and (found := EXPLAINERS[call.cause](view, call, caller)):
+            return found
+    return None
+
+
+def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
+    """A server is judged by its responses and its health check, because it may work without a name that it looks up."""
+    if call.cause not in lookups.UNKNOWN_NAME:
+        return False
+    is_checked = all({"httpGet", "grpc"} & set(each.get("readinessProbe") or ()) for each in pod["spec"]["containers"])
+    return (is_checked and is_ready(pod)) or any(path.pod == call.client for path in view.recent_traffic.paths)
+
+
+def _direct_queries(view: View, pod: Thing, found: Answer) -> Iterator[FailedCall]:
+    """The journal does not count the queries of nslookup, so take the name from the log and the command."""
+    labels = NSLOOKUP_ERROR.findall(" ".join(each.message for each in found.clauses))
+    for label in () if view.hidden else labels[:1]:
+        if written := re.search(rf"(?<![\w.-])(?:nslookup\W+)({label}(?:\.[\w-]+)*)", str(pod.obj["spec"])):
+            yield FailedCall(str(pod.key), Cause.NO_SUCH_NAME, written[1])
