@@ -38,6 +38,7 @@ class Constraint(NamedTuple):
     accepts: Callable[[NodeInfo], bool]
     fields: Callable[[NodeInfo], list[Field]]
     reason: Phrase
+    rank: Callable[[NodeInfo], int] = lambda node: 0  # decides which nodes are listed if there are too many
 
 
 def constraints(inputs: Inputs) -> Iterator[Reference]:
@@ -106,7 +107,8 @@ def _evaluate(inputs: Inputs, source: PodSource, pod: PodInfo, nodes: list[NodeI
         is_scheduled = bool(node_of(pod.pod))
         passed = nodes if is_scheduled and each.kind != Kind.NODE_AFFINITY else list(filter(each.accepts, nodes))
         nodes = passed or nodes
-        found = tuple(dict.fromkeys(field for node in nodes[:FOUND_MAX] for field in each.fields(node)))
+        listed = sorted(nodes, key=each.rank)[:FOUND_MAX] if len(nodes) > FOUND_MAX else nodes
+        found = tuple(dict.fromkeys(field for node in listed for field in each.fields(node)))
         reference = Reference(each.kind, source.field(each.path, each.desired), each.desired, found, State.MET)
         if passed:
             # Tolerations without a taint and the Pod slot matter only if they fail.
@@ -224,11 +226,16 @@ def _requests(source: PodSource, pod: PodInfo) -> Iterator[Constraint]:
         reasons, _ = insufficient_resources(pod, node)
         return (TOO_MANY_PODS if name == PODS else INSUFFICIENT.format(resource=name)) not in reasons
 
+    def rank(name: str, node: NodeInfo) -> int:
+        return node.requested.get(name, 0) - node.allocatable.get(name, 0)
+
     for name, path, text in _amounts(source, pod):
         reason = phrase(
             "No eligible node has enough free capacity for {resource}={amount}.", amount=text, resource=name
         )
-        yield Constraint(Kind.REQUEST, path, text, partial(fits, name), partial(_capacity, pod, name), reason)
+        yield Constraint(
+            Kind.REQUEST, path, text, partial(fits, name), partial(_capacity, pod, name), reason, partial(rank, name)
+        )
 
 
 def _amounts(source: PodSource, pod: PodInfo) -> Iterator[tuple[str, Path, str]]:

@@ -1,11 +1,12 @@
 """Autoscaler not scaling: the autoscaler has no metrics, has reached `maxReplicas`, or is within a stabilization
 window."""
 
-import re
 from dataclasses import replace
 from itertools import pairwise
 
+from core.analysis.references.model import Kind
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.silence import silence_of
 from core.analysis.why.spoken import ago, capitalized, quoted
@@ -16,7 +17,7 @@ from core.journal.actors import is_person
 from core.kubernetes.client.agenda import next_multiple
 from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
 from core.kubernetes.controllers.workloads.autoscaler.controller import PERIOD
-from core.lib.kube.objects import Key, condition
+from core.lib.kube.objects import Key, Obj, condition
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -25,14 +26,6 @@ IDLE = Symptom(marked("Why is it not scaling?"), marked("{subject} is not scalin
 AT_ITS_MOST = Symptom(marked("Why is it not scaling up?"), marked("{subject} is not scaling up"))
 HELD = Symptom(marked("Why has it not scaled yet?"), marked("{subject} has not scaled yet"))
 OVERRIDDEN = Symptom(marked("Why did the number of Pods change?"), marked("{subject} was overridden"))
-UNMEASURED = {
-    r"missing request for (?P<resource>\S+) in container (?P<container>\S+) of Pod (?P<pod>\S+)": marked(
-        "Container {container} of {pod} has no {resource} request, so the autoscaler cannot calculate its utilization"
-    ),
-    r"did not receive metrics": marked("Its Pods have no metrics yet: they have just started or are not ready"),
-    r'(?P<kind>\S+) "(?P<name>\S+)" not found': marked("Its scale target, {kind} {name}, does not exist"),
-}
-"""What the message of a condition contains → the same for who does not know the code."""
 
 
 def why(view: View, scaler: Thing) -> Answer | None:
@@ -75,7 +68,7 @@ def _override(view: View, scaler: Thing) -> Clause | None:
 
 
 def _from_conditions(view: View, scaler: Thing) -> Answer | None:
-    """What its conditions say is in the way."""
+    """Explain the autoscaler's conditions."""
     if silence := silence_of(view, "controller-manager"):
         nobody = fails(
             tr("The desired number of replicas is not being calculated: {silence}", silence=silence), silence.subject
@@ -85,8 +78,7 @@ def _from_conditions(view: View, scaler: Thing) -> Answer | None:
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):
         if found[kind].get("status") == "False":
-            told = fails(unmeasured(found[kind].get("message", "")), scaler.address, f"status.conditions[{kind}]")
-            return answer(IDLE, told, then=look)
+            return answer(IDLE, _failure(view, scaler, kind, found[kind]), then=look)
     status = scaler.obj.get("status") or {}
     if not status.get("currentMetrics"):
         return answer(
@@ -111,9 +103,29 @@ def _from_conditions(view: View, scaler: Thing) -> Answer | None:
     return None
 
 
-def unmeasured(message: str) -> str:
-    """What its controller says in other words, where a learner needs some."""
-    for pattern, words in UNMEASURED.items():
-        if found := re.search(pattern, message):
-            return tr(words, **found.groupdict())
-    return quoted(capitalized(message.rstrip(".")))
+def _failure(view: View, scaler: Thing, kind: str, found: Obj) -> Clause:
+    """Explain a condition that is False."""
+    message, shown = found.get("message", ""), (scaler.address, f"status.conditions[{kind}]")
+    needed = Kind.SCALE_TARGET if kind == "AbleToScale" else Kind.METRIC
+    for reference in broken_references(view, scaler.source, needed):
+        if reference.missing:
+            target = scaler.obj["spec"]["scaleTargetRef"]
+            text = tr("Its scale target, {kind} {name}, does not exist", kind=target["kind"], name=target["name"])
+            is_known = view.registry.find(reference.missing.resource)
+            advice = "" if is_known else tr("Correct the apiVersion and kind of the scale target.")
+            return with_reference(view, fails(text, *shown, message=message), reference, advice)
+        for field in (each for each in reference.found if not each.value):
+            text = tr(
+                "Container {container} of {pod} has no {resource} request, so the autoscaler cannot "
+"calculate its utilization",
+                container=view.find(*field.address)["spec"][field.path[1]][field.path[2]]["name"],
+                pod=field.name,
+                resource=field.path[-1],
+            )
+            advice = tr("Set this request in each container.")
+            return with_field(
+                view, fails(text, *shown, message=message), field, reference.desired, "", advice, reference
+            )
+    if "did not receive metrics" in message:
+        return fails(tr("Its Pods have no metrics yet: they have just started or are not ready"), *shown)
+    return fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)

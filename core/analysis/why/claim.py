@@ -1,15 +1,19 @@
 """Claim unbound: a PersistentVolumeClaim has no volume yet, or its volume is still attached to another node."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
-from core.analysis.why.answer import Answer, Next, answer, fails, holds, waits
+from core.analysis.references.model import Field, Kind, Path, Reference
+from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
+from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field, with_reference
 from core.analysis.why.silence import panel_of, silence_of
+from core.analysis.why.spoken import quoted
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
 from core.kubernetes.controllers.volumes.forcedetach import UNMOUNT_WAIT
-from core.lib.kube import addons
+from core.lib.kube import addons, volumematching
 from core.lib.kube.hostpaths import DIRECTORIES, refusal
 from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_finished, node_of, phase_of
@@ -36,10 +40,17 @@ BEREFT = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
+FIELDS: dict[str, Path] = {
+    volumematching.TOO_SMALL: ("resources", "requests", "storage"),
+    volumematching.OTHER_CLASS: ("storageClassName",),
+    volumematching.OTHER_VOLUME_MODE: ("volumeMode",),
+    volumematching.OTHER_ACCESS_MODE: ("accessModes",),
+}
+"""The field of a claim's spec for each message of the volume controller."""
 
 
 def why(view: View, claim: Thing) -> Answer | None:
-    """By how far it has come."""
+    """Explain a claim according to its phase."""
     obj = claim.obj
     if is_deleting(obj):
         return None
@@ -51,39 +62,63 @@ def why(view: View, claim: Thing) -> Answer | None:
         return answer(BEREFT, fails(text, claim.address, PHASE), then=nothing)
     if is_bound(obj):
         return held(view, claim)
-    return named(view, claim) or unclassed(view, claim) or unclaimed(view, claim) or ordered(view, claim)
+    broken = next(iter(broken_references(view, claim.source, Kind.VOLUME)), None)
+    if name := obj["spec"].get("volumeName"):
+        text = tr(
+            "{subject} requests the PersistentVolume {volume} by name, and binding is in progress",
+            subject=claim.first,
+            volume=name,
+        )
+        return answer(UNBOUND, reference_clause(view, broken) if broken else waits(text, f"volume/{name}"))
+    is_blocked = broken and class_named(view, claim).get("provisioner") == NO_PROVISIONER and any(users(view, obj))
+    found = unclassed(view, claim) or (None if is_blocked else unclaimed(view, claim)) or ordered(view, claim)
+    if broken and found.clauses[0].verdict == Verdict.FAILS:
+        return replace(found, clauses=tuple(_with_volumes(view, claim, found.clauses[0], broken)))
+    return found
 
 
-def named(view: View, claim: Thing) -> Answer | None:
-    """It names its volume: that one or none."""
-    name = claim.obj["spec"].get("volumeName")
-    if not name:
-        return None
-    volume, names = view.objects.get(VOLUMES, "", name), {"subject": claim.first, "volume": name}
-    if volume is None:
-        text = tr("{subject} requests the PersistentVolume {volume} by name, but that volume does not exist", **names)
-        return answer(UNBOUND, fails(text, claim.address, "spec.volumeName"))
-    other, address = claimed_by(volume), address_of(VOLUMES, key_of(volume))
-    if other not in ("", str(claim.key)):
-        text = tr(
-            "{subject} requests the PersistentVolume {volume} by name, but that volume belongs to the claim {claim}",
-            claim=other,
-            **names,
+def _with_volumes(view: View, claim: Thing, failure: Clause, reference: Reference) -> Iterator[Clause]:
+    """Compare a claim with the nearest unbound volume. A class need not exist if a volume has its name."""
+    volumes = [(each, view.find(*each.address)) for each in reference.found]
+    volumes.sort(key=lambda each: (class_of(each[1]) != class_of(claim.obj), bool(claimed_by(each[1]))))
+    if missing := broken_references(view, claim.source, Kind.STORAGE_CLASS):
+        yield with_reference(view, failure, missing[0])
+    elif not volumes or class_of(volumes[0][1]) != class_of(claim.obj):
+        key = "accessModes" if failure.proof.what == "spec.accessModes" else "storageClassName"
+        advice = tr(
+            "Create a matching volume, or recreate the claim with a class and access mode that can be provisioned."
         )
-    elif wrong := mismatch(volume, claim.obj):
+        yield with_field(view, failure, claim.field_at("spec", key), reference.desired, "", advice, reference)
+    for found, volume in volumes[:1]:
+        message, advice = mismatch(volume, claim.obj), tr(ADVICE[Kind.VOLUME])
+        field = claim.field_at("spec", *FIELDS.get(message, ("selector",)))
         text = tr(
-            "{subject} requests the PersistentVolume {volume} by name, but that volume does not match: {message}",
-            message=wrong,
-            **names,
+            "The claim requests {wanted}, and the PersistentVolume {name} offers {found}",
+            wanted=reference.desired,
+            name=found.name,
+            found=found.value,
         )
-    else:
-        text = tr("{subject} requests the PersistentVolume {volume} by name, and binding is in progress", **names)
-        return answer(UNBOUND, waits(text, address))
-    return answer(UNBOUND, fails(text, address, "spec"))
+        if not message and (other := claimed_by(volume)):
+            text = tr(
+                "The PersistentVolume {name} is still reserved for the claim {claim}", name=found.name, claim=other
+            )
+            field = Field(*found.address, ("spec", "claimRef"))
+            advice = tr("If this claim may use the volume's data, remove the volume's claimRef.")
+        clause = fails(text, claim.address, CLASS, message=message, cited=[found.address])
+        yield with_field(view, clause, field, reference.desired, found.value, advice, reference)
+
+
+def unreachable_volumes(view: View, claim: Obj) -> list[Reference]:
+    """Return the node affinities of the volumes that a claim has or could get, if none of them matches a node."""
+    names = [claim["spec"]["volumeName"]] if is_bound(claim) else []
+    if not names and (view.objects.get(CLASSES, "", class_of(claim)) or {}).get("provisioner") == NO_PROVISIONER:
+        names = [key_of(each).name for each in view.objects.all(VOLUMES) if volumematching.best_match([each], claim)]
+    broken = [each for name in names for each in broken_references(view, (VOLUMES, "", name), Kind.VOLUME_NODE)]
+    return broken if len(broken) == len(names) else []
 
 
 def unclassed(view: View, claim: Thing) -> Answer | None:
-    """There is no class that would say who makes its volume."""
+    """Explain a claim that has no StorageClass, or a missing one."""
     name = class_of(claim.obj)
     if name and view.objects.get(CLASSES, "", name) is not None:
         return None
@@ -100,7 +135,7 @@ def unclassed(view: View, claim: Thing) -> Answer | None:
 
 
 def unclaimed(view: View, claim: Thing) -> Answer | None:
-    """Its class makes a volume where the first pod runs, and none does yet."""
+    """Explain a claim that waits for its first consumer."""
     found = class_named(view, claim)
     if found.get("volumeBindingMode") != WAITS_FOR_CONSUMER or SELECTED_NODE in annotations_of(claim.obj):
         return None
@@ -125,7 +160,7 @@ def unclaimed(view: View, claim: Thing) -> Answer | None:
 
 
 def ordered(view: View, claim: Thing) -> Answer:
-    """It is up to whoever makes volumes of its class."""
+    """Explain a claim that waits for its provisioner."""
     provisioner = class_named(view, claim)["provisioner"]
     shown = address_of(CLASSES, key_of(class_named(view, claim))), "provisioner"
     if provisioner == NO_PROVISIONER:
@@ -174,7 +209,7 @@ def ordered(view: View, claim: Thing) -> Answer:
 
 
 def held(view: View, claim: Thing) -> Answer | None:
-    """It has a volume, and the pod that needs it runs elsewhere than the machine that the volume is attached to."""
+    """Explain a volume that is attached to another node than that of its Pod."""
     attachment = holder(view, claim.obj)
     if attachment is None:
         return None
@@ -198,7 +233,7 @@ def held(view: View, claim: Thing) -> Answer | None:
 
 
 def holder(view: View, claim: Obj) -> Obj | None:
-    """The attachment to a machine on which no pod wants the volume, while one elsewhere waits for it."""
+    """Return an attachment that no Pod needs, while a Pod on another node waits for the volume."""
     pods = [pod for pod in users(view, claim) if not is_finished(pod)]
     if not any(node_of(pod) and phase_of(pod) == PENDING for pod in pods):
         return None
@@ -215,20 +250,22 @@ def holder(view: View, claim: Obj) -> Obj | None:
 
 
 def users(view: View, claim: Obj) -> Iterator[Obj]:
-    """The pods that name it."""
+    """Return the Pods that use a claim."""
     key = key_of(claim)
     return (pod for pod in view.objects.all("pods", key.namespace) if str(key) in by_claim(pod))
 
 
 def class_named(view: View, claim: Thing) -> Obj:
-    """Its storage class; `{}` without one."""
+    """Return a claim's StorageClass, or `{}`."""
     return view.objects.get(CLASSES, "", class_of(claim.obj)) or {}
 
 
 def _waits_for_directory(view: View, claim: Thing, provisioner: str) -> Answer:
     loop = "controller/hostpath-provisioner"
-    if refusal(provisioner, claim.obj, annotations_of(claim.obj).get(SELECTED_NODE, "")):
-        text = tr("The provisioner {provisioner} refuses it. Its events say why", provisioner=provisioner)
+    if message := refusal(provisioner, claim.obj, annotations_of(claim.obj).get(SELECTED_NODE, "")):
+        text = tr(
+            "The provisioner {provisioner} refuses it: {message}", provisioner=provisioner, message=quoted(message)
+        )
         return answer(UNBOUND, fails(text, claim.address, "spec"))
     if silence := silence_of(view, CLOUD):
         text = tr("Its volume is not being provisioned: {silence}", silence=silence)

@@ -1,10 +1,16 @@
 """The containers of a pod as their kubelet reported them last, init containers first."""
 
-from collections.abc import Iterator
+import shlex
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
+from core.analysis.references.inputs import PODS, PodSource
+from core.analysis.references.model import Field, Path
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import container_statuses, containers_of
+from core.lib.kube.pods import container_statuses
+from core.lib.language import tr
+
+COMMAND_MAX = 160  # characters
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,22 +23,49 @@ class Reported:
     last_end: Obj = field(default_factory=dict)
     restarts: int = 0
     is_ready: bool = False
+    path: Path = ()
+    started_at: str | None = None
 
     @property
     def name(self) -> str:
-        """Its own in the pod."""
+        """The container's name."""
         return str(self.spec["name"])
+
+    @property
+    def command(self) -> str:
+        """The command and arguments of the spec, in which variables are not expanded."""
+        return command_text([*(self.spec.get("command") or ()), *(self.spec.get("args") or ())])
+
+    @property
+    def command_path(self) -> Path:
+        """The field that decides what the container runs."""
+        return *self.path, "args" if self.spec.get("args") else "command"
+
+    @property
+    def command_sentence(self) -> str:
+        """What the container runs, without a final period."""
+        if self.command:
+            return tr("Container {name} runs “{command}”", name=self.name, command=self.command)
+        return tr("Container {name} runs the default command of {image}", name=self.name, image=self.spec["image"])
+
+
+def command_text(words: Sequence[str]) -> str:
+    """Return the start of a command as one line."""
+    line = " ".join(shlex.join(words).replace("'\"'\"'", "'").split())
+    return line[:COMMAND_MAX] + "…" * (len(line) > COMMAND_MAX)
 
 
 def reported(pod: Obj) -> Iterator[Reported]:
-    """Of a container that nobody has reported, the spec only."""
+    """Yield each container. One without a status has only its spec."""
     by_name = container_statuses(pod)
-    for spec in containers_of(pod["spec"]):
+    for path, spec in PodSource(Field.of(PODS, pod), pod).containers():
         report = by_name.get(spec["name"], {})
         now, before = report.get("state") or {}, report.get("lastState") or {}
         ended = now.get("terminated") or {}
         yield Reported(
             spec=spec,
+            path=path,
+            started_at=(now.get("running") or {}).get("startedAt"),
             waiting=now.get("waiting") or {},
             ended=ended,
             last_end=ended or before.get("terminated") or {},

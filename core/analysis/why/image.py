@@ -2,9 +2,12 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.containers import Reported, reported
 from core.analysis.why.kubelets import look_of, then, wait_for
+from core.analysis.why.mismatches import reference_clause, with_field
 from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
@@ -18,12 +21,12 @@ from core.lib.language import tr, trc, trn
 
 NEVER = "ErrImageNeverPull"
 REASONS = frozenset({ERR_IMAGE_PULL, INVALID_IMAGE_NAME, NEVER, "ImagePullBackOff"})
-"""What a container waits with that has no image."""
+"""The waiting reasons of a container that lacks its image."""
 DENIED = ("pull access denied", "401 Unauthorized")
 
 
 def why(view: View, pod: Thing) -> Answer | None:
-    """About the first container that lacks its image."""
+    """Explain the first container that lacks its image."""
     lacking = next((one for one in reported(pod.obj) if one.waiting.get("reason") in REASONS), None)
     if lacking is None:
         return None
@@ -34,15 +37,28 @@ def why(view: View, pod: Thing) -> Answer | None:
     named = lacking.waiting["reason"] != INVALID_IMAGE_NAME
     return answer(
         in_status(summary(pod.obj).word),
-        fails(missing(pod, lacking), pod.address, f"spec.containers[{lacking.name}].image"),
+        *_failure(view, pod, lacking),
         *assumed(pod, lacking),
         *asked(sync, lacking),
         then=tries if named else (nothing,),
     )
 
 
+def _failure(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
+    is_denied = any(words in container.waiting.get("message", "") for words in DENIED)
+    key, advice = "image", tr("Correct the image's name or tag.")
+    if container.waiting["reason"] == NEVER:
+        key, advice = "imagePullPolicy", tr("Set imagePullPolicy to IfNotPresent, or load the image onto the node.")
+    elif is_denied:
+        advice = tr("Correct the image's name. If the image is private, add a login to imagePullSecrets.")
+    failure = fails(missing(pod, container), pod.address, f"spec.containers[{container.name}].image")
+    yield with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
+    secrets = references_of(view, Kind.PULL_SECRET, sources=[pod.source]) if is_denied else ()
+    yield from (reference_clause(view, each) for each in secrets if each.missing)
+
+
 def missing(pod: Thing, container: Reported) -> str:
-    """Who does not have the image."""
+    """Return why the node cannot get the image."""
     image, reason = container.spec["image"], container.waiting["reason"]
     if reason == NEVER:
         return tr(
@@ -73,7 +89,7 @@ def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
 
 
 def asked(sync: SyncContext | None, container: Reported) -> tuple[Clause, ...]:
-    """How often the registry said no."""
+    """Return how often the pull has failed."""
     pull = latest_pull(sync, sync.container(container.name)) if sync is not None else None
     if sync is None or pull is None or not pull.failures:
         return ()

@@ -2,14 +2,18 @@
 
 from collections.abc import Iterator
 
-from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.references.inputs import template_of
+from core.analysis.why.admission import rejection
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
+from core.analysis.why.containers import reported
 from core.analysis.why.kin import made_by
+from core.analysis.why.mismatches import with_field
 from core.analysis.why.silence import NOBODY_ACTS, silence_of
 from core.analysis.why.spoken import quoted
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
-from core.analysis.why.webhooks import REJECTED, failing_webhook, rejected_creation
+from core.analysis.why.webhooks import rejected_creation
 from core.kubernetes.controllers.batch.job.conditions import BACKOFF_EXCEEDED, deadline_in, finished_at, is_finished
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
 from core.lib.kube.objects import condition, is_true, key_of
@@ -23,7 +27,7 @@ CONTROLLER = "controller/job"
 
 
 def why(view: View, job: Thing) -> Answer | None:
-    """By how far it has come."""
+    """Explain a Job according to its conditions."""
     if is_true(job.obj, "Complete"):
         return None
     job_pods = JobPods(job.obj, list(made_by(view, "pods", job.obj)))
@@ -42,7 +46,7 @@ def why(view: View, job: Thing) -> Answer | None:
 
 
 def given_up(view: View, job: Thing, job_pods: JobPods) -> Answer:
-    """It failed for good: by which rule, and the last pod that failed."""
+    """Explain which limit ended a Job, and continue at its last failed Pod."""
     told = condition(job.obj, "Failed") or {}
     text = quoted(told.get("message", ""))
     if told.get("reason") == BACKOFF_EXCEEDED[0]:
@@ -55,12 +59,23 @@ def given_up(view: View, job: Thing, job_pods: JobPods) -> Answer:
         )
     failed = [pod for pod in job_pods.pods if job_pods.has_failed(pod)]
     because = address_of("pods", key_of(failed[-1])) if failed else ""
-    clauses = (fails(text, job.address, "status.conditions[Failed]"),)
+    clauses = [fails(text, job.address, "status.conditions[Failed]")]
+    template = template_of(job.kind, job.obj)
+    containers = [] if failed else list(reported(template.pod))
+    clauses += (holds(each.command_sentence, job.address, "spec.template") for each in containers)
+    if told.get("reason") == "DeadlineExceeded" and (seconds := job.obj["spec"].get("activeDeadlineSeconds")):
+        late = fails(tr("It did not finish within its deadline of {seconds} s", seconds=seconds), *clauses[0].proof)
+        advice = tr("Recreate the Job with a longer deadline, or with a command that ends sooner.")
+        clauses[0] = with_field(view, late, job.field_at("spec", "activeDeadlineSeconds"), str(seconds), "", advice)
+    elif containers and template.pod["spec"].get("restartPolicy") == "OnFailure":
+        advice = tr("Check the command. To keep the failed Pods and their logs, set restartPolicy to Never.")
+        last = containers[-1]
+        clauses[-1] = with_field(view, clauses[-1], template.field(last.command_path), last.command, "", advice)
     return answer(FAILED, *clauses, then=cleaning(view, job), because=because)
 
 
 def cleaning(view: View, job: Thing) -> Iterator[Next]:
-    """When it is deleted by itself, if ever."""
+    """Yield the deletion of a Job that has a TTL."""
     ttl = job.obj["spec"].get("ttlSecondsAfterFinished")
     if ttl is not None:
         left = max(0.0, finished_at(job.obj) + float(ttl) - view.now)
@@ -68,12 +83,11 @@ def cleaning(view: View, job: Thing) -> Iterator[Next]:
 
 
 def at_work(view: View, job: Thing, job_pods: JobPods) -> Answer:
-    """Its pods run, wait, or have failed so that it pauses."""
+    """Explain a Job whose Pods are running, pending or in back-off."""
     steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
-        webhook, service = failing_webhook(view, message)
-        rejected = fails(tr(REJECTED, message=message), job.address, "status")
-        return answer(UNENDED, *clauses, rejected, *webhook, then=steps, because=service)
+        rejected, service = rejection(view, job, message, "status")
+        return answer(UNENDED, *clauses, *rejected, then=steps, because=service)
     if not job_pods.active:
         left = job_pods.backoff(view.now)
         steps.append(Next(tr("the Job controller creates the next Pod"), max(0.0, left), CONTROLLER))
@@ -92,7 +106,7 @@ def at_work(view: View, job: Thing, job_pods: JobPods) -> Answer:
 
 
 def failures(job: Thing, job_pods: JobPods) -> Iterator[Clause]:
-    """How many of its tries are spent."""
+    """Yield how much of the backoffLimit is used."""
     if job_pods.failed:
         limit = job.obj["spec"].get("backoffLimit", 6)
         text = trn(
@@ -105,7 +119,7 @@ def failures(job: Thing, job_pods: JobPods) -> Iterator[Clause]:
 
 
 def deadline(view: View, job: Thing) -> Iterator[Next]:
-    """When its time is over."""
+    """Yield the Job's deadline."""
     left = deadline_in(job.obj, job.obj.get("status") or {}, view.now)
     if left is not None:
         yield Next(tr("the Job reaches activeDeadlineSeconds, and its Pods are terminated"), max(0.0, left), CONTROLLER)

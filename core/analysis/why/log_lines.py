@@ -1,5 +1,6 @@
 """The end of a container's log, which often names the cause of a failure."""
 
+import re
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, holds
@@ -9,13 +10,24 @@ from core.kubernetes.runtime.logs import last_lines
 from core.kubernetes.runtime.records import Container
 from core.lib.language import tr, trc
 
+LINES_READ, LINE_MAX = 10, 400
+ERROR = re.compile(r"(?i)\b(emerg|fatal|panic|error|denied|not found|no such|refused|can't|cannot|bad address)\b")
 
-def last_line(view: View, disk: Disk, container: Container) -> Iterator[Clause]:
-    """Yield a clause that quotes the last line, if the log has one."""
-    if lines := last_lines(disk, container, view.now, 1):
-        yield quoted_line(lines[-1].strip(), f"container/{container.pod}/{container.name}")
+
+def last_line(view: View, disk: Disk, container: Container, *, finds_error: bool = False) -> Iterator[Clause]:
+    """Quote the last line without Secret values. With `finds_error`, first quote the last error, if that is another."""
+    namespace, _, name = container.pod.partition("/")
+    pod, subject = view.objects.get("pods", namespace, name), f"container/{container.pod}/{container.name}"
+    lines = [line.strip() for line in last_lines(disk, container, view.now, LINES_READ) if line.strip()]
+    lines = [(view.secrets.masked_output(pod, line) if pod else line)[:LINE_MAX] for line in lines]
+    error = next(filter(ERROR.search, reversed(lines)), "")
+    if finds_error and error and error != lines[-1]:
+        text = tr("The last error in its log: “{line}”", line=error)
+        yield holds(text, subject, trc("a proof", "its log"), message=error)
+    if lines:
+        yield quoted_line(lines[-1], subject)
 
 
 def quoted_line(line: str, subject: str) -> Clause:
     """Return the clause for the last line in the log of `subject`."""
-    return holds(tr("Its last log line: “{line}”", line=line), subject, trc("a proof", "its log"))
+    return holds(tr("Its last log line: “{line}”", line=line), subject, trc("a proof", "its log"), message=line)

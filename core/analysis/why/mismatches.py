@@ -1,5 +1,8 @@
 """Clauses that name a field, what it asks for, and what the cluster has instead."""
 
+import re
+from difflib import SequenceMatcher
+
 from core.analysis.references.inputs import PODS, template_of
 from core.analysis.references.model import Address, Field, Kind, Path, Reference
 from core.analysis.references.table import references_of
@@ -7,8 +10,23 @@ from core.analysis.why.answer import Clause, Mismatch, fails
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
-from core.lib.kube.objects import Key, controller_of
+from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
+from core.lib.kube.objects import Key, Obj, controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.language import marked, tr
+
+FOUND_MAX = 5
+ADD_KEY = marked("Add the key, or refer to one that exists.")
+ADVICE: dict[str, str] = {
+    Kind.VARIABLE: ADD_KEY,
+    Kind.MOUNT: ADD_KEY,
+    Kind.PROBE: marked("Point the probe at a port on which the container listens."),
+    Kind.NODE_AFFINITY: marked("Add the label to a node, or require a label that a node has."),
+    Kind.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node."),
+    Kind.POD_AFFINITY: marked("Correct the rule, make it a preferred rule, or add the Pods or nodes that it needs."),
+    Kind.TOLERATION: marked("Add a toleration with the taint's key, value and effect, or remove the taint."),
+    Kind.VOLUME: marked("Provide a volume that matches the claim, or recreate the claim to match a volume."),
+}
 
 
 def broken_references(view: View, source: Address, *kinds: Kind) -> list[Reference]:
@@ -18,28 +36,82 @@ def broken_references(view: View, source: Address, *kinds: Kind) -> list[Referen
 
 def reference_clause(view: View, reference: Reference, text: str = "", advice: str = "") -> Clause:
     """Return the clause for a broken reference. `text` and `advice` replace the standard sentences."""
-    source, field = reference.source, editable_field(view, reference.source)
-    found = some(list(dict.fromkeys(each.value for each in reference.found if each.value)))
-    return fails(
-        text or f"{field_text(view, field)}: {reference.message.removesuffix('.')}",
-        address_of(source.resource, Key(source.namespace, source.name)),
-        path_text(source.path),
-        cited=dict.fromkeys(each.address for each in (reference.missing, *reference.found) if each),
-        mismatch=Mismatch(field, reference.desired, found, reference, advice),
-    )
+    source = reference.source
+    shown = address_of(source.resource, Key(source.namespace, source.name)), path_text(source.path)
+    clause = with_reference(view, fails(reference.message.removesuffix("."), *shown), reference, advice)
+    return clause._replace(text=f"{text}.") if text else clause
+
+
+def with_reference(view: View, clause: Clause, reference: Reference | None, advice: str = "") -> Clause:
+    """Add to a clause what a broken reference has found instead, and its field."""
+    if reference is None:
+        return clause
+    missing, found = reference.missing, some(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX)
+    cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
+    is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
+    text = f"{clause.text} {tr('Found instead: {values}.', values=found)}" if is_new else clause.text
+    wanted = missing.name if missing else reference.desired
+    clause = clause._replace(text=text, cited=(*clause.cited, *cited))
+    return with_field(view, clause, reference.source, wanted, found, advice or _advice(view, reference), reference)
+
+
+def with_field(
+    view: View, clause: Clause, field: Field, wanted: str, found: str, advice: str, reference: Reference | None = None
+) -> Clause:
+    """Add the field to edit to a clause that already states both values."""
+    field = editable_field(view, field)
+    text = f"{clause.text} {tr('See {field}.', field=field_text(view, field))}"
+    return clause._replace(text=text, mismatch=Mismatch(field, wanted, found, reference, advice))
+
+
+def _found(view: View, reference: Reference) -> list[str]:
+    """Of a ConfigMap or Secret, only names and keys appear."""
+    if missing := reference.missing:
+        others = view.objects.all(missing.resource, missing.namespace) if view.registry.find(missing.resource) else []
+        names = [key_of(each).name for each in others if key_of(each).name != ROOT_CA]
+        names.sort(key=lambda name: -SequenceMatcher(None, name, missing.name).ratio())
+        elsewhere = (each for each in reference.found if each.namespace != missing.namespace)
+        return [*(tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace) for each in elsewhere), *names]
+    if reference.is_confidential:
+        return [str(each.path[-1]) for each in reference.found if each.path]
+    return [each.value for each in reference.found]
+
+
+def _advice(view: View, reference: Reference) -> str:
+    if not (missing := reference.missing):
+        return tr(ADVICE[reference.kind]) if reference.kind in ADVICE else ""
+    name = field_text(view, missing)
+    if missing.namespace:
+        name = tr("{name} in the namespace {namespace}", name=name, namespace=missing.namespace)
+    return tr("Correct the name, or create {name}.", name=name)
 
 
 def editable_field(view: View, field: Field) -> Field:
     """Return the place of a Pod's field in the template of its top-level workload. Other fields stay as they are."""
     obj, result = view.objects.get(*field.address) if field.resource == PODS else None, field
+    pod = obj or {}
     for _ in range(2):  # a ReplicaSet or Job, then its Deployment or CronJob
         owner = controller_of(obj) if obj else None
         row = view.registry.find_by_group_kind(owner["apiVersion"].rpartition("/")[0], owner["kind"]) if owner else None
         if not (owner and row and row.name in WORKLOADS):
             break
         if obj := view.objects.get(row.name, field.namespace, owner["name"]):
-            result = template_of(row.name, obj).field(field.path, field.value)
+            template = template_of(row.name, obj)
+            result = template.field(_template_path(pod, template.pod, field.path), field.value)
     return result
+
+
+def _template_path(pod: Obj, template: Obj, path: Path) -> Path:
+    """Admission and controllers can insert containers and volumes, and a request defaults to its limit."""
+    if len(path) < 3 or path[1] not in ("containers", "initContainers", "volumes"):
+        return path
+    name = pod["spec"][path[1]][path[2]]["name"]
+    for index, entry in enumerate(template["spec"].get(path[1]) or ()):
+        if entry["name"] == name:
+            groups = [key for key, amounts in (entry.get("resources") or {}).items() if path[-1] in (amounts or ())]
+            rest = ("resources", "limits", path[-1]) if groups == ["limits"] else path[3:]
+            return *path[:2], index, *rest
+    return path
 
 
 def path_text(path: Path) -> str:
@@ -48,6 +120,7 @@ def path_text(path: Path) -> str:
 
 
 def field_text(view: View, field: Field) -> str:
-    """Return a field in the form `Service web, spec.selector`."""
+    """Return a field in the form `spec.selector in Service web`."""
     row = view.registry.find(field.resource)
-    return f"{row.kind if row else field.resource} {field.name}, {path_text(field.path)}".removesuffix(", ")
+    name = f"{row.kind if row else field.resource} {field.name}"
+    return tr("{path} in {object}", path=path_text(field.path), object=name) if field.path else name

@@ -2,8 +2,12 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.why import preemption
 from core.analysis.why.answer import Answer, Next, answer, fails, holds, waits
+from core.analysis.why.claim import unreachable_volumes
+from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.reasons import TAINTED, explained
 from core.analysis.why.silence import panel_of, silence_of
 from core.analysis.why.spoken import ago, some
@@ -17,22 +21,23 @@ from core.kubernetes.scheduler.queue import UNSCHEDULABLE_MAX
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Key, annotations_of, condition, is_deleting
 from core.lib.kube.pods import is_finished, node_of
-from core.lib.kube.storage import CLAIMS, CLASSES, SELECTED_NODE, WAITS_FOR_CONSUMER, claims_of, class_of, is_bound
+from core.lib.kube.storage import CLAIMS, CLASSES, NO_PROVISIONER, SELECTED_NODE, WAITS_FOR_CONSUMER, class_of, is_bound
 from core.lib.language import tr, trc, trn
 
 SCHEDULER = panel_of("scheduler")
+CONSTRAINTS = Kind.REQUEST, Kind.NODE_AFFINITY, Kind.POD_AFFINITY, Kind.TOLERATION
 PENDING = in_status("Pending")
 
 
 def why(view: View, pod: Thing) -> Answer | None:
-    """The first thing that keeps the scheduler from choosing."""
+    """Explain the first obstacle to scheduling."""
     if node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj):
         return None
-    return untried(pod) or unscheduled(view, pod) or unready_claim(view, pod) or decided(view, pod)
+    return untried(view, pod) or unscheduled(view, pod) or unready_claim(view, pod) or decided(view, pod)
 
 
-def untried(pod: Thing) -> Answer | None:
-    """It is not this scheduler's, or not yet."""
+def untried(view: View, pod: Thing) -> Answer | None:
+    """Explain a Pod that has scheduling gates, or that names another scheduler."""
     spec, ours = pod.obj["spec"], Scheduler.scheduler_name
     if gates := spec.get("schedulingGates"):
         names = some([gate["name"] for gate in gates])
@@ -52,12 +57,16 @@ def untried(pod: Thing) -> Answer | None:
             subject=pod.first,
             name=name,
         )
-        return answer(PENDING, fails(other, pod.address, "spec.schedulerName"))
+        clause, advice = (
+            fails(other, pod.address, "spec.schedulerName"),
+            tr("Remove schedulerName, or run that scheduler."),
+        )
+        return answer(PENDING, with_field(view, clause, pod.field_at("spec", "schedulerName"), name, ours, advice))
     return None
 
 
 def unscheduled(view: View, pod: Thing) -> Answer | None:
-    """Nobody is there to choose."""
+    """Explain a Pod that waits because the scheduler is unavailable."""
     silence = silence_of(view, "scheduler")
     if silence is None:
         return answer(PENDING, because=SCHEDULER) if without_lease(view, "scheduler") else None
@@ -68,27 +77,29 @@ def unscheduled(view: View, pod: Thing) -> Answer | None:
 
 
 def unready_claim(view: View, pod: Thing) -> Answer | None:
-    """It needs a volume that there is not yet, and that does not wait for the choice of its node."""
-    namespace = pod.key.namespace
-    for name in claims_of(pod.obj).values():
-        claim, address = view.objects.get(CLAIMS, namespace, name), address_of(CLAIMS, Key(namespace, name))
+    """Explain a claim that is missing or unbound, unless it only waits for the scheduler's choice."""
+    for reference in references_of(view, Kind.CLAIM, sources=[pod.source]):
+        name, key = reference.desired, Key(pod.key.namespace, reference.desired)
+        claim, address = view.objects.get(CLAIMS, *key), address_of(CLAIMS, key)
         if claim is None:
-            missing = fails(
-                tr(
-                    "{subject} needs the PersistentVolumeClaim {claim}, which does not exist",
-                    subject=pod.first,
-                    claim=name,
-                ),
-                pod.address,
-                "spec.volumes",
+            text = tr(
+                "{subject} needs the PersistentVolumeClaim {claim}, which does not exist", subject=pod.first, claim=name
             )
+            later = Next(tr("the scheduler tries again once you create {claim}", claim=name), None, SCHEDULER)
+            return answer(
+                PENDING, with_reference(view, fails(text, pod.address, "spec.volumes"), reference), then=later
+            )
+        if unreachable := unreachable_volumes(view, claim):
             return answer(
                 PENDING,
-                missing,
-                then=Next(tr("the scheduler tries again once you create {claim}", claim=name), None, SCHEDULER),
+                with_reference(
+                    view, fails(unreachable[0].message.removesuffix("."), pod.address, "spec.volumes"), unreachable[0]
+                ),
             )
         storage_class = view.objects.get(CLASSES, "", class_of(claim)) or {}
         waits_for_pod = storage_class.get("volumeBindingMode") == WAITS_FOR_CONSUMER
+        if waits_for_pod and storage_class["provisioner"] == NO_PROVISIONER:
+            waits_for_pod = not broken_references(view, (CLAIMS, *key), Kind.VOLUME)
         if not is_bound(claim) and (not waits_for_pod or SELECTED_NODE in annotations_of(claim)):
             unbound = fails(
                 tr(
@@ -104,8 +115,7 @@ def unready_claim(view: View, pod: Thing) -> Answer | None:
 
 
 def decided(view: View, pod: Thing) -> Answer:
-    """What the scheduler found is in the pod's condition: its reasons, and how many nodes each rules out. The record of the
-    decision proves it."""
+    """Explain the reasons in the PodScheduled condition, starting with the one that rules out the most nodes."""
     message = (condition(pod.obj, "PodScheduled") or {}).get("message", "")
     if not message:
         queued = waits(
@@ -117,7 +127,9 @@ def decided(view: View, pod: Thing) -> Answer:
         )
         return answer(PENDING, queued)
     reasons = sorted(reasons_of(message).items(), key=lambda row: -row[1])
-    clauses = [one for reason, count in reasons for one in explained(view, pod, reason, count)]
+    references = references_of(view, *CONSTRAINTS, sources=[pod.source])
+    found = (one for reason, count in reasons for one in explained(view, pod, reason, count, references))
+    clauses = list({one.text: one for one in found}.values())
     if not clauses:
         clauses.append(
             fails(
@@ -153,7 +165,7 @@ def decided(view: View, pod: Thing) -> Answer:
 
 
 def next_try(view: View, pod: Thing, age: float | None) -> Iterator[Next]:
-    """Out of back-off, or out of the queue of those that wait for a change. `age`: seconds since the last try."""
+    """Yield the next scheduling attempt. `age` is the number of seconds since the last one."""
     rests = view.journal(BackedOff, most=1, pod=str(pod.key))
     left = rests[0].event.until - view.now if rests else 0.0
     if left > 0:

@@ -1,11 +1,13 @@
-"""Why nodes will not do for a pod: the scheduler's reasons, said for this pod and these nodes.
+"""Explains the scheduler's reasons with the values from the table of references.
 
-A row of REASONS is what a plugin's reason contains, and who says it in other words. A reason without a row is told as it is.
+`REASONS` maps a part of a plugin's message to the function that explains it. Other messages are quoted.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 
+from core.analysis.references.model import Kind, Reference
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.mismatches import with_field, with_reference
 from core.analysis.why.room import lacking
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing
@@ -25,16 +27,16 @@ from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import host_ports
 from core.lib.kube.taints import first_untolerated, taints_of
-from core.lib.language import marked, tr, trc, trn
+from core.lib.language import marked, tr, trn
 
-TAINTED = "spec.taints"
+TAINTED, CONTROL_PLANE = "spec.taints", "node-role.kubernetes.io/control-plane"
 
 
-def explained(view: View, pod: Thing, reason: str, count: int) -> Iterator[Clause]:
-    """A reason of the scheduler that rules out `count` nodes."""
+def explained(view: View, pod: Thing, reason: str, count: int, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Explain a reason that rules out `count` nodes."""
     explain = next((explain for part, explain in REASONS.items() if part in reason), None)
     if explain is not None:
-        yield from explain(view, pod, reason)
+        yield from explain(view, pod, reason, references)
     else:
         told = reason.removeprefix("node(s) ")
         text = trn(
@@ -43,54 +45,55 @@ def explained(view: View, pod: Thing, reason: str, count: int) -> Iterator[Claus
         yield fails(text, pod.address, "status.conditions[PodScheduled]")
 
 
-def tainted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """Nodes that keep it away, by the taint that does."""
+def _broken(references: Sequence[Reference], key: str) -> Reference | None:
+    return next((each for each in references if each.is_problem and key in each.source.path), None)
+
+
+def tainted(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield each untolerated taint of the nodes that the Pod could otherwise use."""
     found: dict[str, list[str]] = {}
     for node in view.objects.all("nodes"):
         taint = first_untolerated(taints_of(node), pod.obj["spec"].get("tolerations") or ())
-        if taint is not None:
+        if taint is not None and is_wanted_node(pod.obj["spec"], node):
             found.setdefault(taint["key"], []).append(key_of(node).name)
     for key, nodes in found.items():
         text = tr(TAINTS.get(key, OTHER_TAINT), nodes=some(nodes), key=key, object=pod.it)
-        yield fails(text, f"node/{nodes[0]}", TAINTED)
+        reference = (
+            None if key in TAINTS or (key == CONTROL_PLANE and len(found) > 1) else _broken(references, "tolerations")
+        )
+        yield with_reference(view, fails(text, f"node/{nodes[0]}", TAINTED), reference)
 
 
-def unwanted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """It names labels that a node must have."""
-    spec = pod.obj["spec"]
-    wanted = ", ".join(f"{key}={value}" for key, value in (spec.get("nodeSelector") or {}).items())
-    nodes = view.objects.all("nodes")
-    fitting = [key_of(node).name for node in nodes if is_wanted_node(spec, node)]
-    where = "spec.nodeSelector" if wanted else "spec.affinity.nodeAffinity"
-    wish = {
-        "subject": pod.first,
-        "labels": wanted or trc("a node with …", "the labels that its node affinity specifies"),
-    }
-    if fitting:
+def unwanted(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield the labels that the Pod requires of a node."""
+    if (reference := next((each for each in references if each.kind == Kind.NODE_AFFINITY), None)) is None:
+        return
+    values = {"subject": pod.first, "labels": reference.desired}
+    if not reference.is_problem:
+        fitting = [each.name for each in reference.found]
         text = trn(
             "{subject} requires a node with {labels}, and only {nodes} matches",
             "{subject} requires a node with {labels}, and only {nodes} match",
             len(fitting),
             nodes=some(fitting),
-            **wish,
+            **values,
         )
     else:
-        text = tr("{subject} requires a node with {labels}, and no node matches", **wish)
-    yield fails(text, pod.address, where)
+        text = tr("{subject} requires a node with {labels}, and no node matches", **values)
+    clause = fails(text, pod.address, ".".join(map(str, reference.source.path)))
+    yield with_reference(view, clause, reference) if reference.is_problem else clause
 
 
-def taken(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """Ports of the node itself, which only one can have."""
+def taken(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield the host ports that are in use."""
     ports = some([str(port) for _, _, port in host_ports(pod.obj["spec"])])
-    yield fails(
-        tr("{subject} needs host port {ports}, which another Pod already uses", subject=pod.first, ports=ports),
-        pod.address,
-        "hostPort",
-    )
+    text = tr("{subject} needs host port {ports}, which another Pod already uses", subject=pod.first, ports=ports)
+    advice = tr("Remove hostPort and use a Service, or run at most one such Pod on each node.")
+    yield with_reference(view, fails(text, pod.address, "hostPort"), _broken(references, "ports"), advice)
 
 
-def full(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """Nodes that run as many pods as they may, whatever these use."""
+def full(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Report nodes that have reached their Pod limit."""
     nodes = view.objects.all("nodes")
     yield fails(
         tr("Nodes have reached their maximum number of Pods"),
@@ -99,25 +102,30 @@ def full(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     )
 
 
-def apart(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """Its rules about other pods, or theirs about it."""
+def apart(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield the Pod's affinity or anti-affinity rule, or that of other Pods."""
+    reference = _broken(references, "podAntiAffinity" if "anti-affinity" in reason else "podAffinity")
+    if reference and interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY not in reason:
+        yield with_reference(view, fails(reference.message.removesuffix("."), pod.address, "spec.affinity"), reference)
+        return
     rule = next(words for part, words in APART.items() if part in reason)
     yield fails(tr(rule, subject=pod.first), pod.address, "spec.affinity")
 
 
-def uneven(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """It is to be spread, and every place that is left has too many of its kind."""
+def uneven(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield the topology keys over which the Pod must be spread."""
     rules: list[Obj] = pod.obj["spec"].get("topologySpreadConstraints") or []
     keys = some([rule["topologyKey"] for rule in rules])
-    yield fails(
-        tr("{subject} would violate its topology spread constraint on {keys}", subject=pod.first, keys=keys),
-        pod.address,
-        "spec.topologySpreadConstraints",
-    )
+    text = tr("{subject} would violate its topology spread constraint on {keys}", subject=pod.first, keys=keys)
+    advice = tr("Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway.")
+    if "missing required label" in reason:
+        advice = tr("Add the label to a node, or require a label that a node has.")
+    clause = fails(text, pod.address, "spec.topologySpreadConstraints")
+    yield with_field(view, clause, pod.field_at("spec", "topologySpreadConstraints"), keys, "", advice)
 
 
-def far(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """Its data is elsewhere."""
+def far(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Report a volume that the remaining nodes cannot reach."""
     yield fails(
         tr("{subject} uses a volume whose node affinity excludes the remaining nodes", subject=pod.first),
         pod.address,
@@ -138,7 +146,7 @@ TAINTS = {
     ),
     taints.SHUTDOWN: marked("New Pods cannot be scheduled on {nodes}: shut down at the cloud provider"),
 }
-"""What Kubernetes' own taints say."""
+"""The meaning of the built-in taints."""
 OTHER_TAINT = marked("The taint {key} keeps {object} off {nodes}: the Pod has no matching toleration")
 
 APART = {
@@ -152,9 +160,9 @@ APART = {
         "{subject} is kept off the remaining nodes by the anti-affinity of Pods that run there"
     ),
 }
-"""What a rule about other pods comes to."""
+"""The sentences for inter-Pod rules that only fail together with another constraint."""
 
-REASONS: dict[str, Callable[[View, Thing, str], Iterator[Clause]]] = {
+REASONS: dict[str, Callable[[View, Thing, str, Sequence[Reference]], Iterator[Clause]]] = {
     INSUFFICIENT.format(resource=""): lacking,
     TOO_MANY_PODS: full,
     UNTOLERATED.partition("{")[0]: tainted,

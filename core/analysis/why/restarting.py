@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from itertools import islice
 
-from core.analysis.why import slow_start
+from core.analysis.why import exits, probes, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
 from core.analysis.why.containers import Reported, reported
 from core.analysis.why.kubelets import look_of, then, wait_for
 from core.analysis.why.log_lines import last_line
+from core.analysis.why.mismatches import with_field
 from core.analysis.why.saturation import probe_clauses
 from core.analysis.why.spoken import ago, capitalized, quoted
 from core.analysis.why.subjects import Thing
@@ -16,6 +18,7 @@ from core.analysis.why.unknown_image import assumptions
 from core.analysis.why.view import View
 from core.journal.events import Intervened
 from core.journal.sentences import sentence
+from core.kubernetes.kubelet import prober
 from core.kubernetes.kubelet.backoff import MAX_BACKOFF, RESET_AFTER
 from core.kubernetes.kubelet.pod.context import SyncContext, restart_policy
 from core.kubernetes.kubelet.pod.rules.probes import PROBE_KILLED
@@ -25,16 +28,15 @@ from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.events import COMBINED, about, happened_at, newest_about
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import is_finished
+from core.lib.kube.pods import is_finished, is_mirror, is_ready, serving_containers
 from core.lib.kube.podsummary import summary
-from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 from core.linux.kernel.processes import OOM_KILLED
 
 RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was restarted"))
 CODES = {
-    # exit code → what it says besides having failed
+    # exit code → its meaning
     0: marked("completed successfully"),
     126: marked("command not executable"),
     127: marked("command not found"),
@@ -43,31 +45,84 @@ CODES = {
 }
 PROBED = re.compile(PROBE_KILLED.format(name=r"(\S+)", kind=r"(\w+)", restarted=""), re.IGNORECASE)
 UNHEALTHY = re.compile(r"(Liveness|Startup) probe failed")
-SAME_TIME = 2.0  # seconds between what somebody did and the end that came of it
+SAME_TIME = 2.0  # seconds between a fault and the exit that it causes
+LOOP_RESTARTS = 2  # after which a container that runs again counts as being in a crash loop
+RECOVERY_SECONDS = 30  # by which a container must outlast its previous run to count as recovered
+SIGNALED = 128  # higher exit codes come from a signal
 
 
 def why(view: View, pod: Thing) -> Answer | None:
-    """The pod as a whole, if that failed; else the first container that does not run, or runs again only for a while."""
+    """Explain a failed Pod, or else the first container that is failing or was restarted recently."""
     if is_finished(pod.obj) and (failed := _failure(view, pod)):
         later = tr("this Pod will not run again; its controller, if it has one, creates a replacement")
         return answer(in_status(summary(pod.obj).word), failed, then=Next(later, None, pod.address))
-    for container in reported(pod.obj):
-        end = container.last_end
-        if not end or (container.ended and not end.get("exitCode")):
-            continue  # it never ended, or did what it was made for
-        sync, verdict = look_of(view, pod.obj), Verdict.FAILS
-        symptom = in_status(summary(pod.obj).word)
-        if not container.ended and not container.waiting:
-            symptom, verdict = RESTARTED, Verdict.HOLDS
-            if (view.age(end.get("finishedAt")) or 0.0) > RESET_AFTER:
-                continue  # so does its kubelet begin anew
-        clauses = (ended(view, pod, container, verdict), *last_words(view, pod, container), *who(view, pod, container))
-        return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(sync, pod, container))
-    return None
+    containers = [each for each in reported(pod.obj) if _has_exit(view, pod.obj, each)]
+    failing = [each for each in containers if each.ended or each.waiting or is_in_crash_loop(view, each)]
+    if not (
+        candidates := failing or [each for each in containers if is_ready(pod.obj) or not _has_recovered(view, each)]
+    ):
+        return None
+    container = candidates[0]
+    symptom = in_status(summary(pod.obj).word) if container.ended or container.waiting else RESTARTED
+    clauses = list(_exit_clauses(view, pod, container))
+    if not failing:
+        clauses = [each._replace(verdict=Verdict.HOLDS) for each in clauses]
+    elif container.restarts and not is_finished(pod.obj):
+        symptom = symptom._replace(statement=marked("{subject} keeps restarting"))
+    return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(look_of(view, pod.obj), pod, container))
+
+
+def is_in_crash_loop(view: View, container: Reported) -> bool:
+    """Return whether a running container has exited repeatedly, and has not outlasted its previous run yet."""
+    is_repeated = container.restarts >= LOOP_RESTARTS and container.last_end.get("reason") != "Unknown"
+    return bool(container.started_at) and is_repeated and not _has_recovered(view, container)
+
+
+def _has_recovered(view: View, container: Reported) -> bool:
+    started, finished = (view.age(container.last_end.get(key)) or 0.0 for key in ("startedAt", "finishedAt"))
+    previous = started - finished if 0 < started - finished < RESET_AFTER else 0.0
+    return (view.age(container.started_at) or 0.0) > previous + RECOVERY_SECONDS
+
+
+def _has_exit(view: View, pod: Obj, container: Reported) -> bool:
+    """Return whether a container's last exit needs an explanation."""
+    if not container.last_end or container.waiting.get("reason", "").startswith("CreateContainer"):
+        return False
+    if container.ended:
+        return bool(container.ended.get("exitCode")) or _always_restarts(pod, container)
+    return bool(container.waiting) or (view.age(container.last_end.get("finishedAt")) or 0.0) <= RESET_AFTER
+
+
+def _always_restarts(pod: Obj, container: Reported) -> bool:
+    policy = container.spec.get("restartPolicy") or pod["spec"].get("restartPolicy", "Always")
+    return policy == "Always" and not is_finished(pod) and container.spec in serving_containers(pod["spec"])
+
+
+def _exit_clauses(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
+    """If the kubelet has stopped the container, its exit code and log only show the shutdown."""
+    record, code = _last_record(view, pod, container), container.last_end.get("exitCode", 0)
+    end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
+    if container.last_end.get("reason") != OOM_KILLED and (killed := list(_killed(view, pod, container, record, end))):
+        yield from killed
+        return
+    yield ended(view, pod, container, Verdict.FAILS)
+    is_error, node = 0 < code < SIGNALED, pod.obj["spec"]["nodeName"]
+    lines = list(last_line(view, view.disk(node), record, finds_error=is_error)) if record else []
+    yield from lines
+    for past in view.journal(Intervened, most=1, target=f"pod/{pod.key}"):
+        if abs((at := view.now - past.age) - end) < SAME_TIME:
+            yield holds(capitalized(sentence(past.event)), pod.address, trc("a proof", "the event log"), at)
+            return
+    if is_mirror(pod.obj) or (record and record.grace is not None):
+        return
+    if is_error:
+        yield from islice(exits.causes(view, pod, container, record, " ".join(each.message for each in lines)), 1)
+    elif code == 0 and _always_restarts(pod.obj, container):
+        yield exits.completed(view, pod, container)
 
 
 def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clause:
-    """How its process ended, and when."""
+    """Return how and when a container's process ended."""
     end, name = container.last_end, container.name
     code, reason = end.get("exitCode", 0), end.get("reason", "")
     shown = f"container/{pod.key}/{name}", trc("a proof", "its process")
@@ -81,13 +136,14 @@ def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clau
             ago=when,
             limit=limit,
         )
-        return clause(verdict, text, *shown)
+        field = pod.field_at(*container.path, "resources", "limits", "memory")
+        advice = tr("Raise the memory limit, or make the program use less memory.")
+        killed = clause(verdict, text, *shown)
+        return with_field(view, killed, field, limit, OOM_KILLED, advice) if "memory" in limits else killed
     if reason == START_ERROR:
-        return clause(
-            verdict,
-            tr("Container {name} could not be started: {message}", name=name, message=cause(end.get("message", ""))),
-            *shown,
-        )
+        message = view.secrets.masked_output(pod.obj, cause(end.get("message", "")))
+        text = tr("Container {name} could not be started: {message}", name=name, message=message)
+        return _with_start_field(view, pod, container, clause(verdict, text, *shown, message=message))
     meaning = f" ({tr(CODES[code])})" if code in CODES else ""
     return clause(
         verdict,
@@ -102,15 +158,21 @@ def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clau
     )
 
 
+def _with_start_field(view: View, pod: Thing, container: Reported, failure: Clause) -> Clause:
+    if "exec: " in failure.message:
+        key = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
+        advice = tr("Name a program that the image has, and put each argument into its own list item.")
+        advice = tr(exits.MAKE_EXECUTABLE) if "permission denied" in failure.message else advice
+        return with_field(view, failure, pod.field_at(*container.path, key), container.command, failure.message, advice)
+    if "mount" in failure.message:
+        advice = tr("Mount the volume at a directory, or select one of its files with subPath.")
+        return with_field(view, failure, pod.field_at(*container.path, "volumeMounts"), "", failure.message, advice)
+    return exits.with_small_limit(view, pod, container, failure)
+
+
 def cause(message: str) -> str:
-    """Of runc's long sentence the part that says something."""
+    """Return the end of runc's message, which names the cause."""
     return message.removesuffix(": unknown").rpartition("container init: ")[2]
-
-
-def last_words(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
-    """The last line of its log, which is not kept for long."""
-    if (record := _last_record(view, pod, container)) is not None:
-        yield from last_line(view, view.disk(pod.obj["spec"]["nodeName"]), record)
 
 
 def _last_record(view: View, pod: Thing, container: Reported) -> Container | None:
@@ -120,27 +182,43 @@ def _last_record(view: View, pod: Thing, container: Reported) -> Container | Non
     return view.disk(pod.obj["spec"]["nodeName"]).containers.get(id)
 
 
-def who(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
-    """Who ended it, if it did not end by itself: its kubelet, by a probe; or somebody who wanted to see what happens."""
-    end = parse_timestamp(container.last_end["finishedAt"]) if container.last_end.get("finishedAt") else view.now
+def _killed(view: View, pod: Thing, container: Reported, record: Container | None, end: float) -> Iterator[Clause]:
+    """Yield the hook or probe for which the kubelet stopped a container."""
+    if record and (error := prober.hook_result(record, prober.POST_START)):
+        error = view.secrets.masked_output(pod.obj, " ".join(error.rpartition(" - error: ")[2].split()))
+        text = tr(
+            "The kubelet killed container {name} because its postStart hook failed: {message}",
+            name=container.name,
+            message=quoted(error),
+        )
+        failure = fails(text, pod.address, tr("the Event {reason}", reason="FailedPostStartHook"), message=error)
+        field = pod.field_at(*container.path, "lifecycle", prober.POST_START)
+        yield with_field(view, failure, field, "", error, tr("Correct the command, or provide what it needs."))
+        return
+    for kind, message, at in islice(_failed_probes(view, pod, container, record, end), 1):
+        first, *others = probes.clauses(view, pod, container, record, kind, message, probes.KILLED)
+        others += probe_clauses(view, pod.obj, view.now - end)
+        others += slow_start.clauses(pod, record, at, Verdict.FAILS)
+        if not (others or first.mismatch):
+            advice = tr("Find out why the server does not respond. If it is only slow, give the probe more time.")
+            first = with_field(view, first, pod.field_at(*container.path, f"{kind}Probe"), "", first.message, advice)
+        yield from (first, *others)
+
+
+def _failed_probes(
+    view: View, pod: Thing, container: Reported, record: Container | None, end: float
+) -> Iterator[tuple[str, str, float]]:
+    """Yield the kind, message and time of a fatal probe failure. Without the node's record, Events have them."""
+    if record and record.task:
+        for kind in (prober.STARTUP, prober.LIVENESS):
+            if (state := prober.state_of(record, kind, {})) and state.success is False and state.failed_at:
+                yield kind, state.message, state.failed_at
+        return
     events = _events(view, pod)
     for event in events:
-        kind = _killing_probe(event, events, container.name)
-        if kind and end - happened_at(event) < RESET_AFTER:
-            yield holds(
-                tr("The kubelet killed it because its {kind} probe failed", kind=kind),
-                pod.address,
-                tr("the Event {reason}", reason="Killing"),
-            )
-            yield from probe_clauses(view, pod.obj, view.now - end)
-            record = _last_record(view, pod, container)
-            yield from slow_start.clauses(pod, record, min(happened_at(event), end), Verdict.FAILS)
-            break
-    for past in view.journal(Intervened, most=1, target=f"pod/{pod.key}"):
-        if abs(view.now - past.age - end) < SAME_TIME:
-            yield holds(
-                capitalized(sentence(past.event)), pod.address, trc("a proof", "the event log"), view.now - past.age
-            )
+        if (kind := _killing_probe(event, events, container.name)) and end - happened_at(event) < RESET_AFTER:
+            messages = (each.get("message", "").partition(f"{kind.title()} probe failed: ")[2] for each in events)
+            yield kind, next(filter(None, messages), ""), min(happened_at(event), end)
 
 
 def _events(view: View, pod: Thing) -> list[Obj]:
@@ -173,7 +251,7 @@ def _failure(view: View, pod: Thing) -> Clause | None:
 
 
 def upcoming(sync: SyncContext | None, pod: Thing, container: Reported) -> Iterator[Next]:
-    """The next start, or that there is none."""
+    """Yield the next restart, or why there is none."""
     if sync is None or not (container.waiting or container.ended):
         return
     info = sync.container(container.name)

@@ -3,14 +3,17 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.containers import reported
 from core.analysis.why.kin import made_by
+from core.analysis.why.restarting import is_in_crash_loop
 from core.analysis.why.retries import retry
 from core.analysis.why.silence import NOBODY_ACTS, silence_of
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
-from core.analysis.why.webhooks import REJECTED, failing_webhook, rejected_creation
+from core.analysis.why.webhooks import rejected_creation
 from core.kubernetes.controllers.workloads.deployment.progress import DEADLINE_REASON, has_deadline, overdue_in
 from core.kubernetes.controllers.workloads.deployment.revisions import revision_number
 from core.kubernetes.controllers.workloads.replicas import replicas_of
@@ -19,9 +22,10 @@ from core.lib.kube.pods import is_finished, is_ready
 from core.lib.language import marked, tr, trc
 
 OLD = Symptom(marked("Why is the rollout not complete?"), marked("{subject} has not finished rolling out"))
+RESTARTS = Symptom(marked("Why do its Pods restart?"), marked("{subject} keeps restarting"))
 DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
 LOOPS = {
-    # resource → the control loop that keeps it up
+    # resource → the control loop that manages it
     DEPLOYMENTS: "deployment",
     SETS: "replicaset",
     "statefulsets.apps": "statefulset",
@@ -39,20 +43,21 @@ class Numbers(NamedTuple):
 
 
 def why(view: View, thing: Thing) -> Answer | None:
-    """What its controller lacks, or the first pod that is not ready."""
+    """Explain what blocks the controller, or the first Pod that is not ready or keeps restarting."""
     numbers = numbers_of(thing.obj)
     is_short, is_old = numbers.ready < numbers.want, numbers.updated < numbers.want
     if thing.kind == DEPLOYMENTS:  # with maxSurge, all new Pods can exist while only the old ones are ready
         is_old |= (thing.obj.get("status") or {}).get("replicas", 0) > numbers.updated
     if not is_short and not is_old:
-        return None
+        pods = (pod for pod in pods_of(view, thing) if any(is_in_crash_loop(view, each) for each in reported(pod)))
+        return next((answer(RESTARTS, because=address_of("pods", key_of(pod))) for pod in pods), None)
     symptom = shortage(numbers) if is_short else OLD
     clauses, because, steps = reason(view, thing)
     return answer(symptom, *clauses, then=(*steps, *deadline(view, thing)), because=because)
 
 
 def shortage(numbers: Numbers) -> Symptom:
-    """Too few are ready."""
+    """Return the symptom of too few ready Pods."""
     few, none = marked("Why are only {ready} of {want} Pods ready?"), marked("Why are 0 of {want} Pods ready?")
     return Symptom(
         few if numbers.ready else none, marked("{subject} has {ready} of {want} Pods ready"), numbers._asdict()
@@ -60,7 +65,7 @@ def shortage(numbers: Numbers) -> Symptom:
 
 
 def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Next, ...]]:
-    """The clauses, whose state is behind them, and what comes next."""
+    """Return the clauses, the subject that causes them, and what happens next."""
     obj, loop = thing.obj, LOOPS[thing.kind]
     if silence := silence_of(view, "controller-manager"):
         return (fails(tr(NOBODY_ACTS, silence=silence), silence.subject),), silence.subject, ()
@@ -80,19 +85,15 @@ def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Nex
         return (waits(tr("Its rollout is paused"), thing.address, "spec.paused"),), next(unready, ""), (resumed,)
     if is_true(obj, "ReplicaFailure"):
         message = (condition(obj, "ReplicaFailure") or {}).get("message", "")
-        webhook, service = failing_webhook(view, message)
-        refused = tr(REJECTED, message=message)
         sets = made_by(view, SETS, obj) if thing.kind == DEPLOYMENTS else ()
         steps = tuple(step for each in sets for step in retry(view, "replicaset", str(key_of(each))))
-        return (fails(refused, thing.address, "status.conditions[ReplicaFailure]"), *webhook), service, steps
+        return *rejection(view, thing, message, "status.conditions[ReplicaFailure]"), steps
     pods = [pod for pod in pods_of(view, thing) if not is_finished(pod)]
     waiting = next((pod for pod in pods if not is_ready(pod)), None)
     if waiting is not None:
         return (), address_of("pods", key_of(waiting)), ()
     if message := rejected_creation(view, obj):
-        webhook, service = failing_webhook(view, message)
-        refused = tr(REJECTED, message=message)
-        return (fails(refused, thing.address, "status"), *webhook), service, tuple(retry(view, loop, str(thing.key)))
+        return *rejection(view, thing, message, "status"), tuple(retry(view, loop, str(thing.key)))
     text = (
         tr("The existing Pods are ready, and the next ones are being created")
         if pods
@@ -102,7 +103,7 @@ def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Nex
 
 
 def pods_of(view: View, thing: Thing) -> Iterator[Obj]:
-    """Its pods; of a Deployment those of the newest template first."""
+    """Yield a workload's Pods, starting with those of a Deployment's newest template."""
     if thing.kind != DEPLOYMENTS:
         yield from made_by(view, "pods", thing.obj)
         return
@@ -111,7 +112,7 @@ def pods_of(view: View, thing: Thing) -> Iterator[Obj]:
 
 
 def numbers_of(obj: Obj) -> Numbers:
-    """As its controller counted them last."""
+    """Return the counts in a workload's status."""
     status = obj.get("status") or {}
     if obj["kind"] == "DaemonSet":
         want = status.get("desiredNumberScheduled", 0)
@@ -122,7 +123,7 @@ def numbers_of(obj: Obj) -> Numbers:
 
 
 def deadline(view: View, thing: Thing) -> Iterator[Next]:
-    """When a Deployment is said to make no progress; nothing else happens then."""
+    """Yield a Deployment's progress deadline, which only changes a condition."""
     known = condition(thing.obj, "Progressing")
     if thing.kind != DEPLOYMENTS or known is None or not has_deadline(thing.obj) or thing.obj["spec"].get("paused"):
         return

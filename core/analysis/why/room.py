@@ -1,78 +1,64 @@
-"""How much of a resource the nodes have left, as the scheduler counts: by what pods request, not by what they use."""
+"""Compares a pending Pod's request with what the eligible nodes have free."""
 
-from collections import defaultdict
-from collections.abc import Iterator
-from typing import NamedTuple
+from collections.abc import Iterator, Sequence
 
+from core.analysis.references.model import Reference
+from core.analysis.references.scheduling import FOUND_MAX
 from core.analysis.why.answer import Clause, fails, waits
+from core.analysis.why.mismatches import with_field
 from core.analysis.why.spoken import amount, bare
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
 from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT
-from core.lib.kube.objects import key_of
-from core.lib.kube.pods import held_by, node_of, requests_of
+from core.lib.kube.pods import requests_of
 from core.lib.kube.quantities import counts
 from core.lib.language import tr
 
-
-class Room(NamedTuple):
-    """What a node has `free` of `all` there is for pods; in thousandths of a core, bytes or pieces."""
-
-    free: int
-    all: int
-    node: str
+ALLOCATABLE = "status.allocatable"
 
 
-def rooms(view: View, resource: str) -> list[Room]:
-    """Of every node."""
-    taken: defaultdict[str, int] = defaultdict(int)
-    for pod in view.objects.all("pods"):
-        if name := node_of(pod):
-            taken[name] += counts(held_by(pod)).get(resource, 0)
-    found = []
-    for node in view.objects.all("nodes"):
-        name, most = key_of(node).name, counts((node.get("status") or {}).get("allocatable")).get(resource, 0)
-        found.append(Room(most - taken[name], most, name))
-    return found
-
-
-def lacking(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
-    """What the pod asks for beside what the best node has free, and whether waiting would help."""
+def lacking(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+    """Yield the request, the most that a node has free, and whether waiting can help."""
     resource = reason.removeprefix(INSUFFICIENT.format(resource=""))
-    asked, found = requests_of(pod.obj).get(resource, 0), rooms(view, resource)
-    asks = {"subject": pod.first, "amount": amount(resource, asked)}
-    if not found:
-        yield fails(tr("{subject} requests {amount}, but the cluster has no nodes", **asks), "workers/", "nodes")
+    requested = requests_of(pod.obj).get(resource, 0)
+    values = {"subject": pod.first, "amount": amount(resource, requested)}
+    if not view.objects.all("nodes"):
+        yield fails(tr("{subject} requests {amount}, but the cluster has no nodes", **values), "workers/", "nodes")
+    path = "status", "allocatable", resource
+    if (reference := next((each for each in references if each.found and each.found[0].path == path), None)) is None:
         return
-    freest, largest = max(found), max(found, key=lambda room: room.all)
-    shown = f"node/{freest.node}", "status.allocatable"
-    if freest.free >= asked:
-        yield waits(
-            tr(
-                "{subject} requests {amount}; no node had that much free at the last attempt, but {node} does now",
-                node=freest.node,
-                **asks,
-            ),
+    most, node = max((counts({resource: each.value}).get(resource, 0), each.name) for each in reference.found)
+    if not reference.is_problem:
+        text = tr(
+            "{subject} requests {amount}; no node had that much free at the last attempt, but {node} does now",
+            node=node,
+            **values,
+        )
+        if not any(each.is_problem for each in references):
+            yield waits(text, f"node/{node}", ALLOCATABLE)
+        return
+    free = bare(resource, most)
+    text = tr("{subject} requests {amount}, but no node has more than {free} free", free=free, **values)
+    is_restricted = len(reference.found) < min(len(view.objects.all("nodes")), FOUND_MAX)
+    if is_restricted:
+        text = tr("{subject} requests {amount}, but no eligible node has more than {free} free", free=free, **values)
+    size, largest = max((_allocatable(view, each.name, resource), each.name) for each in reference.found)
+    shown, total = (f"node/{largest}", ALLOCATABLE), amount(resource, size)
+    if size < requested:
+        advice = tr("Lower the request, or add a node that is large enough.")
+        outlook = fails(tr("Waiting will not help: no node has more than {amount} allocatable", amount=total), *shown)
+    else:
+        advice = tr("Lower the request, run fewer Pods, or add a node.")
+        outlook = waits(
+            tr("It would fit if other Pods left {node}, which has {amount} allocatable", node=largest, amount=total),
             *shown,
         )
-        return
-    free = bare(resource, max(freest.free, 0))
-    yield fails(tr("{subject} requests {amount}, but no node has more than {free} free", free=free, **asks), *shown)
-    where = f"node/{largest.node}", "status.allocatable"
-    if largest.all < asked:
-        yield fails(
-            tr(
-                "Waiting will not help: no node has more than {amount} allocatable",
-                amount=amount(resource, largest.all),
-            ),
-            *where,
-        )
-    else:
-        yield waits(
-            tr(
-                "It would fit if other Pods left {node}, which has {amount} allocatable",
-                node=largest.node,
-                amount=amount(resource, largest.all),
-            ),
-            *where,
-        )
+    failure = fails(text, f"node/{node}", ALLOCATABLE)
+    yield with_field(view, failure, reference.source, reference.desired, free, advice, reference)
+    if is_restricted and size < requested:
+        outlook = fails(tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total), *shown)
+    yield outlook
+
+
+def _allocatable(view: View, node: str, resource: str) -> int:
+    return counts((view.find("nodes", "", node).get("status") or {}).get("allocatable")).get(resource, 0)

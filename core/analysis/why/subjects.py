@@ -1,10 +1,11 @@
-"""What can be asked about. A thing is named by the address of its panel, `pod/default/web-0`, which is also what links say.
+"""The subjects of questions. Each has the address of its panel, such as `pod/default/web-0`.
 
-People may say it as to kubectl: `deployment/web`, `pvc/shop/data`, `etcd`. Without a namespace it is `default`.
+Users can name one as in kubectl: `deployment/web`, `pvc/shop/data`, `etcd`. The default namespace is `default`.
 """
 
 from dataclasses import dataclass, field
 
+from core.analysis.references.model import Address, Field
 from core.analysis.why.silence import name_of, panel_of
 from core.analysis.why.spoken import capitalized
 from core.analysis.why.view import Part, View
@@ -32,7 +33,7 @@ NAMESPACE = "default"
 
 
 class UnknownSubject(LookupError):
-    """There is nothing of that name to ask about; the message says so."""
+    """The subject does not exist."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,8 +41,8 @@ class Thing:
     """What a question is asked about.
 
     address   of its panel
-    kind      `pods`, `deployments.apps` …; of what is no object the first word of its address
-    name      what sentences call it; empty for the first thing of a chain, which is `it`
+    kind      `pods`, `deployments.apps` …; for a component, the first word of its address
+    name      what sentences call it; empty for the first subject of a chain, which is `it`
     obj       the object, if it is one
     walk      of a packet: where it went
     """
@@ -54,8 +55,17 @@ class Thing:
 
     @property
     def key(self) -> Key:
-        """Of an object."""
+        """The object's namespace and name."""
         return key_of(self.obj)
+
+    @property
+    def source(self) -> Address:
+        """The object's address in the table of references."""
+        return self.kind, *self.key
+
+    def field_at(self, *path: str | int) -> Field:
+        """Return a field of the object."""
+        return Field(*self.source, path)
 
     @property
     def first(self) -> str:
@@ -111,7 +121,7 @@ def _object(view: View, resource: str, path: str, is_named: bool) -> Thing:
 
 
 def _name(view: View, address: str) -> str:
-    """What is no object, as sentences call it; '' for what is not there."""
+    """Return the display name of a component, or an empty string if it does not exist."""
     if address == f"{ETCD}/":
         return ETCD
     word, _, name = address.partition("/")
@@ -127,7 +137,7 @@ def part_at(view: View, address: str) -> Part | None:
 
 
 def named(text: str) -> str:
-    """The address of what a person names. Raises UnknownSubject for a kind that there is not."""
+    """Return the address for a name that a user typed. Raises UnknownSubject for an unknown kind."""
     word, _, rest = text.partition("/")
     if word in (OBJECT, MEMBER, PACKET, "component", "controllers"):
         return text

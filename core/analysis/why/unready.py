@@ -1,14 +1,16 @@
 """Pod not ready: the Pod is scheduled, but its containers have not all started or passed their probes."""
 
-from core.analysis.why import impairments, saturation, slow_start
+from core.analysis.references.model import Kind
+from core.analysis.why import exits, impairments, probes, saturation, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, waits
+from core.analysis.why.containers import Reported, reported
 from core.analysis.why.kubelets import look_of, then, waits_of
+from core.analysis.why.log_lines import last_line
+from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.spoken import quoted, some
 from core.analysis.why.subjects import Thing, address_of
 from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
-from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
-from core.kubernetes.kubelet import prober
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
 from core.kubernetes.kubelet.pod.rules.attachment import wait_for_attach
 from core.kubernetes.kubelet.pod.rules.probes import health
@@ -17,27 +19,19 @@ from core.kubernetes.kubelet.pod.rules.volumes import missing_volume
 from core.kubernetes.kubelet.prober import READINESS, STARTUP
 from core.lib.kube.events import newest_about
 from core.lib.kube.objects import Key, is_deleting, is_true
-from core.lib.kube.pods import is_finished, is_ready, node_of
+from core.lib.kube.pods import is_finished, is_ready, node_of, serving_containers
 from core.lib.kube.podsummary import RUNNING, summary
-from core.lib.kube.secret_values import SecretValues
 from core.lib.kube.storage import CLAIMS, claims_of, is_bound
 from core.lib.language import marked, retold, tr, trc
 from core.lib.language.durations import span
 from core.linux.kernel.errors import Errno
-from core.linux.kernel.interfaces import TCP
 
 PLAN = marked("its kubelet’s plan")
-SHORT = {
-    # what a failed look of a probe says at its end → the same in a few words
-    "connection refused": marked("connection refused"),
-    "awaiting headers)": marked("timed out"),
-    "i/o timeout": marked("timed out"),
-    "deadline exceeded": marked("timed out"),
-}
+INIT_SECONDS = 30  # after which an init container gets advice
 
 
 def why(view: View, pod: Thing) -> Answer | None:
-    """A probe that fails, a gate that is closed, or what its kubelet has come to."""
+    """Explain a failing probe, a missing volume, an init container, a readiness gate, or the kubelet's current step."""
     if not node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj) or is_ready(pod.obj):
         return None
     word, sync = summary(pod.obj).word, look_of(view, pod.obj)
@@ -48,9 +42,10 @@ def why(view: View, pod: Thing) -> Answer | None:
         return remembered(view, pod, symptom)
     return (
         probed(view, pod, sync, symptom)
-        or stored(pod, sync, symptom)
+        or stored(view, pod, sync, symptom)
+        or initializing(view, pod, sync, symptom)
         or gated(pod, symptom)
-        or made(pod, sync, symptom)
+        or made(view, pod, sync, symptom)
     )
 
 
@@ -72,17 +67,19 @@ def partly_finished(pod: Thing, symptom: Symptom) -> Answer | None:
 
 
 def remembered(view: View, pod: Thing, symptom: Symptom) -> Answer | None:
-    """Of the past there is no plan of its kubelet, but what it complained of then."""
+    """Quote the latest warning, because a view of the past lacks the kubelet's plan."""
     events = newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name)
     last = next((event for event in events if event.get("type") == "Warning" and event.get("message")), None)
     if last is None:
         return None
-    text = tr("The kubelet's latest warning: {message}", message=last["message"].rstrip("."))
-    return answer(symptom, fails(text, pod.address, tr("the Event {reason}", reason=last.get("reason", ""))))
+    message = view.secrets.masked_output(pod.obj, last["message"].rstrip("."))
+    text = tr("The kubelet's latest warning: {message}", message=message)
+    warning = fails(text, pod.address, tr("the Event {reason}", reason=last.get("reason", "")), message=message)
+    return answer(symptom, _with_setting(view, pod, warning))
 
 
 def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
-    """A container runs, and its startup or readiness probe has not been content yet."""
+    """Explain a running container whose startup or readiness probe has not succeeded."""
     for info in sync.containers:
         for kind, verdict in health(sync, info).verdicts:
             if kind not in (STARTUP, READINESS) or verdict.success:
@@ -92,52 +89,33 @@ def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answe
             if verdict.failed_at is None:
                 text = tr("The {kind} probe of container {name} has not run yet", kind=kind, name=info.name)
                 return answer(symptom, waits(text, pod.address, tr(PLAN)), then=(step,))
-            found = verdict.message
-            short = next((tr(words) for end, words in SHORT.items() if end in found), quoted(found))
-            text = tr(
-                "The {kind} probe of container {name} is failing: {reason}", kind=kind, name=info.name, reason=short
-            )
+            found, container = verdict.message, _container(pod, info.name)
+            first, *others = probes.clauses(view, pod, container, info.record, kind, found, probes.FAILING)
             clauses = (
-                fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy")),
-                *unanswered(view, pod, sync, info, kind),
+                first,
+                *others,
+                *slow_start.clauses(pod, info.record, sync.now, Verdict.WAITS),
+                *(() if others or first.mismatch else unanswered(pod, sync, info)),
                 *impairments.of_pod(view, str(pod.key)),
-                *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in SHORT) else ()),
+                *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in probes.SHORT) else ()),
             )
             return answer(symptom, *clauses, then=(step,))
     return None
 
 
-def unanswered(view: View, pod: Thing, sync: SyncContext, info: ContainerInfo, kind: str) -> tuple[Clause, ...]:
-    """What the process does instead of answering the probe."""
-    record, probe = info.record, info.spec[f"{kind}Probe"]
-    if record is None or record.started_at is None or record.task is None or "exec" in probe:
+def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo) -> tuple[Clause, ...]:
+    """Return why a process does not respond on its open port."""
+    record, shown = info.record, (f"container/{pod.key}/{info.name}", trc("a proof", "its process"))
+    if record is None or record.started_at is None or record.task is None:
         return ()
-    shown = f"container/{pod.key}/{info.name}", trc("a proof", "its process")
-    action = next(probe[way] for way in prober.HANDLER_TYPES if way in probe)
-    if action.get("host"):
-        return ()
-    tasks = (each.record.task for each in sync.containers if each.record is not None and each.record.task is not None)
-    listeners = [each for task in tasks for each in task.listeners if each.protocol == TCP]
-    number = prober.port_of(info.spec, action)
-    if not isinstance(number, int) or not any(each.accepts(number) for each in listeners):
-        if ports := some([str(one) for one in sorted({each.port for each in listeners if each.port})]):
-            ports = SecretValues(view.versions).masked(pod.obj, ports)
-            text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=number, ports=ports)
-        else:
-            text = tr("Nothing is listening on port {port}; the container has no open ports", port=number)
-        return (
-            fails(text, *shown),
-            *slow_start.clauses(pod, record, sync.now, Verdict.WAITS),
-            *port_assumption(pod.obj),
-        )
     if record.task.refusal == Errno.ECONNREFUSED:
         age = span(sync.now - record.started_at)
         return (waits(tr("Its process has been running for {span} and is still starting up", span=age), *shown),)
     return (fails(tr("Its process is running but has stopped responding"), *shown),) if record.task.refusal else ()
 
 
-def stored(pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
-    """Its volumes come first."""
+def stored(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
+    """Explain a volume that is not attached, or that cannot be mounted."""
     if sync.sandbox is not None:
         return None
     if any(wait_for_attach(sync)):
@@ -158,12 +136,49 @@ def stored(pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
         )
         due = next((wait.until for wait in waits_of(sync) if wait.until), sync.now)
         again = Next(tr("the kubelet retries the mount"), max(0.0, due - sync.now), f"component/kubelet/{sync.node}")
-        return answer(symptom, fails(text, pod.address, "spec.volumes"), then=again)
+        failure = fails(text, pod.address, "spec.volumes", message=missing)
+        return answer(symptom, _with_setting(view, pod, failure), then=again)
     return None
 
 
+def initializing(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
+    """Explain an init container that is still running."""
+    serving = serving_containers(pod.obj["spec"])
+    container = next((each for each in reported(pod.obj) if each.started_at and each.spec not in serving), None)
+    if container is None or (record := sync.container(container.name).record) is None:
+        return None
+    text = tr("Init container {name} has not finished, so the other containers cannot start", name=container.name)
+    command = waits(container.command_sentence, pod.address, "command")
+    if (view.age(container.started_at) or 0.0) > INIT_SECONDS:
+        advice = tr("Provide what the init container waits for, or correct its command so that it ends.")
+        command = with_field(view, command, pod.field_at(*container.command_path), container.command, "", advice)
+    lines = last_line(view, view.disk(sync.node), record, finds_error=True)
+    return answer(symptom, waits(text, pod.address, "status.initContainerStatuses"), command, *lines)
+
+
+def _container(pod: Thing, name: str) -> Reported:
+    """Return the container with this name, or else the first."""
+    return min(reported(pod.obj), key=lambda each: each.name != name)
+
+
+def _with_setting(view: View, pod: Thing, failure: Clause, name: str = "") -> Clause:
+    """Add the field that the kubelet's message is about. `name` is that of the container, if it is known."""
+    container, message = _container(pod, name), failure.message
+    if "runAsNonRoot" in message or "non-root policy" in message:
+        advice = tr("Set runAsUser to a number other than 0, and use an image that works without root.")
+        return with_field(view, failure, exits.security_field(pod, container, "runAsNonRoot"), "true", message, advice)
+    volumes = enumerate(pod.obj["spec"].get("volumes") or ())
+    volume = next(
+        (pod.field_at("spec", "volumes", i) for i, each in volumes if f'volume "{each["name"]}"' in message), None
+    )
+    for reference in broken_references(view, pod.source, Kind.MOUNT if volume else Kind.VARIABLE):
+        if (reference.missing.name if reference.missing else reference.desired) in message:
+            return with_reference(view, failure, reference._replace(source=volume or reference.source))
+    return exits.with_small_limit(view, pod, container, failure)
+
+
 def gated(pod: Thing, symptom: Symptom) -> Answer | None:
-    """Somebody outside has a say in whether it is ready."""
+    """Name the readiness gates that are not True."""
     gates = [gate["conditionType"] for gate in pod.obj["spec"].get("readinessGates") or ()]
     closed = [gate for gate in gates if not is_true(pod.obj, gate)]
     if not closed or not is_true(pod.obj, "ContainersReady"):
@@ -172,18 +187,21 @@ def gated(pod: Thing, symptom: Symptom) -> Answer | None:
     return answer(symptom, waits(text, pod.address, "spec.readinessGates"))
 
 
-def made(pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
-    """Its kubelet is at it: what it waits for, or that something cannot be made."""
+def made(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
+    """Explain what the kubelet waits for, or what it cannot create."""
     if error := sandbox_error(sync):
         text = tr("The container runtime cannot create the Pod's sandbox: {reason}", reason=quoted(error))
-        return answer(symptom, fails(text, pod.address, "spec"))
+        return answer(symptom, _with_setting(view, pod, fails(text, pod.address, "spec", message=error)))
     pending = waits_of(sync)
     refused = next((wait for wait in pending if wait.reason), None)
     if refused is not None:
-        reason = quoted(refused.message) if refused.message else retold(refused.why)
+        message = refused.message.partition(" (pod: ")[0]
+        message = view.secrets.masked_output(pod.obj, message) if "SubPath" in message else message
+        reason = quoted(message) if message else retold(refused.why)
         text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
         again = tuple(then(sync, refused, tr("the kubelet retries")))
-        return answer(symptom, fails(text, pod.address, "status.containerStatuses"), then=again)
+        failure = fails(text, pod.address, "status.containerStatuses", message=message)
+        return answer(symptom, _with_setting(view, pod, failure, refused.container), then=again)
     if not pending:
         return answer(
             symptom,

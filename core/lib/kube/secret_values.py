@@ -9,6 +9,7 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of
 
 MASK = "•••"
+EMBEDDED_MIN = 6  # characters of a word that is also masked within other words
 WORD = re.compile(r"[\w-]+(?:\.[\w-]+)*")
 
 
@@ -21,17 +22,28 @@ class SecretValues:
 
     def masked(self, pod: Obj, value: object) -> str:
         """Return a value as text, with a mask for each word that a Secret of the Pod has."""
-        entries = (
-            each.get(key) for each in config_sources(pod["spec"]) for key in ("secret", "secretRef", "secretKeyRef")
-        )
-        names = {entry.get("name") or entry.get("secretName", "") for entry in entries if entry}
-        secrets = [self._words_of(key_of(pod).namespace, name) for name in names]
+        secrets = self._words_by_secret(pod)
 
         def shown(word: re.Match[str]) -> str:
             parts = {word[0].lower(), *word[0].lower().split(".")}
             return word[0] if all(map(parts.isdisjoint, secrets)) else MASK
 
         return WORD.sub(shown, str(value))
+
+    def masked_output(self, pod: Obj, text: str) -> str:
+        """Mask a program's output, in which a value can also be part of a longer word, as in `-pPASSWORD`."""
+        words = {word for words in self._words_by_secret(pod) for word in words if len(word) >= EMBEDDED_MIN}
+        for word in sorted(words, key=lambda word: (-len(word), word)):
+            if word in text.lower():
+                text = re.sub(re.escape(word), MASK, text, flags=re.IGNORECASE)
+        return self.masked(pod, text)
+
+    def _words_by_secret(self, pod: Obj) -> list[set[str]]:
+        entries = (
+            each.get(key) for each in config_sources(pod["spec"]) for key in ("secret", "secretRef", "secretKeyRef")
+        )
+        names = {entry.get("name") or entry.get("secretName", "") for entry in entries if entry}
+        return [self._words_of(key_of(pod).namespace, name) for name in names]
 
     def _words_of(self, namespace: str, name: str) -> set[str]:
         if (namespace, name) not in self._words:

@@ -267,7 +267,7 @@ def test_pod_whose_node_affinity_matches_no_node_says_so() -> None:
     required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
     pod["spec"]["affinity"] = {"nodeAffinity": required}
     text, _ = asked(scene(pod, NODE), POD)
-    assert "It requires a node with the labels that its node affinity specifies, and no node matches." in text
+    assert "It requires a node with disk Exists, and no node matches." in text
 
 
 @pytest.mark.parametrize("message", ["no nodes available to schedule pods", "binding rejected", "1/x"])

@@ -85,7 +85,8 @@ IMAGES = {
     ),
     "no name": (
         reported(waiting("InvalidImageName"), image="No Name"),
-        "'No Name' is not a valid image name. → This does not resolve on its own: correct the image name.",
+        "'No Name' is not a valid image name. See spec.containers[0].image in Pod web. "
+        "→ This does not resolve on its own: correct the image name.",
     ),
 }
 
@@ -167,8 +168,10 @@ def test_container_that_its_kubelet_ended_says_which_probe_failed() -> None:
         "message": "Container app failed liveness probe, will be restarted",
         "lastTimestamp": stamp(21),
     }
-    text, _ = asked(scene(reported(CRASH, ended(137)), NODE, event), POD)
-    assert "The kubelet killed it because its liveness probe failed." in text
+    pod = reported(CRASH, ended(137))
+    pod["spec"]["containers"][0]["livenessProbe"] = {"tcpSocket": {"port": 81}}
+    text, _ = asked(scene(pod, NODE, event, event_of("Unhealthy", "Liveness probe failed: i/o timeout")), POD)
+    assert "The kubelet killed container app because its liveness probe failed (TCP on port 81): timed out." in text
 
 
 def event_of(reason: str, message: str) -> dict:
@@ -219,8 +222,10 @@ class TestReady:
         pod, disk = self.pod(readinessProbe={"httpGet": {"port": 8080}})
         text, worst = asked(scene(pod, NODE, disks=[disk]), POD)
         assert text == (
-            "Why is it not ready? [fails] The readiness probe of container app is failing: connection refused. "
-            "[fails] Nothing is listening on port 8080; the container listens on 80. → In 8 s: the readiness "
+            "Why is it not ready? [fails] The readiness probe of container app (GET / on port 8080) "
+            "is failing: connection refused. "
+            "[fails] Nothing is listening on port 8080; the container listens on 80. "
+            "See spec.containers[0].readinessProbe.httpGet.port in Pod web. → In 8 s: the readiness "
             "probe runs again."
         )
         assert worst == "fails"
@@ -272,7 +277,8 @@ def test_pod_is_not_begun_without_its_volumes() -> None:
     pod["spec"]["containers"][0]["volumeMounts"] = [{"name": "config", "mountPath": "/config"}]
     text, worst = asked(scene(pod, NODE), POD)
     assert (
-        'It cannot start because a volume cannot be mounted: configmap "settings" not found. → In 0 s: the '
+        'It cannot start because a volume cannot be mounted: configmap "settings" not found. '
+        "See spec.volumes[0] in Pod web. → In 0 s: the "
         "kubelet retries the mount"
     ) in text
     assert worst == "fails"

@@ -70,7 +70,8 @@ CLAIMS: dict[str, tuple[list[Obj], dict[str, Any], str]] = {
     "no class at all": (
         [make_claim()],
         {},
-        "It has no StorageClass to provision a volume, and no available PersistentVolume matches it. → The claim "
+        "It has no StorageClass to provision a volume, and no available PersistentVolume matches it. "
+        "See spec.storageClassName in PersistentVolumeClaim data. → The claim "
         "is bound once a matching PersistentVolume or StorageClass exists.",
     ),
     "being made": (
@@ -97,24 +98,25 @@ CLAIMS: dict[str, tuple[list[Obj], dict[str, Any], str]] = {
         [WAITS, make_class("standard", provisioner="kubernetes.io/no-provisioner")],
         {},
         (
-            "Its StorageClass has no dynamic provisioning, and no available PersistentVolume matches it. → The "
+            "Its StorageClass has no dynamic provisioning, and no available PersistentVolume matches it. "
+            "See spec.storageClassName in PersistentVolumeClaim data. → The "
             "claim is bound once you create a matching PersistentVolume"
         ),
     ),
     "names what is not there": (
         [make_claim(volumeName="disk")],
         {},
-        "It requests the PersistentVolume disk by name, but that volume does not exist.",
+        "PersistentVolume disk does not exist. See spec.volumeName",
     ),
     "names what is too small": (
         [make_claim(size="9Gi", volumeName="disk"), make_volume()],
         {},
-        "It requests the PersistentVolume disk by name, but that volume does not match: requested PV is too small.",
+        "The volume does not match the claim: requested PV is too small. Found instead: 5Gi",
     ),
     "names what another has": (
         [make_claim(volumeName="disk"), make_volume(claimRef={"namespace": "default", "name": "logs"})],
         {},
-        "by name, but that volume belongs to the claim default/logs.",
+        "The volume is reserved for another claim. Found instead: default/logs.",
     ),
     "names what does": (
         [make_claim(volumeName="disk"), make_volume()],

@@ -212,11 +212,6 @@ SCALERS: dict[str, tuple[Obj, dict[str, Any], str]] = {
         NO_MANAGER,
         "The desired number of replicas is not being calculated: the controller manager",
     ),
-    "of pods without requests": (
-        idle("unable to compute: missing request for cpu in container app of Pod web-1"),
-        {},
-        "Container app of web-1 has no cpu request, so the autoscaler cannot calculate its utilization.",
-    ),
     "of young pods": (
         idle("did not receive metrics for targeted pods"),
         {},
@@ -225,7 +220,7 @@ SCALERS: dict[str, tuple[Obj, dict[str, Any], str]] = {
     "of nothing": (
         scaler(("AbleToScale", "False", "FailedGetScale", 'deployments.apps "web" not found')),
         {},
-        "Its scale target, deployments.apps web, does not exist.",
+        "Its scale target, Deployment web, does not exist.",
     ),
     "for another reason": (idle("scaling is disabled."), {}, "Why is it not scaling? [fails] Scaling is disabled."),
     "new": (

@@ -136,7 +136,10 @@ CASES = {
         [create("pods", running("nginx:1.27", readinessProbe={"tcpSocket": {"port": 8080}}))],
         20,
         POD,
-        ("The readiness probe of container app is failing: connection refused.", "the container listens on 80."),
+        (
+            "The readiness probe of container app (TCP on port 8080) is failing: connection refused.",
+            "the container listens on 80.",
+        ),
         [instead(running("nginx:1.27", readinessProbe={"tcpSocket": {"port": 80}}))],
     ),
     "pod that is slow to begin": Case(
@@ -153,7 +156,10 @@ CASES = {
         ],
         20,
         POD,
-        ("The startup probe of container app is failing: connection refused", "and is still starting up."),
+        (
+            "The startup probe of container app (TCP on port 80) is failing: connection refused",
+            "and is still starting up.",
+        ),
         [],
     ),
     "pod that answers no more": Case(
@@ -167,7 +173,7 @@ CASES = {
         60,
         POD,
         (
-            "The readiness probe of container app is failing: timed out.",
+            "The readiness probe of container app (TCP on port 80) is failing: timed out.",
             "Its process is running but has stopped responding.",
         ),
         [instead(running("nginx:1.27"))],

@@ -19,10 +19,11 @@ MESSAGE_MAX = 1024  # bytes of a response body in a message
 
 
 class Checked(NamedTuple):
-    """The result of a check, and its message."""
+    """The result of a check, its message, and the exit code of a command that failed."""
 
     result: str
     message: str = ""
+    code: int = 0
 
 
 def check(system: System, way: str, action: Mapping[str, Any], source: str, timeout: float) -> Checked:
@@ -50,7 +51,7 @@ def _exec(system: System, argv: list[str], timeout: float) -> Checked:
         return Checked(FAILURE, f'command timed out: "{" ".join(argv)}" timed out after {timeout:g}s')
     if status and (status == NOT_SIMULATED or "is not simulated" in output) and "cluster-viz: " in output:
         return Checked(UNSUPPORTED, output.rstrip("\n"))
-    return Checked(FAILURE, output.rstrip("\n")) if status else Checked(SUCCESS)
+    return Checked(FAILURE, output.rstrip("\n"), status) if status else Checked(SUCCESS)
 
 
 def _http(system: System, action: Mapping[str, Any], target: Target) -> Checked:

@@ -8,6 +8,7 @@ The report, which `core.kubernetes.kubelet.prober` reads:
 first     when the first check is due, in microseconds
 success   the result, once a threshold was reached;  streak  equal checks in a row, negative for failures
 history   [time, result] of the latest checks;  message  of the latest check that was not a success
+code      the exit code of the latest failed check;  sockets  [address, port] of the Pod's TCP listeners at that time
 """
 
 from collections.abc import Mapping
@@ -15,6 +16,7 @@ from typing import Any
 
 from core.linux.kernel.calls import System
 from core.linux.kernel.clock import SECOND
+from core.linux.kernel.interfaces import TCP
 from core.linux.programs.kubelet.checks import FAILURE, SUCCESS, UNSUPPORTED, WARNING, Checked, check
 
 HISTORY_MAX = 30
@@ -36,6 +38,8 @@ def main(system: System) -> None:
         checked = check(system, probe["way"], probe["action"], probe["source"], probe["timeout"])
         before = system.once(lambda: dict(system.task.state.reports[kind]))
         report = with_result(before, probe, state["due"], checked)
+        if checked.result == FAILURE:
+            report |= {"code": checked.code, "sockets": system.once(lambda: _sockets(system))}
         has_turned = report["success"] is not before["success"] and (kind != "liveness" or not report["success"])
         if report != before:
             system.report(kind, report, wake=has_turned or checked.result != SUCCESS)
@@ -48,6 +52,11 @@ def main(system: System) -> None:
             state["lines"] = {id: count for id, count in added.items() if count and probe["way"] != "exec"}
             system.set_lazy()
         state["due"] += max((round(ended * SECOND) - state["due"]) // period, 1) * period
+
+
+def _sockets(system: System) -> list[list[str | int]]:
+    listeners = (each for task in system.task.pod.tasks.values() for each in task.state.listeners)
+    return [[each.address, each.port] for each in listeners if each.protocol == TCP]
 
 
 def with_result(report: Mapping[str, Any], probe: Mapping[str, Any], at: int, checked: Checked) -> dict[str, Any]:

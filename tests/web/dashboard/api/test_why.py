@@ -27,7 +27,8 @@ def test_answer_has_its_clauses_with_links_to_their_proofs(client: Client, world
     assert (answer["subject"], answer["question"]) == ("pod/default/big", "Why is it Pending?")
     first = answer["clauses"][0]
     assert first == {
-        "text": "It requests 64 CPU, but no node has more than 4 free.",
+        "text": "It requests 64 CPU, but no node has more than 4 free. "
+        "See spec.containers[0].resources.requests.cpu in Pod big.",
         "verdict": "fails",
         "proof": {"subject": "node/worker-1", "what": "status.allocatable", "at": None},
         "link": "/clusters/lab/#node/worker-1",

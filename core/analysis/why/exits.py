@@ -1,0 +1,162 @@
+"""Finds the setting behind a container's own exit: its user, file system, configuration or command."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import PurePosixPath
+
+from core.analysis.references.model import Field, Kind
+from core.analysis.references.table import references_of
+from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.containers import Reported
+from core.analysis.why.dns import LOOKUP_ERROR
+from core.analysis.why.mismatches import with_field
+from core.analysis.why.spoken import some
+from core.analysis.why.subjects import Thing
+from core.analysis.why.view import View
+from core.kubernetes.runtime.built.images import container_image
+from core.kubernetes.runtime.cgroups import is_too_small_to_start
+from core.kubernetes.runtime.records import Container
+from core.kubernetes.runtime.tasks import observe
+from core.lib.kube.pods import node_of
+from core.lib.kube.quantities import parse
+from core.lib.language import marked, tr
+from core.linux.kernel.errors import SystemCallError
+from core.linux.kernel.filesystem import FileSystem
+from core.linux.kernel.inodes import Inode
+
+MAKE_EXECUTABLE = marked("Make the file executable, for example with the volume's defaultMode, or run it with sh.")
+PREFIX = 7  # characters that identify a message, in which later words can be masked
+FILE = re.compile(r"(?<![\w/:.])/[\w./-]*\w")
+CALL_ERROR = re.compile(LOOKUP_ERROR + "|connect|timed out|forbidden|unauthorized|HTTP/|access denied|authentication")
+
+
+def causes(view: View, pod: Thing, container: Reported, record: Container | None, log: str) -> Iterator[Clause]:
+    """Yield the settings that can explain the quoted lines in `log`, the most specific first."""
+    paths = FILE.findall(log)
+    if record and paths and "read-only file system" in log.lower():
+        yield from _read_only(view, pod, container, record, paths[-1])
+    if record and re.search("(?i)permission denied|not permitted", log):
+        yield from _denied(view, pod, container, record, paths[-1] if paths else "")
+    if CALL_ERROR.search(log):  # the cause can be at the other end
+        return
+    for reference in references_of(view, Kind.MOUNT, sources=[pod.source], reads_nodes=False) if paths else ():
+        if (path := reference.source.value) in paths and reference.found and not reference.is_problem:
+            key = reference.found[0]._replace(value="")
+            text = tr("The file {path} comes from {name}", path=path, name=key.name)
+            origin = holds(text, pod.address, "volumeMounts", cited=[key.address])
+            yield with_field(view, origin, key, path, log, tr("Correct the file, and then restart the Pods."))
+    for name in _required_variables(record, log) if record else ():
+        unset = fails(tr("The variable {name} is not set", name=name), pod.address, "env")
+        defined = some(sorted(record.config.env)) if record else ""
+        advice = tr("Set {name} in the container's environment.", name=name)
+        yield with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
+    if container.command:
+        text = container.command_sentence
+        if "no such file" in log.lower() and (mounts := _mount_paths(container)):
+            text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=some(mounts))
+        found = tr("exit code {code}", code=container.last_end.get("exitCode"))
+        field, advice = pod.field_at(*container.command_path), tr("Correct the command, or provide what it needs.")
+        yield with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
+
+
+def completed(view: View, pod: Thing, container: Reported) -> Clause:
+    """Explain why a container is restarted although it has succeeded."""
+    text = tr("{sentence}, which ends, but restartPolicy is Always", sentence=container.command_sentence)
+    advice = tr("Run a command that stays in the foreground, or use a Job for work that ends.")
+    values = tr("a process that keeps running"), tr("exit code {code}", code=0)
+    return with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
+
+
+def with_small_limit(view: View, pod: Thing, container: Reported, failure: Clause) -> Clause:
+    """Add a container's memory limit to a failed start, if no container can start with so little."""
+    limit = ((container.spec.get("resources") or {}).get("limits") or {}).get("memory")
+    if not limit or not is_too_small_to_start(int(parse(limit)) or 1):
+        return failure
+    failure = failure._replace(text=f"{failure.text} {tr('Its memory limit is only {limit}.', limit=limit)}")
+    advice = tr("Raise the memory limit, and check its unit: Mi is mebibytes, but m is thousandths of a byte.")
+    return with_field(view, failure, pod.field_at(*container.path, "resources", "limits", "memory"), limit, "", advice)
+
+
+def security_field(pod: Thing, container: Reported, name: str) -> Field:
+    """Return a field of the security context that is in effect: the container's, unless only the Pod sets it."""
+    own, shared = (name in (each.get("securityContext") or ()) for each in (container.spec, pod.obj["spec"]))
+    return pod.field_at(*(("spec",) if shared and not own else container.path), "securityContext", name)
+
+
+def _mount_paths(container: Reported) -> list[str]:
+    mounts = container.spec.get("volumeMounts") or ()
+    return [each["mountPath"] for each in mounts if not each["name"].startswith("kube-api-access-")]
+
+
+def _required_variables(record: Container, log: str) -> list[str]:
+    """Return the unset variables that the image's entrypoint needs, or that the log asks for."""
+    application = container_image(record.config).application
+    needed = application.get("needs_env")
+    if (
+        needed
+        and log[:PREFIX] == application["needs_env_message"][:PREFIX]
+        and not any(map(record.config.env.get, needed))
+    ):
+        return [needed[0]]
+    is_missing = re.search("(?i)not set|unset|missing|required|specif|undefined|empty|must be set", log)
+    names = re.findall(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b", log) if is_missing else []
+    return [name for name in names if not record.config.env.get(name)]
+
+
+def _read_only(view: View, pod: Thing, container: Reported, record: Container, path: str) -> Iterator[Clause]:
+    mounts = enumerate(container.spec.get("volumeMounts") or ())
+    covering = [(each["mountPath"], i) for i, each in mounts if PurePosixPath(path).is_relative_to(each["mountPath"])]
+    if covering:
+        field = pod.field_at(*container.path, "volumeMounts", max(covering)[1])
+        text = tr("{path} is in a read-only volume", path=path)
+        advice = tr("Write to another path, or mount a writable volume. ConfigMaps and Secrets are always read-only.")
+    elif record.config.read_only:
+        field = security_field(pod, container, "readOnlyRootFilesystem")
+        text = tr("{path} is in the container's root file system, which is read-only", path=path)
+        advice = tr("Mount an emptyDir volume at each directory to which the program writes.")
+    else:
+        return
+    yield with_field(view, fails(text, pod.address, "securityContext"), field, path, tr("read-only"), advice)
+
+
+def _denied(view: View, pod: Thing, container: Reported, record: Container, path: str) -> Iterator[Clause]:
+    if (user := record.config.user) is None:
+        return
+    if not user.uid and user.lacks:
+        dropped = some(((container.spec.get("securityContext") or {}).get("capabilities") or {}).get("drop") or ())
+        clause = fails(
+            tr("The container drops these capabilities: {names}", names=dropped), pod.address, "securityContext"
+        )
+        advice = tr("Add the capabilities that the program needs, or use an image that needs none.")
+        yield with_field(view, clause, security_field(pod, container, "capabilities"), f"drop: {dropped}", "", advice)
+    elif path and (found := _nearest_file(view, pod, record, path)):
+        path, inode = found
+        owner = tr(
+            "{path} belongs to user {uid} and has mode {mode}",
+            path=path,
+            uid=inode.uid,
+            mode=f"{inode.mode & 0o7777:04o}",
+        )
+        clause = fails(
+            tr("The container runs as user {uid}; {owner}", uid=user.uid, owner=owner), pod.address, "securityContext"
+        )
+        if container.last_end.get("exitCode") == 126:
+            yield with_field(view, clause, pod.field_at(*container.command_path), path, owner, tr(MAKE_EXECUTABLE))
+        elif user.uid:
+            advice = tr(
+                "Run as the owner, or mount a volume there that this user can use: an emptyDir, or one with fsGroup."
+            )
+            yield with_field(view, clause, security_field(pod, container, "runAsUser"), str(user.uid), owner, advice)
+
+
+def _nearest_file(view: View, pod: Thing, record: Container, path: str) -> tuple[str, Inode] | None:
+    """Return the file at a path in a container, or the nearest directory above it that exists."""
+    disk = view.disk(node_of(pod.obj))
+    tasks, copy = observe(disk, view.volumes(disk), record.pod, view.now)
+    if (copied := copy.containers.get(record.id)) and copied.task:
+        files = FileSystem(tasks.task_of(copy, copied).overlay)
+        for each in (path, *map(str, PurePosixPath(path).parents)):
+            with suppress(SystemCallError):
+                return each, files.find(each)[1]
+    return None

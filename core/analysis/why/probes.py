@@ -1,0 +1,95 @@
+"""Explains a failed probe from its prober's report, which outlasts the container's processes."""
+
+import re
+from collections.abc import Iterator
+
+from core.analysis.references.model import Kind, Path
+from core.analysis.why.answer import Clause, fails
+from core.analysis.why.containers import Reported, command_text
+from core.analysis.why.log_lines import last_line
+from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field
+from core.analysis.why.spoken import quoted, some
+from core.analysis.why.subjects import Thing
+from core.analysis.why.unknown_image import port_assumption
+from core.analysis.why.view import View
+from core.kubernetes.kubelet import prober
+from core.kubernetes.runtime.records import Container
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import node_of
+from core.lib.language import marked, tr, trc
+from core.linux.kernel.state import ANY_PORT
+from core.linux.kernel.task import ANY_ADDRESS
+
+FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
+KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
+SHORT = {
+    # part of a probe's message → its summary
+    "connection refused": marked("connection refused"),
+    "awaiting headers)": marked("timed out"),
+    "i/o timeout": marked("timed out"),
+    "deadline exceeded": marked("timed out"),
+}
+
+
+def clauses(
+    view: View, pod: Thing, container: Reported, record: Container | None, kind: str, message: str, sentence: str
+) -> Iterator[Clause]:
+    """Yield what a probe checks, its error, and the field that decides. `sentence` is `FAILING` or `KILLED`."""
+    probe = container.spec.get(f"{kind}Probe") or {}
+    handler = next((each for each in prober.HANDLER_TYPES if each in probe), "exec")
+    action, path = probe.get(handler, {}), (*container.path, f"{kind}Probe", handler)
+    report = record.task.reports.get(kind, {}) if record and record.task else {}
+    status = re.search(r"statuscode: (\d+)", message)
+    reason = f"HTTP {status[1]}" if status else next((tr(SHORT[part]) for part in SHORT if part in message), "")
+    message = view.secrets.masked_output(pod.obj, message.rpartition("\n")[2])
+    code = tr("exit code {code}", code=report["code"]) if report.get("code") else ""
+    reason = reason or ", ".join(filter(None, (code, message and quoted(message)))) or tr("no output")
+    wanted = _action_text(handler, action)
+    text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
+    failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
+    if handler == "exec":
+        advice = tr("Correct the probe's command, or provide what it checks.")
+        yield with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
+    elif status and status[1].startswith("4"):
+        advice = tr("Point the probe at a path that the container serves, or provide that page.")
+        yield with_field(view, failure, pod.field_at(*path, "path"), wanted, reason, advice)
+    elif "HTTP response to HTTPS client" in message:
+        advice = tr("Set the probe's scheme to HTTP.")
+        yield with_field(view, failure, pod.field_at(*path, "scheme"), "HTTPS", "HTTP", advice)
+    else:
+        yield failure
+        if not action.get("host"):
+            yield from _closed_port(view, pod, container, (*path, "port"), action, report.get("sockets"))
+        if record and report.get("sockets") == []:
+            yield from last_line(view, view.disk(node_of(pod.obj)), record)
+
+
+def _action_text(handler: str, action: Obj) -> str:
+    if handler == "exec":
+        return tr("command “{command}”", command=command_text(action.get("command") or ()))
+    request = {"tcpSocket": "TCP", "grpc": "gRPC"}.get(handler, f"GET {action.get('path', '/')}")
+    port = f"{action['host']}:{action['port']}" if action.get("host") else action["port"]
+    return tr("{request} on port {port}", request=request, port=port)
+
+
+def _closed_port(
+    view: View, pod: Thing, container: Reported, path: Path, action: Obj, sockets: list[tuple[str, int]] | None
+) -> Iterator[Clause]:
+    port, addresses = prober.port_of(container.spec, action), (ANY_ADDRESS, pod.obj["status"].get("podIP"))
+    if isinstance(port, str):
+        references = broken_references(view, pod.source, Kind.PROBE)
+        yield from (reference_clause(view, each) for each in references if each.source.path == path)
+        return
+    if sockets is None or any(address in addresses and each in (port, ANY_PORT) for address, each in sockets):
+        return
+    places = sorted({str(each) if address in addresses else f"{address}:{each}" for address, each in sockets})
+    if ports := view.secrets.masked(pod.obj, some(places)):
+        text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=port, ports=ports)
+        is_local = any(each == port for _, each in sockets)
+        advice = tr("Make the server listen on 0.0.0.0.") if is_local else tr(ADVICE[Kind.PROBE])
+    else:
+        text = tr("Nothing is listening on port {port}; the container has no open ports", port=port)
+        advice = tr("If the server is still starting, give it more time. Otherwise, correct the command or the probe.")
+    closed = fails(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
+    yield with_field(view, closed, pod.field_at(*path), str(port), ports, advice)
+    yield from port_assumption(pod.obj)

@@ -1,0 +1,213 @@
+"""The explanation of a faulty manifest names the field, what it asks for, and what the cluster has."""
+
+import re
+
+import pytest
+import yaml
+
+from core.analysis.why.asking import ask
+from core.analysis.why.subjects import named
+from core.lib.kube.resources import REGISTRY
+from tests.support.analysis.why.asked import asked
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db
+
+SETTINGS = "configmaps settings data: {db-url: x, default.conf: 'server { listen 80 return 200; }'}"
+SECRET = "secrets login stringData: {password: hunter2-x9}"
+MOUNT = "volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]"
+USES_CLAIM = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]"
+CLAIM = "persistentvolumeclaims data spec: {accessModes: [%s], resources: {requests: {storage: 5Gi}}, %s}"
+VOLUME = "persistentvolumes %s spec: {accessModes: [ReadWriteOnce], capacity: {storage: %s}, hostPath: {path: /d}, %s}"
+SCALER = (
+    "horizontalpodautoscalers.autoscaling web spec: "
+    "{maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %s}}"
+)
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+def case(container, *parts, pod="", objects=(), kind="deployment"):
+    return container, pod, objects, kind, parts
+
+
+def script(line):
+    return f"image: busybox, command: [sh, -c, '{line}']"
+
+
+CRASH_LOOPS = {
+    "liveness": case(
+        "livenessProbe: {httpGet: {path: /up, port: 81}, periodSeconds: 3}",
+        "liveness probe failed (GET /up on port 81): connection refused",
+        "listens on 80",
+        "spec.template.spec.containers[0].livenessProbe.httpGet.port in Deployment web",
+    ),
+    "path": case("livenessProbe: {httpGet: {path: /up, port: 80}, periodSeconds: 3}", "HTTP 404", "httpGet.path"),
+    "ends": case("image: busybox", "default command of busybox", "restartPolicy is Always"),
+    "ends-later": case(script("sleep 8"), "sleep 8", "restartPolicy is Always"),
+    "exits": case(script("sleep 8; exit 1"), "sleep 8; exit 1", "code 1", "[0].command"),
+    "user": case("securityContext: {runAsUser: 100}", "user 100", "/var/cache/nginx belongs to user 0", "runAsUser"),
+    "read-only": case("securityContext: {readOnlyRootFilesystem: true}", "/var/cache/nginx", "readOnlyRootFilesystem"),
+    "typo": case("command: [ngnix]", "ngnix", "[0].command"),
+    "postgres": case("image: 'postgres:16'", "POSTGRES_PASSWORD", "[0].env"),
+    "mysql": case("image: 'mysql:8'", "MYSQL_ROOT_PASSWORD", "[0].env"),
+    "syntax": case(
+        MOUNT,
+        "default.conf in ConfigMap settings",
+        pod="volumes: [{name: v, configMap: {name: settings}}]",
+        objects=[SETTINGS],
+    ),
+    "memory": case(
+        "image: polinux/stress, command: [stress, --vm, '1', --vm-bytes, 250M], resources: {limits: {memory: 50Mi}}",
+        "50Mi",
+        "limits.memory",
+    ),
+    "hook": case("lifecycle: {postStart: {exec: {command: ['false']}}}", "postStart hook", "lifecycle.postStart"),
+    "init": case("", "initContainers[0].command", pod=f"initContainers: [{{name: setup, {script('exit 2')}}}]"),
+    "leak": case(
+        script("echo error in -p$password; exit 1") + ", envFrom: [{secretRef: {name: login}}]",
+        "-p•••",
+        objects=[SECRET],
+    ),
+}
+CASES = CRASH_LOOPS | {
+    "exec": case("readinessProbe: {exec: {command: ['false']}}", "“false”", "exit code 1", "exec.command"),
+    "port-name": case("readinessProbe: {httpGet: {port: http}}", "no port with the name http", "httpGet.port"),
+    "tag": case("image: 'nginx:1.277'", "nginx:1.277", "[0].image"),
+    "non-root": case(
+        "", "spec.template.spec.securityContext.runAsNonRoot", pod="securityContext: {runAsNonRoot: true}"
+    ),
+    "key": case(
+        "env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: pass}}}]",
+        "Found instead: password",
+        "env[0]",
+        objects=[SECRET],
+    ),
+    "name": case(
+        MOUNT,
+        "Found instead: settings",
+        "volumes[0]",
+        pod="volumes: [{name: v, configMap: {name: seting}}]",
+        objects=[SETTINGS],
+    ),
+    "elsewhere": case("envFrom: [{secretRef: {name: login}}]", "login in the namespace key", "envFrom[0]"),
+    "init-waits": case(
+        "", "sleep 9999", "Init container setup", pod=f"initContainers: [{{name: setup, {script('sleep 9999')}}}]"
+    ),
+    "affinity": case(
+        "",
+        "kubernetes.io/os=plan9",
+        "kubernetes.io/os=linux",
+        pod=f"affinity: {{nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: "
+        "[{matchExpressions: [{key: kubernetes.io/os, operator: In, values: [plan9]}]}]}}}",
+    ),
+    "pod-affinity": case(
+        "",
+        "app=db",
+        pod=f"affinity: {{podAffinity: {{{REQUIRED}: "
+        "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}",
+    ),
+    "requests": case("resources: {requests: {cpu: 64}, limits: {memory: 1Ti}}", "requests.cpu", "limits.memory"),
+    "account": case("", "ServiceAccount robot does not exist", pod="serviceAccountName: robot"),
+    "priority": case("", "spec.priorityClassName", pod="priorityClassName: high"),
+    "quota": case("", "each container to set memory", objects=["resourcequotas q spec: {hard: {memory: 1Gi}}"]),
+    "quota-full": case(
+        "resources: {requests: {memory: 2Gi}}",
+        "spec.hard.memory in ResourceQuota q",
+        objects=["resourcequotas q spec: {hard: {memory: 1Gi}}"],
+    ),
+    "range": case(
+        "resources: {limits: {cpu: 2}}",
+        "LimitRange small",
+        "[0].resources",
+        objects=["limitranges small spec: {limits: [{type: Container, max: {cpu: 1}}]}"],
+    ),
+    "restricted": case("", "restricted", "[0].securityContext"),
+    "no-claim": case("", "volumes[0]", pod=USES_CLAIM),
+    "class": case(
+        "",
+        "standard",
+        "storageClassName",
+        pod=USES_CLAIM,
+        objects=[CLAIM % ("ReadWriteOnce", "storageClassName: fast")],
+    ),
+    "size": case(
+        "",
+        "1Gi",
+        "requests.storage",
+        pod=USES_CLAIM,
+        objects=[CLAIM % ("ReadWriteOnce", "storageClassName: a"), VOLUME % ("small", "1Gi", "storageClassName: a")],
+    ),
+    "mode": case(
+        "",
+        "ReadWriteOnce",
+        "spec.accessModes",
+        pod=USES_CLAIM,
+        objects=[
+            "storageclasses.storage.k8s.io b provisioner: kubernetes.io/no-provisioner, "
+            "volumeBindingMode: WaitForFirstConsumer",
+            CLAIM % ("ReadWriteMany", "storageClassName: b"),
+            VOLUME % ("single", "5Gi", "storageClassName: b"),
+        ],
+    ),
+    "target": case("", "Found instead: web", "scaleTargetRef", objects=[SCALER % "wbe"], kind="hpa"),
+    "metric": case(
+        "",
+        "has no cpu request, so the autoscaler cannot calculate",
+        "requests.cpu in Deployment web",
+        objects=[SCALER % "web"],
+        kind="hpa",
+    ),
+    "deadline": case(script("sleep 999"), "activeDeadlineSeconds", "60", pod="restartPolicy: Never", kind="job"),
+    "job": case(script("exit 4"), "exit 4", pod="restartPolicy: OnFailure", kind="job"),
+}
+
+
+def mapping(text):
+    return yaml.safe_load(f"{{{text}}}")
+
+
+def world_with(cases):
+    world = World()
+    for namespace in cases:
+        labels = {"pod-security.kubernetes.io/enforce": namespace} if namespace == "restricted" else {}
+        world.create("namespaces", {"metadata": {"name": namespace, "labels": labels}})
+    for namespace, (_, _, objects, _, _) in cases.items():
+        for resource, name, body in (each.split(" ", 2) for each in objects):
+            metadata = {"name": name} | ({"namespace": namespace} if REGISTRY[resource].namespaced else {})
+            world.create(resource, {"metadata": metadata} | mapping(body))
+    world.run(2)
+    for namespace, (container, pod, _, kind, _) in cases.items():
+        containers = [{"name": "app", "image": "nginx:1.27"} | mapping(container)]
+        template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": containers} | mapping(pod)}
+        resource, spec = "deployments.apps", {"selector": {"matchLabels": {"app": "web"}}}
+        if kind == "job":
+            resource, spec = "jobs.batch", {"activeDeadlineSeconds": 60, "backoffLimit": 1}
+        world.create(
+            resource, {"metadata": {"name": "web", "namespace": namespace}, "spec": spec | {"template": template}}
+        )
+    world.run(100)
+    return world
+
+
+def test_each_mistake_is_explained_with_its_field_and_advice():
+    view = view_of(world_with(CASES))
+    subjects = {name: named(f"{kind}/{name}/web") for name, (*_, kind, _) in CASES.items()}
+    texts = {name: str(ask(view, subject)) for name, subject in subjects.items()}
+    assert [name for name, text in texts.items() if "hunter2" in text] == []
+    for name, subject in subjects.items():
+        text, _ = asked(view, subject)
+        assert [part for part in CASES[name][-1] if part not in text] == [], text
+        assert any(each.mismatch and each.mismatch.advice for each in ask(view, subject).clauses), text
+
+
+def test_a_crash_loop_has_one_explanation_in_every_phase():
+    world, seen = world_with(CRASH_LOOPS), {name: set() for name in CRASH_LOOPS}
+    for _ in range(16):
+        world.run(6)
+        view = view_of(world)
+        for name, explanations in seen.items():
+            chain = ask(view, named(f"deployment/{name}/web"))
+            steps = [f"{each.verdict} {each.text}" for each in chain.clauses] if chain else []
+            explanations.add(re.sub(r"exited .*? ago|killed .*? ago|\d+", "", " ".join(steps)))
+    assert {name: each for name, each in seen.items() if len(each) > 1} == {}
