@@ -21,7 +21,7 @@ Protected = dict[tuple[str, Key], Obj]
 def protected_objects(view: ClusterView, subjects: Collection[str]) -> Protected:
     """Return the failing objects, their backends, and the owners and namespaces of them all."""
     protected: Protected = {}
-    pending = list(_failing_objects(subjects))
+    pending = list(failing_objects(subjects))
     while pending:
         resource, key = pending.pop()
         if (resource, key) not in protected and (obj := view.objects.get(resource, *key)):
@@ -34,9 +34,12 @@ def removes_protected(change: Change, protected: Protected) -> bool:
     """Return whether undoing a change would delete a protected object, or leave it without Pods."""
     if (change.resource, Key(change.namespace, change.name)) not in protected:
         return False
-    if change.action == Action.UPDATE and change.resource in WORKLOADS:
-        return _is_active(change.after) and not _is_active(change.before)
-    return change.action == Action.CREATE
+    return change.action == Action.CREATE or stops_workload(change.resource, change.after, change.before)
+
+
+def stops_workload(resource: str, before: Obj | None, after: Obj | None) -> bool:
+    """Return whether an update leaves a workload without Pods."""
+    return bool(resource in WORKLOADS and before and after and _is_active(before) and not _is_active(after))
 
 
 def stopped_workloads(objects: Objects, protected: Protected) -> Iterator[str]:
@@ -52,8 +55,8 @@ def stopped_workloads(objects: Objects, protected: Protected) -> Iterator[str]:
             yield f"{before['kind']} {key}"
 
 
-def _failing_objects(subjects: Collection[str]) -> Iterator[tuple[str, Key]]:
-    """A webhook is a problem because it blocks other objects, so deleting it is a repair."""
+def failing_objects(subjects: Collection[str]) -> Iterator[tuple[str, Key]]:
+    """Yield the subjects' objects, except for webhooks: one that blocks other objects can be deleted."""
     for subject in subjects:
         word, _, path = subject.removeprefix(f"{OBJECT}/").partition("/")
         resource = word if subject.startswith(f"{OBJECT}/") else RESOURCES.get(word)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from core.analysis.incidents.fixes.calls import failed_calls
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.undo import Result
@@ -20,7 +21,7 @@ def request_test(view: ClusterView, incident: Incident, is_wanted: Callable[[], 
     client = JobClient("cause-test", requester_of(view.cluster), is_wanted)
     result: Result
     try:
-        (result,) = client.results(lambda: (state, incident.cause, subjects))
+        (result,) = client.results(lambda: (state, incident.cause, subjects, failed_calls(view, subjects)))
     except JobFailed as error:
         raise NoForecast(str(error)) from None
     return result

@@ -194,9 +194,9 @@ class ClusterView:
         return cls._now(cluster, hidden_in(cluster.pk))
 
     @classmethod
-    def bare(cls, cluster: Cluster) -> "ClusterView":
+    def bare(cls, cluster: Cluster, now: float | None = None) -> "ClusterView":
         """Return the current view with the true state of hidden components. Use it for checks, never for display."""
-        return cls._now(cluster, {})
+        return cls._now(cluster, {}, now=now)
 
     @classmethod
     def for_judging(cls, cluster: Cluster) -> "ClusterView":
@@ -205,10 +205,12 @@ class ClusterView:
         return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)))
 
     @classmethod
-    def _now(cls, cluster: Cluster, hidden: Mapping[str, str], status: Status | None = None) -> "ClusterView":
+    def _now(
+        cls, cluster: Cluster, hidden: Mapping[str, str], status: Status | None = None, now: float | None = None
+    ) -> "ClusterView":
         server = server_of(cluster.pk)
         server.cache.catch_up()
-        now = WallClock().now(cluster)
+        now = WallClock().now(cluster) if now is None else now
         return cls(
             cluster,
             now,

@@ -16,6 +16,7 @@ from core.analysis.why.mismatches import field_text
 from core.analysis.why.plain import as_text
 from core.analysis.why.spoken import ago
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
+from core.management.commands._fixes import fix_fields, fix_lines, search_with_progress
 from core.web.dashboard.incident_reports import incident_fields
 
 
@@ -36,6 +37,11 @@ class Command(ClusterCommand):
             action="store_true",
             help="print the incidents and their causes as JSON; with SUBJECT, only those that affect it",
         )
+        parser.add_argument(
+            "--fix",
+            action="store_true",
+            help="look for a fix for each incident on copies of the cluster, and print its kubectl commands",
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         view, subject = with_cached_reads(ClusterView.of(outside_drill(options["name"]))), options["subject"]
@@ -43,8 +49,12 @@ class Command(ClusterCommand):
             address = subjects.named(subject) if subject is not None else ""
             chain = explain(view, address) if address else None
         found = [each for each in incidents(view) if not address or each.affects(address)]
+        results = (search_with_progress(view, each, self.stderr) for each in found if options["fix"])
         if options["json"]:
-            self.stdout.write(json.dumps([_as_json(view, each) for each in found], indent=2))
+            listed = [_as_json(view, each) for each in found]
+            for fields, result in zip(listed, results, strict=False):
+                fields.update(fix_fields(result))
+            self.stdout.write(json.dumps(listed, indent=2))
             return
         if address:
             parts = [
@@ -54,6 +64,8 @@ class Command(ClusterCommand):
         else:
             parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found)]
         self.stdout.write("\n\n".join(parts) or "nothing is waiting or failing")
+        for incident, result in zip(found, results, strict=False):
+            self.stdout.write("\n".join(["", *fix_lines(incident, result)]))
 
 
 def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:

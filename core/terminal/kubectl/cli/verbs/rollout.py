@@ -10,12 +10,13 @@ from core.lib.kube.go.tabwriter import align
 from core.lib.kube.objects import Obj, condition
 from core.lib.kube.requests import PatchType
 from core.lib.kube.times import timestamp
+from core.lib.kube.wellknown import RESTARTED
 from core.terminal.kubectl import object_actions
 from core.terminal.kubectl.cli.invocation import TIMED_OUT, Failed, Invocation, Output
 from core.terminal.kubectl.cli.output import dry_run, report, send_patch
 from core.terminal.kubectl.cli.verbs.wait import WEEK
 from core.terminal.kubectl.describers.pods import describe_template
-from core.terminal.kubectl.object_actions import CHANGE_CAUSE, DEPLOYMENTS, RESTARTED, revisions
+from core.terminal.kubectl.object_actions import CHANGE_CAUSE, DEPLOYMENTS, revisions
 from core.terminal.kubectl.target import Target
 
 NO_RESOURCE = "error: required resource not specified"

@@ -1,0 +1,136 @@
+"""Decides how to make an edit, and which Pods must be replaced for it to take effect."""
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any
+
+from core.analysis.incidents.fixes.applying import Execute
+from core.analysis.incidents.fixes.model import Edit, Operation, Verb
+from core.analysis.incidents.objects import JOBS, pod_warn_at, workload_of
+from core.analysis.incidents.repairs import failing_objects
+from core.analysis.incidents.selection import template_of
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.apimachinery.patches import apply_patch
+from core.lib.kube.errors import Invalid
+from core.lib.kube.manifests import configuration_of, manifest_of, merge_patch
+from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
+from core.lib.kube.pods import container_statuses, is_finished, is_mirror, node_of
+from core.lib.kube.requests import PatchType, Request
+from core.lib.kube.resources import REGISTRY
+from core.lib.kube.secret_values import config_sources
+from core.lib.kube.storage import phase_of
+from core.lib.kube.times import timestamp
+from core.lib.kube.wellknown import RESTARTED
+from core.terminal.kubectl.manifest.threeway import create_patch
+
+DEPLOYMENTS, STATEFUL_SETS = "deployments.apps", "statefulsets.apps"
+WITH_ROLLOUTS = (DEPLOYMENTS, STATEFUL_SETS, "daemonsets.apps")
+IRREPLACEABLE = ("namespaces", "nodes", "customresourcedefinitions.apiextensions.k8s.io")
+SOURCE_FIELDS = {
+    "configmaps": ("configMap", "configMapRef", "configMapKeyRef"),
+    "secrets": ("secret", "secretRef", "secretKeyRef"),
+}
+
+
+def operation_for(edit: Edit, execute: Execute) -> Operation:
+    """Return the operation that makes an edit. A dry run shows whether a field is immutable. Raises ApiError."""
+    if edit.after is None:
+        return Operation(Verb.DELETE, edit)
+    if edit.before is None:
+        return Operation(Verb.CREATE, edit, _manifest(edit.after))
+    patch, patch_type = _patch(edit.resource, configuration_of(edit.before), configuration_of(edit.after))
+    try:
+        execute(Request("patch", *edit[:3], body=clone(patch), patch_type=patch_type, options={"dryRun": ["All"]}))
+    except Invalid:
+        if edit.resource in IRREPLACEABLE or phase_of(edit.before) in ("Bound", "Released"):
+            raise
+        return Operation(Verb.REPLACE, edit, _manifest(edit.after))
+    return Operation(Verb.PATCH, edit, patch, patch_type)
+
+
+def _patch(resource: str, before: Obj, after: Obj) -> tuple[Obj, PatchType]:
+    """A strategic merge patch is shorter, but cannot express every change of a list."""
+    if resource in REGISTRY:
+        patch = _without_order(create_patch(REGISTRY[resource], before, after, before))
+        if apply_patch(REGISTRY[resource], PatchType.STRATEGIC, before, patch) == after:
+            return patch, PatchType.STRATEGIC
+    return merge_patch(before, after), PatchType.MERGE
+
+
+def _without_order(patch: Any) -> Any:
+    if isinstance(patch, dict):
+        return {key: _without_order(value) for key, value in patch.items() if not key.startswith("$setElementOrder")}
+    return list(map(_without_order, patch)) if isinstance(patch, list) else patch
+
+
+def _manifest(obj: Obj) -> Obj:
+    """Keep the owners, and a node that the user has chosen."""
+    manifest = manifest_of(obj)
+    if owners := obj["metadata"].get("ownerReferences"):
+        manifest["metadata"]["ownerReferences"] = owners
+    specs = (each.get("fieldsV1", {}).get("f:spec", {}) for each in obj["metadata"].get("managedFields", ()))
+    if obj["kind"] == "Pod" and node_of(obj) and any("f:nodeName" in each for each in specs):
+        manifest["spec"]["nodeName"] = node_of(obj)
+    return manifest
+
+
+def readers_of(view: ClusterView, resource: str, namespace: str, name: str) -> Iterator[Obj]:
+    """Yield the Pods that read an object, if it is a ConfigMap or Secret."""
+    for pod in view.objects.all("pods", namespace) if resource in SOURCE_FIELDS else ():
+        entries = (source.get(key) or {} for source in config_sources(pod["spec"]) for key in SOURCE_FIELDS[resource])
+        if not is_finished(pod) and any(name == each.get("name", each.get("secretName")) for each in entries):
+            yield pod
+
+
+def pod_replacements(
+    view: ClusterView, operations: Sequence[Operation], subjects: Collection[str], outdated: Sequence[Obj] = ()
+) -> Iterator[Operation]:
+    """Yield what replaces the Pods that have read old values, and those that would be slow to recover or never would."""
+    edits = {each.edit[:3]: each.edit for each in operations}
+    readers = [*outdated, *(pod for each in edits.values() if each.before for pod in readers_of(view, *each[:3]))]
+    owners = (workload_of(view.objects, "pods", pod) for pod in readers)
+    reading = {(resource, *key_of(owner)) for resource, owner in owners}
+    failing = {(resource, *key) for resource, key in failing_objects(subjects)}
+    replaced = {each.edit[:3] for each in operations if each.verb != Verb.PATCH}
+    for address in sorted((reading | failing | edits.keys()) - replaced):
+        if workload := view.objects.get(*address):
+            edit = edits.get(address) or Edit(*address, workload, workload)
+            yield from _of_workload(view, edit, list(edits.values()), is_reading=address in reading)
+
+
+def _of_workload(view: ClusterView, edit: Edit, edits: list[Edit], *, is_reading: bool) -> Iterator[Operation]:
+    before, after = edit.before or {}, edit.after or {}
+    pods = [
+        pod
+        for pod in view.objects.all("pods", edit.namespace)
+        if workload_of(view.objects, "pods", pod)[1] is before and not (is_deleting(pod) or is_mirror(pod))
+    ]
+    failing = [pod for pod in pods if pod_warn_at(pod, view.now) is not None]
+    has_old_defaults = any(each.resource == "limitranges" for each in edits)
+    stuck = [pod for pod in failing if has_old_defaults or _is_backing_off(pod)]
+    if edit.resource in ("pods", JOBS):
+        owner = "cronjobs.batch", edit.namespace, (controller_of(before) or {}).get("name")
+        if cronjob := next((each.after for each in edits if each[:3] == owner), None):
+            yield Operation(Verb.REPLACE, edit, _manifest(after | {"spec": cronjob["spec"]["jobTemplate"]["spec"]}))
+        elif is_reading or is_true(before, "Failed") or any(before is after or is_finished(pod) for pod in stuck):
+            yield Operation(Verb.REPLACE, edit, _manifest(after))
+        return
+    has_new_template = bool(pods) and template_of(before) != template_of(after)
+    if edit.resource not in WITH_ROLLOUTS:
+        stuck = pods if has_new_template or is_reading else stuck
+    else:
+        is_rejected = is_true(before, "ReplicaFailure") or not pods  # its controller can wait for minutes
+        restarts = template_of(before) == template_of(after) and (is_reading or (is_rejected and before is after))
+        if restarts:
+            template = {"metadata": {"annotations": {RESTARTED: timestamp(view.now + 1)}}}
+            yield Operation(Verb.RESTART, edit, {"spec": {"template": template}}, PatchType.STRATEGIC)
+        if edit.resource == STATEFUL_SETS:  # its rollout waits until the failing Pod is ready
+            stuck = failing
+        elif restarts or has_new_template:
+            stuck = []
+    yield from (Operation(Verb.DELETE, Edit("pods", *key_of(pod), pod, None)) for pod in stuck)
+
+
+def _is_backing_off(pod: Obj) -> bool:
+    """The kubelet waits for up to five minutes before it retries a pull, a mount or a container."""
+    statuses = container_statuses(pod).values()
+    return is_finished(pod) or any(each.get("restartCount") or "waiting" in each.get("state", ()) for each in statuses)

@@ -1,0 +1,216 @@
+"""Chooses what to try on copies of a cluster, and returns the smallest change that ends an incident."""
+
+from collections.abc import Generator, Iterator, Sequence
+from itertools import combinations
+from time import process_time
+from typing import NamedTuple
+
+from core.analysis.incidents.changes import Change
+from core.analysis.incidents.detection import detect
+from core.analysis.incidents.fixes.applying import perform
+from core.analysis.incidents.fixes.calls import Call
+from core.analysis.incidents.fixes.description import fix_of, name_of, result_text
+from core.analysis.incidents.fixes.model import (
+    SECONDS_MAX,
+    TRIES_MAX,
+    Edit,
+    Fix,
+    ObjectDiff,
+    Operation,
+    Progress,
+    SearchResult,
+)
+from core.analysis.incidents.fixes.operations import operation_for, pod_replacements
+from core.analysis.incidents.fixes.proposals import propose_edit
+from core.analysis.incidents.fixes.restores import restoring_edits
+from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
+from core.analysis.incidents.repairs import stops_workload
+from core.analysis.incidents.undo import reverted, verify_undo
+from core.analysis.why.spoken import some
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.language import speaking, tr
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.jobs.runner import Runner
+
+PATIENCE = 90  # virtual seconds after which a try fails, unless something is still progressing
+RESTART_HOLD = 270  # virtual seconds for which new Pods must stay healthy, if nothing else has changed
+PROPOSALS_MAX = 3
+
+
+class Inputs(NamedTuple):
+    """What the search needs from the history of a cluster, which a copy lacks.
+
+    fault     the cause, if it is an injected fault or the edit of a node's file
+    changes   the writes that can be reverted, likeliest first
+    recent    those since the application was healthy
+    outdated  the Pods that are older than the configuration that they read
+    """
+
+    state: Checkpoint
+    subjects: frozenset[str]
+    calls: frozenset[Call]
+    fault: Change | None
+    changes: list[Change]
+    recent: list[Change]
+    proposal: Edit | None
+    outdated: list[Obj]
+    language: str
+
+
+class Attempt(NamedTuple):
+    """One try, and the copy on which it ran."""
+
+    edits: Sequence[Edit]
+    operations: Sequence[Operation]
+    result: Result
+    copy: Runner
+
+
+Steps = Generator[Progress, None, Attempt | None]
+"""Yields the progress, and returns the try that has ended the incident."""
+
+
+def search(inputs: Inputs) -> Iterator[Progress | SearchResult]:
+    """Yield the progress, and then the result."""
+    with speaking(inputs.language):
+        result = yield from _Search(inputs).run()
+    yield result
+
+
+class _Search:
+    def __init__(self, inputs: Inputs) -> None:
+        self.deadline = process_time() + SECONDS_MAX
+        self.inputs = inputs
+        self.verifier = Verifier(inputs.state, inputs.subjects, inputs.calls)
+        self.view = self.verifier.view
+        self.attempts: list[Attempt] = []
+        self.gave_up = False
+
+    def run(self) -> Generator[Progress, None, SearchResult]:
+        if fault := self.inputs.fault:
+            yield Progress(1, tr("Undo: {change}", change=fault.summary))
+            return self._undo(fault)
+        found = (yield from self._restart()) or (yield from self._restore()) or (yield from self._propose())
+        unaided = None if found and found.edits else self.verifier.unaided_recovery(AHEAD if found else PATIENCE)
+        if found and not unaided:
+            fix = fix_of(found.edits, found.operations, found.result, self.verifier.calls)
+            return SearchResult(fix, tries=len(self.attempts))
+        results = [each.result for each in self.attempts if each.edits]
+        if not (unaided or results or self.gave_up):
+            reason = tr("No fix found: there is no change to revert, and no edit is clearly right.")
+            return SearchResult(None, reason, tries=len(self.attempts))
+        results = results or [Result(Outcome.CONTINUES)]
+        best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
+        return self._without_fix(best, len(self.attempts))
+
+    def _without_fix(self, result: Result, tries: int) -> SearchResult:
+        reason = result_text(result)
+        if result.outcome == Outcome.ENDS_ANYWAY and not self._is_reproduced(result):
+            reason = tr(
+                "No fix found: the failure did not recur on a copy, which does not repeat commands that you typed."
+            )
+        elif self.gave_up:
+            reason = tr(
+                "The search gave up at its limit of {tries} tries or {seconds} seconds of CPU time.",
+                tries=TRIES_MAX,
+                seconds=SECONDS_MAX,
+            )
+        return SearchResult(None, reason, tuple(each.text for each in result.problems), tries, self.gave_up)
+
+    def _is_reproduced(self, unaided: Result) -> bool:
+        has_problem = any(each.subject in self.inputs.subjects for each in detect(self.view))
+        return has_problem or unaided.seconds > STEP or bool(self.verifier.calls)
+
+    def _undo(self, fault: Change) -> SearchResult:
+        result = verify_undo(self.verifier, Runner.restore(self.inputs.state), fault)
+        if result.outcome != Outcome.ENDS:
+            return self._without_fix(result, 1)
+        diff = tuple(ObjectDiff(tr("Undo: {change}", change=each.summary)) for each in (fault, *fault.related))
+        note = tr("Restore the file in a shell on the node.") if fault.edit else tr("kubectl cannot end this fault.")
+        return SearchResult(Fix(result_text(result), diff, note=note, undo=fault), tries=1)
+
+    def _restart(self) -> Steps:
+        """The user may have corrected the mistake already. Any edit would then seem to help, if it replaces Pods."""
+        if not any(pod_replacements(self.view, (), self.inputs.subjects, self.inputs.outdated)):
+            return None
+        return (yield from self._try([]))
+
+    def _restore(self) -> Steps:
+        for changes in self._change_sets():
+            if found := (yield from self._revert(changes)):
+                return (yield from self._minimize(changes, found))
+            if self.gave_up:
+                break
+        return None
+
+    def _change_sets(self) -> Iterator[Sequence[Change]]:
+        """Reverting everything can fail, because an earlier change may have been a repair."""
+        changes = self.inputs.changes
+        yield from (changes[:1], self.inputs.recent, changes[1:2], changes[2:3], changes)
+        yield from combinations(changes, 1)
+        yield from combinations(changes, 2)
+
+    def _minimize(self, changes: Sequence[Change], found: Attempt) -> Steps:
+        """Leave out ever smaller groups, the least likely first. A set that may revert harmless changes is no fix."""
+        size = len(changes)
+        while size > 1:
+            size = (size + 1) // 2
+            for start in reversed(range(0, len(changes), size)):
+                rest = [*changes[:start], *changes[start + size :]]
+                if smaller := (yield from self._revert(rest)):
+                    changes, found = rest, smaller
+        return None if self.gave_up else found
+
+    def _revert(self, changes: Sequence[Change]) -> Steps:
+        edits = restoring_edits(self.view.objects, changes)
+        if not edits or any(stops_workload(each.resource, each.before, each.after) for each in edits):
+            return None
+        return (yield from self._try(edits))
+
+    def _propose(self) -> Steps:
+        """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
+        edits: dict[tuple[str, str, str], Edit] = {}
+        proposal = self.inputs.proposal
+        for _ in range(PROPOSALS_MAX):
+            if proposal is None:
+                break
+            original = self.view.objects.get(*proposal[:3])
+            edit = edits.get(proposal[:3]) or Edit(*proposal[:3], original, original)
+            if proposal.before and not edit.after:  # only the copy has this object
+                break
+            edits[proposal[:3]] = edit._replace(after=reverted(proposal.after, proposal.before, edit.after))
+            found = yield from self._try(list(edits.values()))
+            if found or not (attempt := self._attempt_with(list(edits.values()))):
+                return found
+            subjects = self.inputs.subjects | {each.subject for each in attempt.result.problems}
+            proposal = propose_edit(view_of(attempt.copy), sorted(subjects))
+        return None
+
+    def _attempt_with(self, edits: list[Edit]) -> Attempt | None:
+        return next((each for each in self.attempts if each.edits == edits), None)
+
+    def _try(self, edits: list[Edit]) -> Steps:
+        if (attempt := self._attempt_with(edits)) is None:
+            self.gave_up = len(self.attempts) >= TRIES_MAX or process_time() > self.deadline
+            if self.gave_up:
+                return None
+            text = tr("Change {object}", object=some(list(map(name_of, edits)))) if edits else tr("Replace the Pods")
+            yield Progress(len(self.attempts) + 1, text)
+            self.attempts.append(attempt := self._run_copy(edits))
+        return attempt if attempt.result.outcome == Outcome.ENDS else None
+
+    def _run_copy(self, edits: list[Edit]) -> Attempt:
+        copy = Runner.restore(self.inputs.state)
+        try:
+            operations = [operation_for(edit, copy.execute) for edit in edits]
+            outdated = () if edits else self.inputs.outdated
+            operations += list(pod_replacements(self.view, operations, self.inputs.subjects, outdated))
+            for operation in operations:
+                perform(operation, copy.execute)
+                copy.run(0)
+        except ApiError as error:
+            message = error.reason if any(edit.resource == "secrets" for edit in edits) else str(error)
+            return Attempt(edits, (), Result(Outcome.REFUSED, message=message), copy)
+        result = self.verifier.verify(copy, patience=PATIENCE, hold=0 if edits else RESTART_HOLD)
+        return Attempt(edits, operations, result, copy)
