@@ -21,7 +21,6 @@ from bench.visitor import Browser
 HTMX = {"HX-Request": "true"}
 POLLED = re.compile(r'hx-get="([^"]+)"\s+hx-trigger="(?=load|every)(load)?(?:, )?(?:every (\d+)s)?')
 STEP_PAUSE, STEP_FALLBACK = 0.9, 5.0  # seconds, as in static/js/asking.js
-REPORT_URGENT, REPORT_PAUSE, REPORT_BACKOFF = 0.5, 3.0, 8  # as in static/js/incidents/source.js
 DOCUMENT_PAUSE, DOCUMENT_PAUSE_MAX = 0.8, 3.0  # as in static/js/application/schedule.js
 LEVEL = os.environ.get("LESSON_LEVEL")  # replaces that of the lab's steps
 ACTIONS = {"write", "fault"}  # journal kinds
@@ -91,7 +90,7 @@ class LabPage:
         self._present(self.html)
         self.polls = [*polls_of(self.html), timeline, self.report, self.step, self.document]
         snapshot = self.browser.look(attribute(self.html, "data-snapshot") + "?compact").json()
-        feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}"
+        feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}&reports=1"
         self.sockets.open(self.browser.url, feed, self.browser.cookie_header, self._on_batch)
         for poll in [poll for poll in self.polls if poll.has_news]:
             self._poll(poll)
@@ -131,9 +130,6 @@ class LabPage:
         elif poll is self.document:
             poll.pause = min(DOCUMENT_PAUSE_MAX, poll.pause + DOCUMENT_PAUSE)
             poll.has_news |= '"is_changing":true' in text
-        elif poll is self.report:
-            poll.pause = max(REPORT_PAUSE, min(2 * REPORT_PAUSE, REPORT_BACKOFF * took))
-            poll.has_news |= bool(re.search(r'"problems": ?\[', text))
         elif poll.period == inf:  # its response can start a timer
             self.polls += polls_of(text)
 
@@ -172,10 +168,9 @@ class LabPage:
                 if obj["ready"] >= self.replicas:
                     self.rollouts_ready.setdefault(int(obj["revision"]), now)
         if has_action := bool(changed & ACTIONS):
-            self._acted, self.report.pause = now, REPORT_URGENT
+            self._acted = now
             self.document.pause = 0
         self.step.has_news |= has_action or bool(self._triggers & {"*", *changed})
-        self.report.has_news |= has_action or bool(batch.get("counts") or batch.get("troubled"))
         is_on_node = "runtime" in changed or any(each.get("loop") == "pod-workers" for each in batch.get("journal", ()))
         self.document.has_news |= bool(self.document.path and (has_action or is_on_node or batch.get("counts")))
         if due != [poll.due for poll in self.polls]:

@@ -80,6 +80,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     else if (!past.isOn) play.hear(batch);
     if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
   },
+  report: (json) => reports.receive(json),
   link(link, examUrl) {
     if (examUrl) document.querySelector('#closed-book a').href = examUrl;
     if (page.dataset.link === link) return;
@@ -116,7 +117,7 @@ setInterval(() => {
   play.tick();
   room.tick();
   if (!play.state || !isLive() || document.hidden) return;
-  reports.tick(play.state, play.now(wall).time, inspector.at);
+  reports.tick(inspector.at);
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
   application?.tick();
   incidents.draw(hidesOutlook(play.state));

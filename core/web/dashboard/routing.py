@@ -15,7 +15,7 @@ from core.web.common.policies import (
     WORK,
     route,
 )
-from core.web.dashboard.feed.consumers import ClusterConsumer
+from core.web.dashboard.incident_feed.consumer import ReportingConsumer
 
 TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a message can carry a manifest or a file
 
@@ -52,14 +52,14 @@ shell = lazy_consumer("core.web.dashboard.terminal.container_shell.ContainerShel
 TERMINAL = replace(WORK, is_terminal=True)
 
 SOCKETS = [
-    route("ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), "feed", LOOK),
+    route("ws/clusters/<slug:name>/", ReportingConsumer.as_asgi(), "feed", LOOK),
     route("ws/clusters/<slug:name>/terminal/", terminal, "terminal", TERMINAL),
     route("ws/clusters/<slug:name>/workstation/", workstation, "workstation", TERMINAL),
     route("ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", shell, "shell", TERMINAL),
-    route("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), "shared-feed", LOOK),
+    route("shared/<slug:door>/ws/clusters/<slug:name>/", ReportingConsumer.as_asgi(), "shared-feed", LOOK),
     route(
         "embed/<slug:door>/<slug:key>/<slug:lang>/ws/clusters/<slug:name>/",
-        ClusterConsumer.as_asgi(),
+        ReportingConsumer.as_asgi(),
         "embed-feed",
         LOOK,
     ),

@@ -68,6 +68,7 @@ def guarded(application: Application) -> Any:
             return
         socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
         guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
+        guarded_scope["current_visitor"] = lambda: socket.rechecked_visitor or visitor
         await application(guarded_scope, socket.receive, socket.send)
 
     return CookieMiddleware(guard)
@@ -103,6 +104,7 @@ class GuardedSocket:
         self.scope = scope
         self.ends = PausedInput(receive, self._must_wait).receive, send
         self.checked_at = time.monotonic()
+        self.rechecked_visitor: Visitor | None = None
         self.is_shut = False
         self.is_waiting = False
 
@@ -125,6 +127,7 @@ class GuardedSocket:
         if not self.is_shut and now - self.checked_at > RECHECK_SECONDS:
             self.checked_at = now
             visitor, exam = await in_thread(lambda: _access(self.scope), _threads)
+            self.rechecked_visitor = visitor
             self.is_waiting = exam is not None and route_policy(_route_of(self.scope)).is_terminal
             if visitor is None and not self.is_waiting:
                 self.is_shut = True

@@ -1,5 +1,6 @@
 """Replays a recording in a browser whose clock moves only between two frames."""
 
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
@@ -46,6 +47,7 @@ def replay(page: Page, feed: Feed, recording: Recording) -> Iterator[int]:
     for milliseconds in range(0, recording.milliseconds, STEP):
         if outlook := recording.outlooks.get(milliseconds):
             recording.responses[f"/clusters/{NAME}/outlook.json"] = outlook
+            feed.send({"t": "report", "report": json.loads(outlook)})
         for message in recording.batches.get(milliseconds, [{"t": "tick"}]):
             feed.send(message)
         page.clock.run_for(STEP // 2)

@@ -69,7 +69,7 @@ def batch(
     journal  what happened: the journal's entries, then what the changes themselves tell
     counts   changes by virtual second, without heartbeats, for the time bar
     traffic  the entries that count requests, which the event log does not show
-    troubled whether some of those requests are slow or failing, so that the page asks for the incidents
+    troubled whether some of those requests are slow or failing, which makes the incident report stale
     """
     versions = Versions()
     traffic = [entry.typed() for entry in entries if entry.kind is RequestsCounted]

@@ -28,7 +28,7 @@ from core.lib.kube.errors import Expired
 from core.lib.language import language, speaking
 from core.models import Cluster
 from core.web.dashboard.feed import pacing
-from core.web.dashboard.feed.batches import FULL, Detail, Position
+from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position
 from core.web.dashboard.feed.reader import FeedReader
 from core.web.dashboard.feed.reading import TooOld
 from core.web.dashboard.feed.scribe import Scribe
@@ -82,6 +82,7 @@ class Broadcast:
         self.server = server
         self.language = language()
         self.subscribers: set[Subscriber] = set()
+        self.on_batch: Callable[[Batch], None] = lambda batch: None  # called on the thread that reads
         self._dispatcher = dispatcher
         self._reader = FeedReader(server)
         self._follower = server.tail.follow(changed=dispatcher.changed)
@@ -124,6 +125,7 @@ class Broadcast:
             if made is None:
                 return None
             text = _serialize(made, self._number + 1)
+            self.on_batch(made)
         except Cluster.DoesNotExist:
             self._retry_at = inf
             return GONE

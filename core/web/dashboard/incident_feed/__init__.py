@@ -1,0 +1,4 @@
+"""Adds the incident report to the live feed.
+
+Start with: `reporter.py`.
+"""
