@@ -11,7 +11,7 @@ from core.simulator.processes.listing import command_of
 from tests.support.machine import Machine, eventually
 
 SERVER = re.compile(r"-m core\.\S*server\b")  # an earlier release has four
-CAUSE = re.compile(r'id="test-([^"]+)"')
+CAUSE = re.compile(r'id="undo-([^"]+)"')
 SETTLE_SECONDS = 3
 
 

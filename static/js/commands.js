@@ -3,7 +3,7 @@
 import { tr } from './language.js';
 
 export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
-const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer']; // of a button's data: the words of its command
+const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer', 'fix']; // of a button's data: the words of its command
 
 export function say(message, tone = 'ok') {
   const line = document.getElementById('said');

@@ -4,6 +4,7 @@ import { isCrowd } from './draw/crowd.js';
 import { virtualNow } from './model/clock.js';
 import { isTicking } from './model/etcd.js';
 import { fromSnapshot, reduceAll } from './model/state.js';
+import { report } from './incidents/report.js';
 import { summarizeTraffic } from './model/traffic-summary.js';
 import { Pace } from './pace.js';
 import { Traffic } from './traffic.js';
@@ -52,7 +53,7 @@ export class Play {
   /** Draw these regions anew, or everything. */
   redraw(...regions) {
     if (!regions.length) this.pace.hurry();
-    if (this.state && (!regions.length || regions.includes('nodes'))) this.picture.traffic = summarizeTraffic(this.traffic.entries, this.now(performance.now()).time);
+    if (this.state && (!regions.length || regions.includes('nodes'))) this.picture.traffic = summarizeTraffic(this.traffic.entries, this.now(performance.now()).time, report()?.failures);
     this.picture.forget(...regions);
     this.go();
   }

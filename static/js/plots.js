@@ -1,5 +1,6 @@
 // The plots above the timeline: success rate and mean latency of each Service that got requests, on the timeline's axis.
 import { fit, width as widthOf } from './draw/letters.js';
+import { failuresOf, failureText } from './incidents/figures.js';
 import { decimal, tr } from './language.js';
 import { Scene } from './scene.js';
 import { outages, plotted, steps, total, within } from './series.js';
@@ -10,6 +11,7 @@ const [RATE, LATENCY] = [{ top: 5, high: 19 }, { top: 28, high: 13 }];
 const ROWS_MAX = 3;
 const TALL = 760; // pixels of window height below which one row is shown
 const RECENT = 60; // virtual seconds that the figures cover, as in the Service's panel
+const CURRENT = 10; // the same during an incident
 const FLAT = 10; // milliseconds at the top of the latency plot, at least
 
 /** Rounded down, so that only a Service without a failure shows 100 %. Pure. */
@@ -46,10 +48,13 @@ export class Plots {
     this.scene.region('plots', (pen) => {
       rows.forEach(([service, seen], i) => pen.group(service, { transform: `translate(0 ${i * ROW})` }, (inside) => {
         const failures = outages(series.get(service)).filter((one) => one.to > from && one.from <= to).map((one) => ({ ...one, say: tr('{failed} of {requests} failed in {span}', { ...one, span: span(one.to - one.from) }) }));
+        const reported = failuresOf(`service/${service}`);
+        const current = failures.findLast((one) => one.from <= at);
+        if (reported && current) current.say = tr('{failed} failed so far', { failed: (reported.failed || total(within(series.get(service), current.from, at)).failed).toLocaleString(document.documentElement.lang) });
         drawPlots(inside, steps(seen, axis.wide / (to - from)), axis, xOf);
         inside.path('hand', `M${xOf(at)} 0v${ROW}`, 'present');
         drawOutages(inside, failures, axis, xOf);
-        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - RECENT), at)), failures.at(-1), axis);
+        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - (reported ? CURRENT : RECENT)), at)), failures.at(-1), axis);
       }));
     });
   }
@@ -79,17 +84,19 @@ function drawOutages(pen, list, { left, wide }, xOf) {
   });
 }
 
-/** The Service's name, which opens its panel, and the figures of the last minute. */
+/** The Service's name, which opens its panel, and the figures of the last minute or of its incident. */
 function drawFigures(pen, service, recent, outage, { left, wide }) {
-  const figures = [tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency(recent) })];
+  const reported = failuresOf(`service/${service}`);
+  const period = reported ? tr('now') : tr('last minute');
+  const figures = [reported ? failureText(reported.percent) : tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency(recent) })];
   const [name, namespace = tr('Service')] = called(service).split('/').reverse();
-  const button = pen.button('name', `service/${service}`, [tr('Service {service}', { service }), tr('last minute'), ...figures, outage?.say].filter(Boolean).join(', '), 'row', (inside) => {
+  const button = pen.button('name', `service/${service}`, [tr('Service {service}', { service }), period, ...figures, outage?.say].filter(Boolean).join(', '), 'row', (inside) => {
     inside.rect('area', 8, 3, left - 14, ROW - 6, 6, 'area');
     inside.text('name', 16, RATE.top + 14, fit(name, left - 26, 'small strong'), 'small strong');
     inside.text('kind', 16, LATENCY.top + 8, fit(namespace, left - 26, 'tiny'), 'tiny mute');
   });
   button.setAttribute('tabindex', '0');
-  pen.text('period', left + wide + 4, RATE.top + 8, tr('last minute'), 'tiny mute');
-  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `tiny ${recent.failed ? 'tone-bad' : 'mute'}`);
+  pen.text('period', left + wide + 4, RATE.top + 8, period, 'tiny mute');
+  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `tiny ${reported || recent.failed ? 'tone-bad' : 'mute'}`);
   pen.text('mean', left + wide + 4, RATE.top + 36, figures[1], 'tiny mute');
 }

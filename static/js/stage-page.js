@@ -4,6 +4,8 @@ import { bind } from './controls.js';
 import { isDeed } from './director.js';
 import { Guide } from './guide.js';
 import { bindHistory } from './history/dashboard.js';
+import { drawFigures } from './incidents/figures.js';
+import { ViewChooser } from './incidents/focus.js';
 import { IncidentPane } from './incidents/pane.js';
 import { ReportSource } from './incidents/source.js';
 import { Inspector } from './inspector.js';
@@ -105,8 +107,11 @@ new Relations(() => play.state);
 const outlookRoot = document.getElementById('outlook');
 const outlook = outlookRoot && new OutlookLine(outlookRoot);
 const incidents = new IncidentPane(document.getElementById('incidents'));
+const viewChooser = new ViewChooser();
 const reports = new ReportSource(incidents.root, () => {
   play.redraw('health', 'services', 'nodes');
+  room.draw();
+  if (!past.isOn) viewChooser.update();
   document.dispatchEvent(new Event('incidents'));
 });
 let application = null;
@@ -121,6 +126,7 @@ setInterval(() => {
   outlook?.tick(play.state, play.now(wall).time, inspector.at);
   application?.tick();
   incidents.draw(hidesOutlook(play.state));
+  drawFigures(play.now(wall).time);
 }, TICK);
 
 for (const button of document.querySelectorAll('[data-export]')) {

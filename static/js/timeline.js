@@ -19,6 +19,12 @@ export function markOf(entry) {
   return mark ? { at: entry.at, s: entry.s, full: entry.say, ...mark } : null;
 }
 
+/** Adds a mark for each change that has caused an incident. A fault has its own already. */
+export function withCauses(timeline, causes = []) {
+  const added = causes.filter((cause) => !cause.is_fault).map(({ at, text }) => ({ at, s: -at, say: text, sign: '●', tone: 'bad' }));
+  return added.length ? { ...timeline, marks: [...timeline.marks, ...added].sort((a, b) => a.at - b.at) } : timeline;
+}
+
 // Component events report these states. A missed watch event can end without a fault event, and traffic is not a failure.
 const NOT_IN_LANE = [STATES.STOPPED, STATES.PAUSED, 'drop', 'load'];
 

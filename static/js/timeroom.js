@@ -1,10 +1,12 @@
 // All that tells which moment is shown: the time bar, the frame round a picture of the past with its words, and the replay's buttons.
 import { tr } from './language.js';
 import { linkTo, named } from './past.js';
+import { report } from './incidents/report.js';
+import { hidesOutlook } from './outlook.js';
 import { Plots } from './plots.js';
 import { TimeBar } from './timebar.js';
 import { drawSlowClock } from './slowclock.js';
-import { begin, extend, presentOf, withoutHistory } from './timeline.js';
+import { begin, extend, presentOf, withCauses, withoutHistory } from './timeline.js';
 import { clock } from './words.js';
 
 const [SOON, SECOND, RETRY] = [2, 10, 20]; // ticks
@@ -88,7 +90,7 @@ export class TimeRoom {
       const { at, isOn } = this.past;
       const word = isOn || !this.isLive() ? [this.timeline.isFinal ? '' : tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
-      this.bar.draw(this.timeline, this.now(), isOn ? this.timeline.started + at : null, word);
+      this.bar.draw(withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []), this.now(), isOn ? this.timeline.started + at : null, word);
       if (this.bar.range) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject);
     });
   }

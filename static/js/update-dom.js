@@ -50,11 +50,26 @@ function* siblingsUntil(first, end) {
 }
 
 /**
+ * Replaces only the characters that differ, so that a selection of the others stays.
+ *
+ * @param {Text} node
+ * @param {string} text
+ */
+function updateText(node, text) {
+  const most = Math.min(node.length, text.length);
+  let [head, tail] = [0, 0];
+  while (head < most && node.data[head] === text[head]) head += 1;
+  while (head + tail < most && node.data.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  node.replaceData(head, node.length - head - tail, text.slice(head, text.length - tail));
+}
+
+/**
  * @param {ChildNode} old
  * @param {Node} next
  */
 function updateNode(old, next) {
   if (old.isEqualNode(next)) return;
+  if (old instanceof Text && next instanceof Text) return updateText(old, next.data);
   if (!(old instanceof Element && next instanceof Element) || old.tagName !== next.tagName) {
     old.replaceWith(next);
     return;

@@ -56,6 +56,16 @@ class _Period:
     gone: float = field(default=inf, compare=False)  # often the present, which would defeat the cache
 
 
+_observed: dict[tuple[_History, float], list[Incident]] = {}
+
+
+def remember(cluster: Cluster, time: float, found: list[Incident]) -> None:
+    """Keep the incidents of the present for later reports. A view of the past lacks some, such as a closed port."""
+    if len(_observed) >= CACHED:
+        _observed.clear()
+    _observed[_history_of(cluster), time] = found
+
+
 def likely_times(view: ClusterView, since: float = 0.0) -> list[float]:
     """Return the times after `since` at which to look for incidents: after each change, and just before the next."""
     changes = ChangeLog(view).times
@@ -74,7 +84,7 @@ def earlier_incidents(view: ClusterView, times: Iterable[float]) -> dict[float, 
         return {}
     most = max(TIMES_MIN, min(TIMES_MAX, WORK_MAX // (len(view.objects.all("pods")) + 1)))
     history = _history_of(view.cluster)
-    return {time: _incidents_at(history, time) for time in earlier[-most:]}
+    return {time: _observed.get((history, time)) or _incidents_at(history, time) for time in earlier[-most:]}
 
 
 def recently_ended(view: ClusterView, current: Sequence[Incident], seen: Iterable[float] = ()) -> list[Ended]:

@@ -7,6 +7,7 @@ from contextvars import ContextVar
 from core.simulator.processes.shared_state import shared
 
 POSITION_SECONDS = 20  # after which other web processes forget a position
+QUEUE, ATTEMPT = "position", "attempt"  # in the queue, and among the attempts of a running search
 
 _key: ContextVar[str] = ContextVar("position_key", default="")
 _positions: dict[str, int] = {}
@@ -22,16 +23,16 @@ def published_as(key: str) -> Iterator[None]:
         _key.reset(token)
 
 
-def publish(position: int) -> None:
-    """Store the position of the current job. 0 means that it no longer waits."""
-    key = _key.get()
-    if key and position:
+def publish(position: int, kind: str = QUEUE) -> None:
+    """Store a position of the current job. 0 means that it no longer has one."""
+    key = f"{_key.get()}:{kind}"
+    if _key.get() and position:
         _positions[key] = position
-        shared().flag(f"{key}:position", POSITION_SECONDS, position)
+        shared().flag(key, POSITION_SECONDS, position)
     elif _positions.pop(key, 0):
-        shared().flag(f"{key}:position", POSITION_SECONDS, 0)
+        shared().flag(key, POSITION_SECONDS, 0)
 
 
-def get(key: str) -> int:
-    """Return a job's position, from 1, or 0 if none waits."""
-    return _positions.get(key) or shared().get(f"{key}:position")
+def get(key: str, kind: str = QUEUE) -> int:
+    """Return a job's position, from 1, or 0 if it has none."""
+    return _positions.get(f"{key}:{kind}") or shared().get(f"{key}:{kind}")

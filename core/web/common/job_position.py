@@ -20,6 +20,7 @@ def browser_key(request: HttpRequest) -> str:
 @require_GET
 @never_cache
 def job_position(request: HttpRequest) -> HttpResponse:
-    """Return the position as a sentence, or an empty response if no job waits."""
-    text = render_to_string("dashboard/job_position.html", {"position": positions.get(browser_key(request))})
+    """Return the job's position or progress as a sentence, or an empty response."""
+    context = {kind: positions.get(browser_key(request), kind) for kind in (positions.QUEUE, positions.ATTEMPT)}
+    text = render_to_string("dashboard/job_position.html", context)
     return HttpResponse(text.strip(), "text/plain; charset=utf-8")

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Any
+from zlib import crc32
 
 from django.template.defaultfilters import floatformat
 from django.template.loader import render_to_string
@@ -13,23 +14,24 @@ from core.analysis.incidents.commands import commands_for
 from core.analysis.incidents.ended import Ended, ended_incidents
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.file_diffs import changed_lines, is_public
-from core.analysis.incidents.grouping import Incident, incidents
-from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.grouping import CauseState, Incident, Origin, incidents
+from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.repairs import protected_objects, removes_protected
-from core.analysis.incidents.story import cause_text, change_text, story_of
+from core.analysis.incidents.story import Story, cause_text, change_text, story_of
 from core.analysis.incidents.tones import pods_with_failures, tones_of
-from core.analysis.incidents.undo import Outcome, Result, can_undo, is_overwritten
+from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.subjects import address_of
+from core.analysis.why.answer import Mismatch
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key
-from core.lib.language import marked, tr, trn
+from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
+from core.web.dashboard.parts.subjects import overloaded_part
 from core.web.dashboard.time_links import seconds_on_clock
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
@@ -71,9 +73,18 @@ def health_fields(view: ClusterView, problems: list[Problem], found: list[Incide
     optional = {
         "tones": tones_of(view, failing),
         "failing_pods": pods_with_failures(view, failing),
+        "failures": _failures(view, found),
         "faults": [each._asdict() for each in active_faults(view)],
     }
     return (fields if problems else {}) | {name: value for name, value in optional.items() if value}
+
+
+def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, int]]:
+    """Return the figures of each failing Service. Cards and plots show these, so that they agree with the pane."""
+    counts = {incident.problems[0].subject: incident.failed_requests for incident in found}
+    subjects = (each.subject for incident in found for each in incident.problems if each.subject.startswith("service/"))
+    percents = {each: view.recent_traffic.failed_percent(each.removeprefix("service/")) for each in subjects}
+    return {each: {"percent": percent, "failed": counts.get(each, 0)} for each, percent in percents.items() if percent}
 
 
 def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: bool) -> dict[str, Any]:
@@ -107,6 +118,38 @@ def pane_context(
 def pane_html(cluster: Cluster, context: dict[str, Any]) -> str:
     """Render the incident pane. Empty if it has nothing to show."""
     return render_to_string("dashboard/incidents.html", context | {"cluster": cluster}) if any(context.values()) else ""
+
+
+def diagram_fields(context: dict[str, Any]) -> dict[str, Any]:
+    """Return the focus of each incident in the pane's context, and the changes that the timeline and charts mark."""
+    causes = (each["cause"] for each in (*context["incidents"], *context["ended_incidents"]) if each["cause"])
+    marks = [
+        {"at": cause["time"], "text": cause["summary"], "is_fault": cause["action"] in (Action.FAULT, Action.LOAD)}
+        for cause in causes
+    ]
+    return {"focus": [each["focus"] for each in context["incidents"]], "marks": marks}
+
+
+def fixable_incident(view: ClusterView, incident_id: str) -> Incident:
+    """Return the current incident with this ID. Raises NothingToDo if there is none, or if its cause is hidden."""
+    incident = next((each for each in incidents(view) if each.id == incident_id), None)
+    if view.hidden or (incident and incident.cause_state == CauseState.HIDDEN):
+        raise NothingToDo(tr("This exercise hides the cause."))
+    if incident is None:
+        raise NothingToDo(tr("this incident has ended"))
+    return incident
+
+
+def mismatch_fields(view: ClusterView, mismatch: Mismatch) -> dict[str, str]:
+    """Return both ends of a mismatch, and the object to edit."""
+    field = mismatch.field
+    key, resource = Key(field.namespace, field.name), view.registry.find(field.resource)
+    return {
+        "title": f"{resource.kind if resource else field.resource} {key}",
+        "object": f"{field.resource}/{key}",
+        "path": "".join(f"[{each}]" if isinstance(each, int) else f".{each}" for each in field.path).lstrip("."),
+        **{name: getattr(mismatch, name) for name in ("wanted", "found", "advice")},
+    }
 
 
 def undoable_incident(view: ClusterView, cause_id: str) -> tuple[Incident, Change]:
@@ -174,23 +217,50 @@ def _beginning(view: ClusterView, incident: Incident) -> dict[str, Any]:
 
 
 def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str, Any]:
-    story, cause, failures = story_of(view, incident), incident.cause, incident.failures
+    story, failures = story_of(view, incident), incident.failures
     clauses, upcoming = linked(view, story.as_chain(view.now), incident.problems[0].subject)
-    steps = [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)]
-    may_undo = may_work and not view.is_past and cause is not None and can_undo(cause)
-    refusal = _undo_refusal(view, incident) if may_undo else ""
+    may_act = may_work and not view.is_past and incident.cause_state != CauseState.HIDDEN
+    key = f"{crc32(incident.id.encode()):x}"  # for the ids of elements
     return {
         **incident_fields(view, incident, may_read_values=may_work),
         **_beginning(view, incident),
+        **{name: getattr(story, name) for name in ("title", "advice", "still_works", "commands")},
+        "id": incident.id,
+        "key": key,
+        "trigger_text": story.trigger,
+        "is_new": incident.origin == Origin.NEW,
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
-        "is_test_only": bool(cause and (cause.edit or is_overwritten(view, cause))),
-        "can_test": may_undo and not refusal,
-        "undo_refusal": refusal,
-        "cause_subject": address_of(cause.resource, Key(cause.namespace, cause.name)) if cause and refusal else "",
-        "steps": steps,
-        "upcoming": list(map(_step, upcoming)),
+        "end_fault": _end_fault_label(view, incident.cause) if may_act else "",
+        "can_search": may_act,
+        "steps": [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)],
+        "upcoming": [
+            _step(reason) | {"due": step.time, "timer": tr("In {span}: {what}.", span="{time}", what=step.text)}
+            for reason, step in zip(upcoming, story.next, strict=True)
+        ],
+        "focus": {"key": key, **_focus(view, incident, story)},
     }
+
+
+def _end_fault_label(view: ClusterView, cause: Change | None) -> str:
+    """Empty unless the cause is an injected fault that is still active."""
+    if cause is None or cause.action != Action.FAULT or not can_undo(cause):
+        return ""
+    active = {fault.target for fault in active_faults(view)}
+    actions = (action for change in (cause, *cause.related) for action in undo_actions(change))
+    verbs = {verb for verb, *ends in actions if active.intersection(ends)}
+    if verbs == {"restart"}:
+        return trc("a button", "Restart")
+    return tr("End the fault") if verbs else ""
+
+
+def _focus(view: ClusterView, incident: Incident, story: Story) -> dict[str, Any]:
+    """An injected fault does not change the view, because the user is watching its target."""
+    if incident.cause and incident.cause.action == Action.FAULT:
+        return {"subjects": [], "part": "", "has_mismatch": False}
+    has_requests = any(problem.source == Source.REQUESTS for problem in incident.problems)
+    part = overloaded_part(view, story.focus) if has_requests else ""
+    return {"subjects": story.focus, "part": part, "has_mismatch": bool(story.mismatches)}
 
 
 def _step(reason: Reason, at: float | None = None) -> dict[str, Any]:

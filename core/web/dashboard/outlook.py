@@ -1,6 +1,6 @@
 """Chooses the one problem that the line above the diagram describes, and assembles the report that contains it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from core.analysis.incidents.detection import detect, with_cached_reads
@@ -13,12 +13,15 @@ from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.language import tr
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
-from core.web.dashboard.incident_reports import health_fields, pane_context, pane_html
+from core.web.dashboard.incident_reports import diagram_fields, health_fields, pane_context, pane_html
 from core.web.dashboard.time_links import seconds_on_clock
 
 SUBJECTS_MAX = 40
 TRAFFIC_SECONDS = 15
 SKIP_MARGIN = 2.0  # seconds
+
+Tracker = Callable[[ClusterView, list[Incident]], Sequence[float]]
+"""Notes the current incidents, and returns the times at which to look for those that have ended."""
 
 
 def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Outlook | None:
@@ -59,15 +62,18 @@ def _of_fault(view: ClusterView, problem: Problem) -> Outlook:
     return Outlook(f"fault/{problem.target}", tr("An injected fault is active."), detail)
 
 
-def report_of(view: ClusterView, *, may_work: bool, seen: Sequence[float] = ()) -> dict[str, Any]:
+def report_of(
+    view: ClusterView, *, may_work: bool, seen: Sequence[float] = (), track: Tracker | None = None
+) -> dict[str, Any]:
     """Return all that the dashboard shows of a cluster's problems: the line, the top bar's list and the pane."""
     view = with_cached_reads(view)
     problems = detect(view)
     overdue = [problem for problem in problems if problem.warn_at <= view.now]
     found = incidents(view, overdue)
     fields = outlook_fields(view, found) | health_fields(view, problems, found)
-    if pane := pane_html(view.cluster, pane_context(view, found, may_work=may_work, seen=seen)):
-        fields |= {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
+    context = pane_context(view, found, may_work=may_work, seen=track(view, found) if track else seen)
+    if pane := pane_html(view.cluster, context):
+        fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
     return fields
 
 

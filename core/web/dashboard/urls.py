@@ -27,7 +27,7 @@ from core.web.common.policies import (
 from core.web.dashboard.api.copies import download
 from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
-from core.web.dashboard.views import commands, editor, history, recording, trials
+from core.web.dashboard.views import commands, editor, fixes, history, recording, trials
 from core.web.dashboard.views.application import application
 from core.web.dashboard.views.compare import compare
 from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
@@ -80,6 +80,8 @@ urlpatterns = [
     route(f"{CLUSTER}/do/look", trials.look, "do-look", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/test-cause", try_cause, "do-test-cause", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/undo-cause", undo_cause, "do-undo-cause", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/find-fix", fixes.find, "do-find-fix", WORK_UNLESS_DRILL),
+    route(f"{CLUSTER}/do/apply-fix", fixes.apply, "do-apply-fix", replace(WORK_UNLESS_DRILL, body_limit=MANIFEST)),
     route(f"{CLUSTER}/do/programme", trials.experiment, "do-programme", WORK_UNLESS_DRILL),
     route(
         f"{CLUSTER}/faults/<int:seq>/", trials.page, "fault-page", LOOK_UNLESS_DRILL, "reference/faults/#impact-reports"

@@ -2,6 +2,9 @@
 // The levels `application` and `traffic`. The server decides what the cards and lines say. stage-page.js loads this on first use.
 /** @import {Card, Document, Row} from './types.js' */
 import { SMALLEST } from '../draw/letters.js';
+import { withFailures } from '../incidents/figures.js';
+import { incidentFocus } from '../incidents/focus.js';
+import { report } from '../incidents/report.js';
 import { listenInPicture, rove } from '../keys.js';
 import { tr } from '../language.js';
 import { typeFor } from '../layout/scale.js';
@@ -46,6 +49,7 @@ export class ApplicationView {
   setting = '';
   scale = 1;
   problem = '';
+  percents = '';
   isShown = false;
 
   /** @param {{at: string | null, subject: string, open: (subject: string, opener: any) => void}} inspector */
@@ -57,15 +61,27 @@ export class ApplicationView {
     for (const type of ['feed:snapshot', 'step:changed', 'step:standing'])
       on(type, () => this.schedule.invalidate('change'));
     on('diagram:select', () => this.draw());
+    on('incidents', () => this.onReport());
     on('editor:cursor', (cursor) => this.setCursor(cursor));
     on('pane:closed', ({ name }) => name === 'editor' && this.setCursor(null));
     new ResizeObserver(() => requestAnimationFrame(() => this.fit())).observe(this.scroller, { box: 'border-box' });
   }
 
+  get incidentSubjects() {
+    return (level() === 'application' && incidentFocus()?.subjects.filter((each) => OBJECT_SUBJECT.test(each))) || [];
+  }
+
+  onReport() {
+    const percents = String(Object.entries(report()?.failures ?? {}).map(([key, { percent }]) => [key, percent]));
+    if (percents !== this.percents) this.fit();
+    this.percents = percents;
+  }
+
   /** @returns {import('./bar.js').Scope} */
   get scope() {
     const isZoomedOut = level() === 'traffic';
-    const scope = this.chosen ?? { focus: isZoomedOut && presented.level !== 'traffic' ? [] : presented.focus };
+    const focus = this.incidentSubjects.length ? this.incidentSubjects : presented.focus;
+    const scope = this.chosen ?? { focus: isZoomedOut && presented.level !== 'traffic' ? [] : focus };
     return isZoomedOut ? { focus: scope.focus } : scope;
   }
 
@@ -108,7 +124,8 @@ export class ApplicationView {
     if (!this.content || !this.isShown) return;
     const zoom = typeFor(innerHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
-    const cards = this.content.cards.map((card) => ({
+    const content = withFailures(this.content);
+    const cards = content.cards.map((card) => ({
       ...card,
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
@@ -122,7 +139,7 @@ export class ApplicationView {
       ...this.opened,
     ]);
     this.layout = layOut(
-      { ...this.content, cards },
+      { ...content, cards },
       { width: width / zoom, height: height / zoom },
       setting === this.setting ? before : null,
     );
@@ -156,7 +173,11 @@ export class ApplicationView {
   drawBar() {
     const { subject } = this.inspector;
     const selected = this.selectedCard ?? (OBJECT_SUBJECT.test(subject) ? { subject } : undefined);
-    if (this.content) this.bar.draw(this.content, this.scope, selected, Boolean(this.chosen && presented.focus.length));
+    if (!this.content) return;
+    const hasIncident = this.incidentSubjects.length > 0;
+    const notes = [hasIncident && !this.chosen ? tr('the objects of this incident') : '', ...this.content.notes];
+    this.bar.draw({ ...this.content, notes }, this.scope, selected, Boolean(this.chosen && presented.focus.length));
+    this.bar.offer('incident', hasIncident && this.chosen, null);
   }
 
   get selectedCard() {

@@ -13,11 +13,34 @@ export class IncidentPane {
     this.tabs = /** @type {HTMLElement[]} */ ([...root.querySelectorAll('button[data-tab]')]);
     this.html = '';
     this.count = 0;
+    /** @type {Map<string, Element>} The results of searches. They outlast a look at the past or a gap in the symptoms. */
+    this.results = new Map();
+    // A new visit starts with the event log, unless an incident still lasts.
+    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    if (navigation?.type === 'navigate' && !root.closest('.recording')) this.select(this.tabs[1]);
+    document.addEventListener('htmx:finally:request', (event) => {
+      const { target } = /** @type {CustomEvent} */ (event).detail.ctx;
+      if (target instanceof HTMLOutputElement && root.contains(target)) this.reveal(target);
+    });
     for (const tab of this.tabs) {
       tab.addEventListener('click', () => {
         this.select(tab);
         this.focusButton();
       });
+    }
+  }
+
+  /** @param {HTMLElement} result */
+  reveal(result) {
+    if (document.activeElement === document.body) result.focus({ preventScroll: true });
+    (result.querySelector('.incident-actions') ?? result).scrollIntoView({ block: 'nearest' });
+  }
+
+  restoreResults() {
+    for (const output of this.list.querySelectorAll('.incident > output')) {
+      const known = this.results.get(output.id) ?? output;
+      if (known !== output) output.replaceWith(known);
+      this.results.set(output.id, known);
     }
   }
 
@@ -45,6 +68,7 @@ export class IncidentPane {
     this.root.hidden = !pane;
     setText(this.tabs[0], incidents ? tr('Incidents · {count}', { count: incidents }) : tr('Impact report'));
     updateHtml(this.list, pane);
+    this.restoreResults();
     if (hadFocus && !pane) this.root.parentElement?.focus();
     else if (hadFocus && !this.root.contains(document.activeElement)) this.focusButton();
     Reflect.get(window, 'htmx')?.process(this.list);

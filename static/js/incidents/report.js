@@ -1,12 +1,15 @@
 // @ts-check
-// The server's last report of what is wrong (core/web/dashboard/views/outlook.py). The page decides none of this itself.
+// The server's last report of what is wrong (core/web/dashboard/outlook.py). The page decides none of this itself.
 
 /**
  * @typedef {{subject: string, name: string, symptom: string, target: string}} Problem
  * @typedef {{symptom: string, verb: string, target: string, peer: string}} Fault
  * @typedef {Record<string, 'bad' | 'wait'>} Tones By subject.
  * @typedef {{at?: number, faults?: Fault[], tones?: Tones, failing_pods?: string[], incidents?: number, problems?: Problem[], progressing?: Problem[], pane?: string, isUnknown?: boolean}} Health
- * @typedef {import('../outlook.js').Outlook & Health} Report
+ * @typedef {{key: string, subjects: string[], part: string, has_mismatch: boolean}} Focus
+ * @typedef {{at: number, text: string, is_fault: boolean}} Mark The cause of an incident.
+ * @typedef {{focus?: Focus[], marks?: Mark[], failures?: Record<string, {percent: number, failed: number}>}} Diagram
+ * @typedef {import('../outlook.js').Outlook & Health & Diagram} Report
  */
 
 /** @type {Report | null} */

@@ -18,12 +18,18 @@ const keyOf = (id) => (id.startsWith(SERVICE) ? id.slice(SERVICE.length) : CLIEN
 /**
  * @param {import('./service-traffic.js').Entry[]} entries
  * @param {number} time
+ * @param {Record<string, {percent: number}>} failures The report's figures by subject, which take precedence.
  * @returns {TrafficSummary}
  */
-export function summarizeTraffic(entries, time) {
+export function summarizeTraffic(entries, time, failures = {}) {
   const edges = edgeRates(entries, time);
   const calls = edges
     .filter(({ target, isRecent }) => isRecent && target.startsWith(SERVICE))
     .map((edge) => ({ from: keyOf(edge.source), to: keyOf(edge.target), edge }));
-  return { services: serviceRates(edges), calls };
+  const services = serviceRates(edges);
+  for (const [key, figures] of services) {
+    const reported = failures[`service/${key}`];
+    if (reported) figures.failed = reported.percent / 100;
+  }
+  return { services, calls };
 }

@@ -1,5 +1,6 @@
 // @ts-check
 // Shows the part that the server renders: a workload, a node, or the scheduling of a Pod.
+import { drawFigures } from '../incidents/figures.js';
 import { tr } from '../language.js';
 import { follow } from '../spotlight.js';
 import { updateHtml } from '../update-dom.js';
@@ -56,6 +57,7 @@ export class Detail {
     if (text === this.shown) return;
     this.shown = text;
     updateHtml(this.content, text);
+    drawFigures();
     follow();
   }
 }

@@ -9,6 +9,8 @@ import { setParts } from '../parts/open.js';
 const MEMORY = 'cluster-viz.level';
 const ZOOMS = ['overview', 'components', 'internals']; // of the Cluster view
 
+export const rememberedLevel = () => kept(MEMORY);
+
 /**
  * The level that zooming `in` or `out` leads to, if the view has one.
  * @param {string} move
@@ -55,7 +57,7 @@ export function bindLevelSwitch() {
   });
   const initial = initialLevel(
     new URL(location.href).searchParams,
-    kept(MEMORY),
+    rememberedLevel(),
     Boolean(document.querySelector('#lab, #caption')),
   );
   setLevel(offered().includes(initial) ? initial : 'components');

@@ -41,7 +41,7 @@ def test_no_reader_gets_the_values_of_a_secret():
 
 def test_a_viewer_gets_no_command_line_and_no_test():
     view = view_of(crashing())
-    for text in ("&lt;b&gt;hunter2", "Test this cause", "Undo this change"):
+    for text in ("&lt;b&gt;hunter2", "Find a fix"):
         assert text in report_of(view, may_work=True)["pane"]
         assert text not in str(report_of(view, may_work=False))
 
@@ -54,7 +54,7 @@ def test_an_exercise_that_hides_anything_hides_every_cause(client, hidden):
     assert get(world).json().keys() == {"incidents", "problems", "progressing", "tones"}
     assert "hunter2" not in why(world) + why(world, "--json") + get(world, "text/").text
     assert 'class="reasons"' not in get(world, "text/").text
-    for action in ("test-cause", "undo-cause"):
+    for action in ("test-cause", "undo-cause", "find-fix", "apply-fix"):
         assert client.post(f"/clusters/{world.cluster.name}/do/{action}", {"target": cause["id"]}).status_code == 409
 
 

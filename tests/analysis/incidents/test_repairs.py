@@ -12,6 +12,8 @@ from core.lib.instance.paths import STATIC
 from core.lib.kube.objects import owner_reference
 from core.models import JournalEntry
 from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import NothingToDo
+from core.web.dashboard.incident_reports import undoable_incident
 from tests.support.analysis.incidents.undo import undo
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.lib.chaos_mesh.objects import delay
@@ -54,8 +56,9 @@ def result_of(world: World, change, *subjects: str) -> Result:
 def assert_refused(world: World, effect: str) -> None:
     [incident] = incidents(view_of(world))
     pane = get(world).json()["pane"]
-    assert f"would only {effect}." in pane
-    assert "hx-post" not in pane
+    assert "undo-cause" not in pane
+    with pytest.raises(NothingToDo, match=f"would only {effect}"):
+        undoable_incident(view_of(world), incident.cause.id)
     assert [undo(world, {"id": incident.cause.id}, route) for route in ("test-cause", "undo-cause")] == [409, 409]
     assert incidents(view_of(world)) == [incident]
 

@@ -1,4 +1,4 @@
-"""The Undo button reverts its own change completely, and nothing else."""
+"""The undo route reverts its own change completely, and nothing else."""
 
 import pytest
 
@@ -16,7 +16,6 @@ def test_undoing_the_creation_of_a_harmful_job_deletes_its_pods():
     kubectl(world := shop(), "create job report --image=williamyeh/hey -- /hey -z 10m -c 200 http://cart/")
     world.run(20)
     [incident] = agreed_incidents(world)
-    assert 'hx-confirm="Delete Job report?"' in get(world).json()["pane"]
     assert undo(world, incident["cause"]) == 204
     world.run(40)
     assert "report" not in kubectl(world, "get pods")
@@ -35,7 +34,7 @@ def test_undo_does_not_overwrite_a_repair_while_the_incident_still_lasts():
     status = undo(world, incident["cause"])
     assert "storefront:1.2" in kubectl(world, "get deployment storefront -o wide")
     assert status == 409
-    assert "Undo this change" not in get(world).json()["pane"]
+    assert "undo-cause" not in get(world).json()["pane"]
 
 
 def test_a_second_undo_is_refused_while_the_incident_still_lasts():

@@ -45,7 +45,7 @@ def test_traffic_shell_and_files(page: Page, machine: Machine) -> None:
 
     machine.cluster("demo").fault("kill", "node/worker-1")
     machine.control("POST", "/demo/faults", verb="load", target="service/default/web", peer="100")
-    expect(plots).to_contain_text(re.compile(r"\d+ of \d+ failed in"), timeout=PATIENCE)
+    expect(plots).to_contain_text(re.compile(r"\d+ of \d+ failed in|\d failed so far"), timeout=PATIENCE)
     plots.get_by_role("button").first.press("Enter")
     expect(page.locator("#inspector")).to_contain_text("timed out")
     assert violations(page) == []

@@ -4,7 +4,6 @@ import subprocess
 import sys
 
 import pytest
-import requests
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
@@ -76,7 +75,7 @@ def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) ->
         assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
 
 
-def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machine, page: Page) -> None:
+def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine, page: Page) -> None:
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
     services = f"{cluster.url}/api/v1/namespaces/default/services"
@@ -87,24 +86,27 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     cluster.session.put(f"{services}/typo", json=service).raise_for_status()
     expect(page.locator("#faults")).to_have_text("Incidents · 1", timeout=60_000)
     expect(page.locator("#fault-list")).to_contain_text("no ready endpoints")
-    expect(page.locator(".incident-cause")).to_contain_text("changed Service typo")
+    expect(page.locator(".incident-cause").first).to_contain_text("changed Service typo")
     expect(page.locator("#story-list")).to_be_hidden()
-    button = page.get_by_role("button", name="Test this cause")
+    button = page.get_by_role("button", name="Find a fix")
     button.press("Enter")
-    expect(page.locator(".incident output")).to_contain_text("Confirmed", timeout=120_000)
-    duration = page.locator(".incident > .mute")
+    expect(page.locator(".incident > output")).to_contain_text("A fix that works", timeout=120_000)
+    duration = page.locator(".incident > .mute").first
     expect(duration).not_to_have_text(duration.inner_text())
     expect(button).to_be_focused()
-    expect(page.locator(".incident output")).to_contain_text("Confirmed")
+    expect(page.locator(".incident > output")).to_contain_text("A fix that works")
     assert not violations(page)
     page.get_by_role("button", name="Event log").press("Enter")
     expect(page.locator("#story-list")).to_be_visible()
     page.locator("#incidents").get_by_role("button", name="Incidents · 1").press("Enter")
-    page.get_by_role("button", name="Undo this change").press("Enter")
+    page.get_by_role("button", name="Apply the fix").press("Enter")
     expect(page.locator("#faults")).to_have_text("Healthy")
-    expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")
+    expect(page.locator(".incident").first).to_contain_text("Resolved: Service default/typo")
     expect(page.get_by_role("button", name="Event log")).to_be_focused()
     assert not violations(page)
+    page.reload()
+    expect(page.locator(".ended").first).to_contain_text("Resolved: Service default/typo")
+    expect(page.locator(".ended").first).to_be_visible()
 
 
 def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine, page: Page) -> None:
@@ -113,12 +115,14 @@ def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine
     site, _, name = page.url.partition("/clusters/")
     name = name.split("/")[0]
     expect(page.locator("#faults")).to_have_text("Healthy")
-    fault = {"verb": "kill", "target": "scheduler"}
-    requests.post(f"{site}/api/clusters/{name}/faults", json=fault, timeout=60).raise_for_status()
+    cluster = machine.cluster(name)
+    services = f"{cluster.url}/api/v1/namespaces/default/services"
+    service = {"metadata": {"name": "queued"}, "spec": {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}}
+    cluster.session.post(services, json=service).raise_for_status()
     options = {"cwd": machine.cwd, "env": machine.environment, "stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with subprocess.Popen([sys.executable, "-c", FILL_SLOTS], **options) as holder:
         assert holder.stdout.readline()
-        page.get_by_role("button", name="Test this cause").click(timeout=60_000)
+        page.get_by_role("button", name="Find a fix").click(timeout=60_000)
         expect(page.get_by_text(first)).to_be_in_viewport()
         page.goto(f"{site}/glossary/")
         eventually(lambda: not page.request.get(f"{site}/job-position").text())
@@ -133,10 +137,10 @@ def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine
             page.evaluate("setInterval(() => console.debug(document.body.innerText), 500)")
             page.locator("form.drill-card").evaluate("(form) => setTimeout(() => form.requestSubmit())")
     page.wait_for_url("**/clusters/**", timeout=60_000)
-    requests.post(f"{site}/api/clusters/{name}/faults", json=fault | {"verb": "restart"}, timeout=60).raise_for_status()
+    cluster.session.delete(f"{services}/queued").raise_for_status()
 
 
-def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) -> None:
+def test_a_fix_shows_what_it_deletes_before_it_does(machine: Machine, page: Page) -> None:
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
     namespace = f"{cluster.url}/api/v1/namespaces/default"
@@ -145,10 +149,11 @@ def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) 
     eventually(lambda: cluster.session.get(f"{namespace}/resourcequotas/none").json().get("status"))
     cluster.session.delete(f"{namespace}/pods").raise_for_status()
     expect(page.locator("#incidents")).to_contain_text("created ResourceQuota none", timeout=60_000)
-    page.once("dialog", lambda dialog: dialog.accept())
-    with page.expect_event("dialog") as question, page.expect_response("**/do/undo-cause"):
-        page.get_by_role("button", name="Undo this change").press("Enter")
-    assert question.value.message == "Delete ResourceQuota none?"
+    page.get_by_role("button", name="Find a fix").first.press("Enter")
+    expect(page.locator(".incident-fix")).to_contain_text("Delete ResourceQuota", timeout=120_000)
+    assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 200
+    with page.expect_response("**/do/apply-fix"):
+        page.get_by_role("button", name="Apply the fix").press("Enter")
     assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 404
 
 

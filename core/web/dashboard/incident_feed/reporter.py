@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import partial
 from math import inf
 from time import monotonic
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import orjson
 
@@ -25,7 +25,9 @@ from core.web.common.access.rights import Permission
 from core.web.dashboard.feed.batches import Batch
 from core.web.dashboard.feed.broadcast import Broadcast, Subscriber, in_thread
 from core.web.dashboard.feed.timeline import MARKED
-from core.web.dashboard.incident_feed.times import IncidentTimes
+
+if TYPE_CHECKING:
+    from core.web.dashboard.incident_feed.times import IncidentTimes
 
 logger = logging.getLogger(__name__)
 
@@ -63,7 +65,7 @@ class Reporter:
     def __init__(self, broadcast: Broadcast) -> None:
         self.viewers: set[Viewer] = set()
         self._cluster_id = broadcast.server.cluster_id
-        self._times = IncidentTimes()
+        self._times: IncidentTimes | None = None
         self._pause = inf
         self._is_drill = False
         self._changed = asyncio.Event()
@@ -117,16 +119,16 @@ class Reporter:
 
     def _read(self, viewers: list[Viewer]) -> tuple[list[str], float]:
         """Return the message for each viewer, and the wall seconds after which time alone makes it stale."""
+        from core.web.dashboard.incident_feed.times import IncidentTimes
         from core.web.dashboard.inspect.panel_access import as_seen  # on first use, like the panels
         from core.web.dashboard.outlook import report_of
 
         view = ClusterView.of(Cluster.read(self._cluster_id))
         self._is_drill = EXPLANATIONS in view.hidden
         rights = [viewer.rights() & {Permission.WORK} for viewer in viewers]
-        seen = self._times.read(view.cluster)
-        reports = {each: report_of(as_seen(view, each), may_work=bool(each), seen=seen) for each in set(rights)}
+        times = self._times = self._times or IncidentTimes()
+        reports = {each: report_of(as_seen(view, each), may_work=bool(each), track=times.track) for each in set(rights)}
         messages = {each: orjson.dumps({"t": "report", "report": report}).decode() for each, report in reports.items()}
-        self._times.note(view, reports[rights[0]])
         return [messages[each] for each in rights], _lifetime(view, reports[rights[0]])
 
 

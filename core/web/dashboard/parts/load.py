@@ -13,10 +13,10 @@ from core.lib.kube.quantities import write_size
 from core.lib.language import tr, trc, trn
 from core.web.dashboard.application.traffic import QUEUE_CELLS
 from core.web.dashboard.parts.model import Chart, Gauge, cells, percent, stacked
-from core.web.dashboard.templatetags.formatting import lasting
 
 PERIOD = 300.0  # virtual seconds that a chart covers, at most
 WIDTH, HEIGHT, HEADROOM = 600, 100, 1.1
+ELAPSED = 0.98  # of the width; the rest keeps the newest sample visible
 CAPACITY_SHOWN = 4  # times the highest load; a higher capacity would flatten the load's line
 
 
@@ -73,14 +73,14 @@ def _resource(name: str, write: Callable[[int], str], used: int, request: int, l
     return Gauge(f"{name} {write(used)}", bars, marks, note=note or tr("no request or limit"))
 
 
-def charts_of(entries: Sequence[Entry[UsageSampled]], workload: str, now: float) -> list[Chart]:
+def charts_of(entries: Sequence[Entry[UsageSampled]], workload: str, now: float, started: float = 0.0) -> list[Chart]:
     """Return the charts of load against capacity and of the number of Pods, or none if the workload had no load."""
     samples = list(dropwhile(lambda sample: not sample.load, _samples(entries, workload, now - PERIOD)))
     if not samples:
         return []
     times, loads, capacities, pods = zip(*samples, strict=True)
     seconds = max(now - times[0], 1.0)
-    xs = [round(0.98 * WIDTH * (time - times[0]) / seconds) for time in times] + [WIDTH]
+    xs = [round(ELAPSED * WIDTH * (time - times[0]) / seconds) for time in times] + [WIDTH]
     top = max(*loads, min(max(capacities), CAPACITY_SHOWN * max(loads)))
     load_ys, capacity_ys = _heights(loads, top), _heights(capacities, top)
     spans = zip(xs, xs[1:], load_ys, capacity_ys, strict=False)
@@ -90,9 +90,17 @@ def charts_of(entries: Sequence[Entry[UsageSampled]], workload: str, now: float)
         ("capacity", tr("estimated capacity {rate}/s", rate=capacities[-1]), _steps(xs, capacity_ys)),
     ]
     running = trn("{count} Pod", "{count} Pods", pods[-1])
+    period = times[0], times[0] + seconds / ELAPSED
+    ticks = [time - started for time in (times[0], sum(period) / 2, now)]
+    shown = lines if loads[-1] else lines[:1]
     return [
-        Chart(tr("Last {time}", time=lasting(seconds)), lines if loads[-1] else lines[:1], excess),
-        Chart(tr("Running Pods"), [("replicas", running, _steps(xs, _heights(pods, max(pods))))]),
+        Chart(tr("Load and capacity"), shown, excess, f"{top}/s", period, ticks),
+        Chart(
+            tr("Running Pods"),
+            [("replicas", running, _steps(xs, _heights(pods, max(pods))))],
+            top=str(max(pods)),
+            ticks=ticks[::2],
+        ),
     ]
 
 

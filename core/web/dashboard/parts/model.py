@@ -12,6 +12,14 @@ class Bar(NamedTuple):
     style: str
 
 
+class Timer(NamedTuple):
+    """The page replaces `{time}` in `text` with the time until `due`, or else with the time from `since`."""
+
+    text: str
+    due: float = 0.0
+    since: float = 0.0
+
+
 class Gauge(NamedTuple):
     """Bars above a text. `marks` are the positions of bounds, in percent."""
 
@@ -20,6 +28,7 @@ class Gauge(NamedTuple):
     marks: Sequence[float] = ()
     tone: str = ""
     note: str = ""
+    timer: Timer | None = None
 
 
 class Card(NamedTuple):
@@ -40,11 +49,17 @@ class Group(NamedTuple):
 
 
 class Chart(NamedTuple):
-    """Lines as (CSS class, label, SVG path). `excess` is the path of the area in which load exceeds capacity."""
+    """Lines as (CSS class, label, SVG path). `excess` is the path of the area in which load exceeds capacity.
+
+    `top` labels the highest value, `period` has the cluster times at both edges, and `ticks` are seconds on the clock.
+    """
 
     title: str
     lines: Sequence[tuple[str, str, str]]
     excess: str = ""
+    top: str = ""
+    period: Sequence[float] = ()
+    ticks: Sequence[float] = ()
 
 
 class Detail(NamedTuple):

@@ -17,7 +17,7 @@ from core.web.dashboard.inspect.node import facts as nodes
 from core.web.dashboard.inspect.pod.brief import Brief
 from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
 from core.web.dashboard.inspect.pod.probes import probes
-from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, cells, percent, stacked
+from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, Timer, cells, percent, stacked
 from core.web.dashboard.parts.scheduler import requests_gauge
 from core.web.dashboard.parts.workload import pod_status
 from core.web.dashboard.templatetags.formatting import lasting
@@ -39,7 +39,7 @@ def node(view: ClusterView, name: str) -> Detail:
         title = tr("{count} of {total}", count=ROWS, total=title)
     note = tr("Probe results and back-off timers are not recorded for the past.") if view.is_past else ""
     steps = tr("Steps: scheduled › sandbox › init containers › containers ready › Pod ready")
-    return Detail([_machine(facts), _lease(facts)], [Group(f"{title} · {steps}", cards)], note=note)
+    return Detail([_machine(facts), _lease(facts, view.now)], [Group(f"{title} · {steps}", cards)], note=note)
 
 
 def _machine(facts: nodes.Node) -> Card:
@@ -61,14 +61,15 @@ def _use(capacity: nodes.Capacity) -> str:
     return tr("{percent} % in use", percent=round(percent(capacity.used, capacity.room)))
 
 
-def _lease(facts: nodes.Node) -> Card:
+def _lease(facts: nodes.Node, now: float) -> Card:
     subject = f"object/leases.coordination.k8s.io/kube-node-lease/{facts.name}"
     if facts.beat is None:
         return Card("Lease", subject, [tr("never renewed")], tone="wait")
     tone = "bad" if facts.beat >= GRACE else "wait" if facts.silence else ""
     text = tr("heartbeat {time} ago", time=lasting(facts.beat))
     note = tr("After {grace:g} s without one, the node becomes NotReady.", grace=GRACE)
-    gauge = Gauge(text, stacked(GRACE, (facts.beat, "used")), [100], tone, note)
+    timer = Timer(tr("heartbeat {time} ago", time="{time}"), since=now - facts.beat) if facts.silence else None
+    gauge = Gauge(text, stacked(GRACE, (facts.beat, "used")), [100], tone, note, timer)
     return Card("Lease", subject, gauges=[gauge], tone=tone)
 
 
@@ -101,10 +102,14 @@ def _probes(view: ClusterView, pod: Obj) -> Iterator[Gauge]:
 
 def _timers(view: ClusterView, pod: Obj, taints: list[Obj]) -> Iterator[Gauge]:
     if (seconds := leave_in([pod], taints, view.now)) is not None:
-        yield Gauge(tr("toleration ends in {time}", time=lasting(max(seconds, 0))), tone="wait")
+        yield _countdown(tr("toleration ends in {time}", time="{time}"), seconds, view.now)
     if is_ready(pod) or (step := upcoming(view, pod)) is None:
         return
-    text = retold(step.what) or tr("waiting")
+    gauge = Gauge(retold(step.what) or tr("waiting"), tone="wait")
     if step.seconds is not None:
-        text = tr("next step in {time}", time=lasting(max(step.seconds, 0)))
-    yield Gauge(text, tone="wait", note=retold(step.why))
+        gauge = _countdown(tr("next step in {time}", time="{time}"), step.seconds, view.now)
+    yield gauge._replace(note=retold(step.why))
+
+
+def _countdown(text: str, seconds: float, now: float) -> Gauge:
+    return Gauge(text.format(time=lasting(max(seconds, 0))), tone="wait", timer=Timer(text, now + seconds))

@@ -1,7 +1,11 @@
 """Finds the part of the diagram that a panel offers to open."""
 
+from collections.abc import Iterable
+
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES
+from core.analysis.why.request_paths import pods_of
+from core.analysis.why.saturation import busiest
 from core.lib.kube.pods import node_of, workload_of
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.web.dashboard.parts.names import KINDS
@@ -18,6 +22,16 @@ def workload_part(view: ClusterView, resource: str, key: str) -> str:
     if any(view.objects.get(other, namespace, name) for other in WORKLOADS if other != resource):
         return f"workload/{namespace}/{REGISTRY[resource].kind.lower()}/{name}"
     return f"workload/{key}"
+
+
+def overloaded_part(view: ClusterView, subjects: Iterable[str]) -> str:
+    """Return the part of the workload that is most overloaded behind the Services among `subjects`, if any is."""
+    keys = (subject.split("/")[1:] for subject in subjects if subject.startswith("service/"))
+    services = filter(None, (view.objects.get("services", *key) for key in keys))
+    servers = filter(None, (busiest(view, pods_of(view, service)) for service in services))
+    overloaded = [server for server in servers if server.is_overloaded]
+    server = max(overloaded, key=lambda each: (each.lacks_cpu, each.usage.wait), default=None)
+    return part_about(view, "pod", server.usage.pod) if server else ""
 
 
 def part_about(view: ClusterView, kind: str, subject: str) -> str:

@@ -7,7 +7,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.references.model import Field
 from core.analysis.why.saturation import Server
-from core.journal.traffic import WINDOW, is_troubled, sum_of_edges
+from core.journal.traffic import is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
@@ -39,7 +39,7 @@ def workload(view: ClusterView, path: str) -> Detail:
     entries = view.usage(view.now - PERIOD, "")
     newest = {entry.event.node: entry.event for entry in entries}
     servers = {row.pod: Server(row, sample) for sample in newest.values() for row in sample.pods}
-    charts = charts_of(entries, f"{obj['kind']}/{key_of(obj)}", view.now)
+    charts = charts_of(entries, f"{obj['kind']}/{key_of(obj)}", view.now, view.cluster.started)
     revisions = _revisions(view, obj)
     pods = [pod for each in revisions.values() for pod in each]
     groups = []
@@ -120,8 +120,7 @@ def _services(view: ClusterView, resource: str, obj: Obj) -> Iterator[Card]:
         line = tr("no recent requests")
         if edges:
             total = sum_of_edges(edges)
-            share = max(round(100 * total.failed / total.requests), bool(total.failed))
-            line = tr("{percent} % failed in the last {seconds:g} s", percent=int(share), seconds=WINDOW)
+            line = tr("{percent} % of requests fail", percent=view.recent_traffic.failed_percent(str(key)))
             if is_troubled(total) and not total.failed:
                 line = tr("requests take {time}", time=latency_text(total.millis))
         yield Card(f"Service {key.name}", f"service/{key}", [line])

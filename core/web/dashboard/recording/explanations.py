@@ -10,7 +10,7 @@ from core.analysis.incidents.explanations import explain, explanation_of
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why.subjects import UnknownSubject
-from core.web.dashboard.incident_reports import health_fields, pane_context
+from core.web.dashboard.incident_reports import diagram_fields, health_fields, pane_context
 from core.web.dashboard.lanes import Document, Period
 from core.web.dashboard.outlook import TRAFFIC_SECONDS, outlook_of
 from core.web.dashboard.recording.application import documents_of
@@ -50,6 +50,7 @@ def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any
         found = incidents(view, overdue)
         caption, health = _caption(view, found), health_fields(view, problems, found)
         health["pane"] = pane_context(view, found, may_work=False, seen=seen)
+        health["marks"] = diagram_fields(health["pane"])["marks"]
         before, subjects = subjects, {problem.subject for problem in overdue}
         if subjects != before:
             seen.append(view.now)

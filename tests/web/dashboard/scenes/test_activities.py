@@ -37,6 +37,7 @@ def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browse
 
         page.locator('#picture [data-inspect="node/worker-2"]').first.press("x")
         expect(page.locator(".incident .reasons").first).to_be_visible()
+        expect(page.locator("#incidents").get_by_role("button", name="Restart")).to_be_in_viewport(ratio=1)
         expect_controls(page, 20)
         expect(page.locator("#timeline .marks")).not_to_contain_text(re.compile(r"term|\+\d"))
         page.get_by_role("button", name="Pause the clock").click()

@@ -1,0 +1,110 @@
+"""Finds a fix for an incident, and applies it.
+
+The page holds a fix as an encrypted token, so that any web process can apply it, and no client can read or alter it.
+"""
+
+import zlib
+from base64 import urlsafe_b64encode
+from dataclasses import replace
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+import orjson
+from cryptography.fernet import Fernet, InvalidToken
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.utils.crypto import salted_hmac
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.objects import Key
+from core.lib.kube.requests import PatchType
+from core.lib.language import tr
+from core.models import Cluster
+from core.simulator.faults import NothingToDo
+from core.simulator.jobs import positions
+from core.simulator.processes.shared_state import shared
+from core.terminal.kubectl.client import Client
+from core.web.common.found import cluster_named
+from core.web.common.notifications import said
+from core.web.common.pages import is_connected, waits_for_job
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.actions import person
+from core.web.dashboard.views.commands import command
+
+if TYPE_CHECKING:
+    from core.analysis.incidents.fixes.model import Fix
+
+TOKEN_SECONDS = 3600
+TEMPLATE = "dashboard/incident_fix.html"
+
+
+@waits_for_job
+@command
+def find(request: HtmxHttpRequest, name: str) -> HttpResponse:
+    """Search for a fix of the incident `target` on copies of the cluster, and render the result."""
+    from core.analysis.incidents.fixes.client import find_fix  # on first use, like the panels
+    from core.analysis.incidents.fixes.model import Progress
+    from core.analysis.incidents.story import story_of
+    from core.web.dashboard.incident_reports import fixable_incident, mismatch_fields
+
+    view = ClusterView.of(cluster_named(name))
+    incident = fixable_incident(view, request.POST.get("target", ""))
+    try:
+        for value in find_fix(view, incident, is_connected):
+            if isinstance(value, Progress):
+                positions.publish(value.number, positions.ATTEMPT)
+            else:
+                result = value
+    finally:
+        positions.publish(0, positions.ATTEMPT)
+    context: dict[str, object] = {"cluster": view.cluster, "result": result, "fix": result.fix}
+    if (fix := result.fix) is None:
+        context["mismatches"] = [mismatch_fields(view, each) for each in story_of(view, incident).mismatches]
+    elif fix.operations:
+        context |= {"token": _token_of(view.cluster, fix), "script": "\n".join(fix.commands)}
+        if edit := next((each for each in fix.edits if each.before and each.after), None):
+            context["object"] = f"{edit.resource}/{Key(edit.namespace, edit.name)}"
+    elif fix.undo and fix.undo == incident.cause and not fix.undo.edit:
+        context["undo"] = fix.undo.id
+    return render(request, TEMPLATE, context)
+
+
+@command
+def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
+    """Apply the fix in the token `fix`, with the visitor's own name and permissions."""
+    from core.analysis.incidents.fixes.applying import apply_fix
+
+    cluster, token = cluster_named(name), request.POST.get("fix", "").encode()
+    if ClusterView.of(cluster).hidden:
+        raise NothingToDo(tr("This exercise hides the cause."))
+    fix = _fix_in(cluster, token)
+    client = replace(Client.of(cluster, person(request)), offset=0)  # a fix's objects are in cluster time
+    claim = f"fix:{sha256(token).hexdigest()}"
+    if not shared().claim(claim):
+        raise NothingToDo(tr("this fix is already being applied"))
+    try:
+        apply_fix(fix, client.send)
+    finally:
+        shared().release(claim)
+    message = tr("You applied the fix. The cluster can take a moment to recover.")
+    return said(HttpResponse(message), message)
+
+
+def _cipher(cluster: Cluster) -> Fernet:
+    key = salted_hmac("incident-fix", f"{cluster.pk}/{cluster.created_at}", algorithm="sha256")
+    return Fernet(urlsafe_b64encode(key.digest()))
+
+
+def _token_of(cluster: Cluster, fix: "Fix") -> str:
+    return _cipher(cluster).encrypt(zlib.compress(orjson.dumps(fix.operations, default=list))).decode()
+
+
+def _fix_in(cluster: Cluster, token: bytes) -> "Fix":
+    from core.analysis.incidents.fixes.model import Edit, Fix, Operation, Verb
+
+    try:
+        rows = orjson.loads(zlib.decompress(_cipher(cluster).decrypt(token, TOKEN_SECONDS)))
+    except InvalidToken:
+        raise NothingToDo(tr("this fix is no longer valid; find a fix again")) from None
+    operations = (Operation(Verb(verb), Edit(*edit), body, kind and PatchType(kind)) for verb, edit, body, kind in rows)
+    return Fix("", (), operations=tuple(operations))

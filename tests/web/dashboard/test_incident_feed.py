@@ -1,0 +1,81 @@
+"""The feed carries the incident report, which viewers with the same language and rights share."""
+
+import asyncio
+import json
+from math import inf
+from types import SimpleNamespace
+
+import pytest
+from asgiref.sync import sync_to_async
+from channels.testing import WebsocketCommunicator
+
+from core.web.common.access.rights import Permission
+from core.web.dashboard import outlook
+from core.web.dashboard.feed.broadcast import Subscriber
+from core.web.dashboard.incident_feed.reporter import ROUTINE, URGENT, Reporter, Viewer, pause_after
+from core.web.dashboard.incident_feed.times import IncidentTimes
+from core.web.dashboard.routing import websocket_application
+from core.web.dashboard.socket_guard import guarded
+from tests.support.analysis.why.outlook import inject, web_cluster
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.web.dashboard.recorded_site import in_virtual_time
+from tests.support.web.dashboard.sockets import HEADERS, told
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+async def test_a_socket_that_asks_gets_reports_in_its_language():
+    world = await sync_to_async(web_cluster)()
+    await world.cluster.arefresh_from_db()
+    path = f"/ws/clusters/{world.cluster.name}/?since={world.cluster.revision}.{world.cluster.journal_seq}"
+    english, german, plain = sockets = [
+        WebsocketCommunicator(guarded(websocket_application), path + query, [*HEADERS, (b"accept-language", code)])
+        for query, code in (("&reports=1", b"en"), ("&reports=1", b"de"), ("", b"en"))
+    ]
+    with in_virtual_time(world):
+        for socket in sockets:
+            await socket.connect(30)
+        assert (await told(english, lambda message: message["t"] == "report", 30))["report"] == {}
+        await sync_to_async(inject)(world, "pause scheduler")
+        for socket, symptom in ((english, "paused"), (german, "angehalten")):
+            message = await told(socket, lambda message: message.get("report"), 30)
+            assert message["report"]["faults"][0]["symptom"] == symptom
+        while not plain.output_queue.empty():
+            assert (await plain.receive_json_from())["t"] != "report"
+        for socket in sockets:
+            await socket.disconnect()
+
+
+async def test_viewers_with_the_same_rights_share_one_report(monkeypatch):
+    world = await sync_to_async(web_cluster)()
+    await sync_to_async(inject)(world, "kill scheduler")
+    views, report_of = [], outlook.report_of
+    monkeypatch.setattr(outlook, "report_of", lambda view, **more: views.append(view) or report_of(view, **more))
+    reporter = Reporter(SimpleNamespace(server=SimpleNamespace(cluster_id=world.cluster.pk)))
+    viewers = [Viewer(Subscriber(), frozenset({each}).copy) for each in [Permission.WORK, Permission.LOOK] * 3]
+    for viewer in viewers:
+        viewer.subscriber.held = None
+    reporter.viewers.update(viewers)
+    with in_virtual_time(world):
+        reporter.invalidate(URGENT)
+        async with asyncio.timeout(30):
+            panes = [json.loads(await viewer.subscriber.queue.get())["report"]["pane"] for viewer in viewers]
+    reporter.task.cancel()
+    assert len(views) == 2
+    assert ["hx-post" in pane for pane in panes] == [True, False] * 3
+
+
+def test_heartbeats_and_successful_requests_need_no_report():
+    quiet = {"journal": [], "traffic": [{}], "status": {"clock": {}, "etcd": {}}}
+    assert pause_after(quiet) == inf
+    assert pause_after(quiet | {"failed_calls": ["a"]}) == ROUTINE
+    assert pause_after(quiet | {"journal": [{"k": "fault"}]}) == URGENT
+
+
+def test_an_incident_that_the_past_does_not_show_gets_an_impact_report():
+    world, times = web_cluster(), IncidentTimes()
+    for command in ("expose deployment web --name front --port 80 --target-port 8080", "delete service front"):
+        kubectl(world, command)
+        world.run(30)
+        report = outlook.report_of(view_of(world), may_work=True, track=times.track)
+    assert "Resolved: Service default/front" in report["pane"]
