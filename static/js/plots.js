@@ -11,7 +11,6 @@ const [RATE, LATENCY] = [{ top: 5, high: 19 }, { top: 28, high: 13 }];
 const ROWS_MAX = 3;
 const TALL = 760; // pixels of window height below which one row is shown
 const RECENT = 60; // virtual seconds that the figures cover, as in the Service's panel
-const CURRENT = 10; // the same during an incident
 const FLAT = 10; // milliseconds at the top of the latency plot, at least
 
 /** Rounded down, so that only a Service without a failure shows 100 %. Pure. */
@@ -54,7 +53,7 @@ export class Plots {
         drawPlots(inside, steps(seen, axis.wide / (to - from)), axis, xOf);
         inside.path('hand', `M${xOf(at)} 0v${ROW}`, 'present');
         drawOutages(inside, failures, axis, xOf);
-        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - (reported ? CURRENT : RECENT)), at)), failures.at(-1), axis);
+        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - RECENT), at)), failures.at(-1), axis);
       }));
     });
   }
@@ -88,7 +87,7 @@ function drawOutages(pen, list, { left, wide }, xOf) {
 function drawFigures(pen, service, recent, outage, { left, wide }) {
   const reported = failuresOf(`service/${service}`);
   const period = reported ? tr('now') : tr('last minute');
-  const figures = [reported ? failureText(reported.percent) : tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency(recent) })];
+  const figures = [reported ? failureText(reported.percent) : tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency({ ...recent, ...reported }) })];
   const [name, namespace = tr('Service')] = called(service).split('/').reverse();
   const button = pen.button('name', `service/${service}`, [tr('Service {service}', { service }), period, ...figures, outage?.say].filter(Boolean).join(', '), 'row', (inside) => {
     inside.rect('area', 8, 3, left - 14, ROW - 6, 6, 'area');

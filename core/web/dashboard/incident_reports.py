@@ -17,11 +17,13 @@ from core.analysis.incidents.file_diffs import changed_lines, is_public
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.repairs import protected_objects, removes_protected
+from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.story import Story, cause_text, change_text, story_of
 from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Mismatch
+from core.journal.traffic import sum_of_edges
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key
 from core.lib.language import marked, tr, trc, trn
@@ -79,12 +81,20 @@ def health_fields(view: ClusterView, problems: list[Problem], found: list[Incide
     return (fields if problems else {}) | {name: value for name, value in optional.items() if value}
 
 
-def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, int]]:
+def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, float]]:
     """Return the figures of each failing Service. Cards and plots show these, so that they agree with the pane."""
     counts = {incident.problems[0].subject: incident.failed_requests for incident in found}
-    subjects = (each.subject for incident in found for each in incident.problems if each.subject.startswith("service/"))
-    percents = {each: view.recent_traffic.failed_percent(each.removeprefix("service/")) for each in subjects}
-    return {each: {"percent": percent, "failed": counts.get(each, 0)} for each, percent in percents.items() if percent}
+    figures: dict[str, dict[str, float]] = {}
+    for subject in (problem.subject for incident in found for problem in incident.problems):
+        kind, _, key = subject.partition("/")
+        edges = incoming(view, key) if kind == "service" else []
+        if edges and (percent := view.recent_traffic.failed_percent(key)):
+            figures[subject] = {
+                "percent": percent,
+                "failed": counts.get(subject, 0),
+                "millis": sum_of_edges(edges).millis,
+            }
+    return figures
 
 
 def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: bool) -> dict[str, Any]:
@@ -123,11 +133,16 @@ def pane_html(cluster: Cluster, context: dict[str, Any]) -> str:
 def diagram_fields(context: dict[str, Any]) -> dict[str, Any]:
     """Return the focus of each incident in the pane's context, and the changes that the timeline and charts mark."""
     causes = (each["cause"] for each in (*context["incidents"], *context["ended_incidents"]) if each["cause"])
-    marks = [
-        {"at": cause["time"], "text": cause["summary"], "is_fault": cause["action"] in (Action.FAULT, Action.LOAD)}
-        for cause in causes
-    ]
-    return {"focus": [each["focus"] for each in context["incidents"]], "marks": marks}
+    return {"focus": [each["focus"] for each in context["incidents"]], "marks": list(map(_mark, causes))}
+
+
+def _mark(cause: dict[str, Any]) -> dict[str, Any]:
+    """A chart has room only for the `label`, which is the new image if nothing else has changed."""
+    label, rows = cause["summary"], cause["diff"]
+    if len(rows) == 1 and rows[0]["new"] and rows[0]["field"].endswith(".image"):
+        label = rows[0]["new"].rpartition("/")[2]
+    is_fault = cause["action"] in (Action.FAULT, Action.LOAD)
+    return {"at": cause["time"], "text": cause["summary"], "label": label, "is_fault": is_fault}
 
 
 def fixable_incident(view: ClusterView, incident_id: str) -> Incident:

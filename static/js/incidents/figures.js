@@ -41,8 +41,9 @@ function drawMark(element) {
   if (!mark) return;
   const share = (mark.at - start) / (end - start);
   element.style.left = `${100 * share}%`;
+  element.style.maxWidth = `${100 * Math.max(share, 1 - share)}%`;
   element.classList.toggle('end', share > 0.5);
-  setText(element, mark.text);
+  setText(element, mark.label);
 }
 
 /**

@@ -18,7 +18,7 @@ const keyOf = (id) => (id.startsWith(SERVICE) ? id.slice(SERVICE.length) : CLIEN
 /**
  * @param {import('./service-traffic.js').Entry[]} entries
  * @param {number} time
- * @param {Record<string, {percent: number}>} failures The report's figures by subject, which take precedence.
+ * @param {Record<string, {percent: number, millis: number}>} failures The report's figures by subject, which take precedence.
  * @returns {TrafficSummary}
  */
 export function summarizeTraffic(entries, time, failures = {}) {
@@ -29,7 +29,7 @@ export function summarizeTraffic(entries, time, failures = {}) {
   const services = serviceRates(edges);
   for (const [key, figures] of services) {
     const reported = failures[`service/${key}`];
-    if (reported) figures.failed = reported.percent / 100;
+    if (reported) Object.assign(figures, { failed: reported.percent / 100, millis: reported.millis });
   }
   return { services, calls };
 }
