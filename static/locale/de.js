@@ -5,6 +5,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "requests fail": "Anfragen scheitern",
 "yes": "ja",
 "not ready": "nicht bereit",
+"{percent} % of requests fail": "{percent} % der Anfragen scheitern",
 "hidden": "verborgen",
 "{count} node": [
 "{count} Node",
@@ -106,8 +107,10 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{percent} fail": "{percent} Fehler",
 "idle": "untätig",
 "quorum lost": "Quorum verloren",
+"a button\u0004Restart": "Neu starten",
 "Pods": "Pods",
 "machine {state}": "Maschine {state}",
+"now": "jetzt",
 "wrote {count} change": [
 "{count} Änderung geschrieben",
 "{count} Änderungen geschrieben"
@@ -138,6 +141,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "During a drill, this list does not name failing objects. Use kubectl to find them.": "Während eines Drills nennt diese Liste keine fehlerhaften Objekte. Suche sie mit kubectl.",
 "Details of {name}": "Details zu {name}",
 "The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
+"the objects of this incident": "die Objekte dieses Vorfalls",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
 "The action failed because of a server error. See the server log for details.": "Die Aktion ist an einem Serverfehler gescheitert. Einzelheiten stehen im Server-Log.",
 "The server is not responding. The action may or may not have run.": "Der Server antwortet nicht. Ob die Aktion ausgeführt wurde, ist unbekannt.",
@@ -319,7 +323,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Reclaim space": "Platz zurückgewinnen",
 "a button\u0004Reconnect": "Verbinden",
 "a button\u0004Relist": "Neu auflisten",
-"a button\u0004Restart": "Neu starten",
 "a button\u0004Resume": "Fortsetzen",
 "Show the impact report": "Auswirkungsbericht zeigen",
 "These objects are still starting. If they take too long, they become incidents.": "Diese Objekte starten noch. Wenn das zu lange dauert, werden sie zu Vorfällen.",
@@ -444,6 +447,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "last minute": "letzte Minute",
 "latency {time}": "Latenz {time}",
 "success {rate}": "Erfolg {rate}",
+"{failed} failed so far": "bisher {failed} fehlgeschlagen",
 "{failed} of {requests} failed in {span}": "{failed} von {requests} in {span} fehlgeschlagen",
 "a button\u0004Kill": "Beenden",
 "Creating the recording…": "Die Aufzeichnung wird erstellt …",
