@@ -65,6 +65,8 @@ def _reverses(later: Change, earlier: Change) -> bool:
         return False
     if later.action == earlier.action == Action.UPDATE:
         return all(earlier.fields.get(path) == (new, old) for path, (old, new) in later.fields.items())
+    if later.replaced and later.as_update.fields:
+        return False
     return {later.action, earlier.action} == {Action.CREATE, Action.DELETE}
 
 
@@ -89,6 +91,9 @@ def _written(change: Change) -> set[tuple[str, str]]:
 def _choose(found: list[Candidate], onset: Onset) -> Candidate | None:
     rank = partial(_rank, onset)
     earlier = max((each for each in found if _precedes(each, onset)), key=rank, default=None)
+    if earlier and earlier.change.action == Action.DELETE:  # its successor can be faulty too
+        successors = (each for each in found if each.change.replaced == earlier.change.before)
+        earlier = next((each for each in successors if each.change.as_update.fields), earlier)
     if earlier and earlier.undone == inf and earlier.weight > Weight.INDIRECT:
         return earlier
     is_uncertain = onset.reach < inf and (earlier is None or earlier.weight == Weight.INDIRECT)
@@ -171,6 +176,8 @@ def _is_ruled_out(log: ChangeLog, change: Change, source: Fields, onset: Onset) 
 
 
 def _touches(change: Change, source: Fields, has_worked: bool) -> bool:
+    if change.action == Action.CREATE and change.replaced and _touches(change.as_update, source, has_worked):
+        return True
     if change.action not in source.actions or not any(map(source.applies, filter(None, (change.before, change.after)))):
         return False
     if change.action == Action.UPDATE:

@@ -13,9 +13,10 @@ from core.analysis.incidents.component_inputs import needed_component, of_compon
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.inputs import Faults, Weight, missing, text_of
 from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
-from core.analysis.incidents.onsets import Onset, Outages, is_healthy, outages
+from core.analysis.incidents.onsets import IDLE_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE
+from core.analysis.incidents.triggers import with_other_changes
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import used_by
 from core.analysis.why.answer import Answer
@@ -23,7 +24,7 @@ from core.analysis.why.request_paths import calls_of, pods_of
 from core.analysis.why.rollout import SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Thing, address_of, thing_at
-from core.journal.traffic import is_troubled
+from core.journal.traffic import WINDOW, is_troubled
 from core.lib.impairments import ETCD
 from core.lib.kube.objects import condition, is_true, key_of
 from core.lib.kube.pods import containers_of, node_of
@@ -97,6 +98,8 @@ class CauseFinder:
         finding = self._of_problem(problem)
         if finding.cause is None:
             finding = self._before_repair(finding.root) or self._before_repair(problem.subject) or finding
+        if finding.cause is None:
+            finding = self._at_onset(finding.root) or self._at_onset(problem.subject) or finding
         self._roots.add(finding.cause or finding.root)
         alike.append(self._before_fault(problem, finding.cause) or finding)
         return alike[-1]
@@ -133,6 +136,20 @@ class CauseFinder:
         finder = self._finder_at(min(later) - SLACK) if later else None
         finding = finder._of_subject(subject) if finder else None
         return finding if finding and finding.candidate and finding.candidate.undone < inf else None
+
+    def _at_onset(self, subject: str) -> Finding | None:
+        """An overload turns into failed probes and back-offs, which hide it. Its first seconds still show the cause."""
+        for key in evidence.services_of(self.view, subject):
+            outage = self.outages.get(SERVICE + key)
+            if outage is None or outage.last < self.view.now - IDLE_SECONDS:
+                continue
+            time = min(outage.onset.time + WINDOW, outage.last)
+            finder = self._finder_at(time) if time < self.view.now else None
+            finding = finder._of_subject(f"service/{key}") if finder else Finding(subject)
+            candidate = finding.candidate
+            if candidate and candidate.undone == inf and candidate.change.action in (Action.UPDATE, Action.LOAD):
+                return finding
+        return None
 
     def _finder_at(self, time: float) -> "CauseFinder | None":
         """The earlier finder shares the log, so it knows which changes have been undone since."""
@@ -184,13 +201,18 @@ class CauseFinder:
             return self._of_subject(underlying)
         if (target := evidence.target_of(view, thing)) and needed_component(view, target):
             return Finding(thing.address, self._of_component(target))
+        for pod in evidence.restarted_backends(view, thing, answer)[:1]:
+            if (finding := self._of_subject(pod)).is_firm:
+                return finding
         inputs = list(evidence.inputs_of(view, thing, answer))
         for subject in evidence.overloaded_services(view, thing)[:1]:
             root = thing_at(view, subject)
             inputs += service_inputs.of_service(view, root, None)
             inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
-        onset = evidence.onset_of(view, root, self.outages) or evidence.onset_of(view, thing, self.outages)
+        onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, thing))
+        onset = next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
+        candidate = candidate and with_other_changes(view, self.log, root, candidate, since)
         own = Finding(_workload_address(view, root), candidate, since, has_worked=_has_worked(root, candidate, onset))
         return self._with_dependencies(own, self._dependencies(root, answer))
 

@@ -179,7 +179,7 @@ class ChangeLog:
             found.setdefault((resource, key.namespace), []).append((key.name, *rest))
         return found
 
-    @property
+    @cached_property
     def times(self) -> list[float]:
         """The time of each write, fault and repair, oldest first."""
         writes = (row[-1] for rows in self._index.values() for row in rows)

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from math import inf
 
 from core.analysis.incidents import pod_inputs, service_inputs
+from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.component_inputs import of_component
-from core.analysis.incidents.deadlines import lacks_pods
+from core.analysis.incidents.deadlines import created, lacks_pods
 from core.analysis.incidents.flood_inputs import of_flood
 from core.analysis.incidents.inputs import (
     NO_CREATION,
@@ -21,9 +23,10 @@ from core.analysis.incidents.inputs import (
     text_of,
 )
 from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, selects, workload_of
-from core.analysis.incidents.onsets import Onset, Outages, has_addresses, is_complete, unhealthy_since
+from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, Outages, is_healthy, unhealthy_since
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.inputs import started_at
 from core.analysis.why import dns, floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.endpoints import NO_ENDPOINT
@@ -41,7 +44,7 @@ from core.lib.impairments import ETCD, IMPAIRMENTS
 from core.lib.kube import ingresses
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
-from core.lib.kube.pods import is_mirror, is_ready, node_of
+from core.lib.kube.pods import container_statuses, is_mirror, node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS, CLASSES, VOLUMES, class_of
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
@@ -93,12 +96,28 @@ def underlying_subject(view: ClusterView, thing: Thing) -> str:
     return ""
 
 
+def restarted_backends(view: ClusterView, thing: Thing, answer: Answer) -> list[str]:
+    """Return the Pods of a Service that have just restarted. Its recent requests failed while they were down."""
+    pods = filter(has_exited, pods_of(view, thing.obj) if thing.kind == "services" and not answer.because else ())
+    starts = ((pod, view.age(started_at(pod, name))) for pod in pods for name in container_statuses(pod))
+    return [f"pod/{key_of(pod)}" for pod, age in starts if age is not None and age < 2 * QUIET_SECONDS]
+
+
 def overloaded_services(view: ClusterView, thing: Thing) -> list[str]:
     """Return the Services of a Pod that fails its probes because their requests have overloaded it."""
     if thing.kind != "pods" or not node_of(thing.obj) or not any(saturation.probe_clauses(view, thing.obj)):
         return []
-    services = view.objects.all("services", thing.key.namespace)
-    return [f"service/{key_of(service)}" for service in services if selects(service, thing.obj)]
+    return [f"service/{key}" for key in services_of(view, thing.address)]
+
+
+def services_of(view: ClusterView, subject: str) -> list[str]:
+    """Return the keys of the Services that select a Pod or a workload, or the key of a Service itself."""
+    with suppress(UnknownSubject):
+        thing = thing_at(view, subject)
+        services = view.objects.all("services", thing.key.namespace) if thing.kind in ("pods", *WORKLOADS) else ()
+        selecting = [str(key_of(service)) for service in services if selects(service, thing.obj)]
+        return [str(thing.key)] if thing.kind == "services" else selecting
+    return []
 
 
 def _cited(view: ClusterView, thing: Thing, answer: Answer) -> Iterator[Input]:
@@ -152,18 +171,19 @@ def _is_default_class(storage_class: Obj) -> bool:
     return annotations_of(storage_class).get(IS_DEFAULT_CLASS) == "true"
 
 
-def onset_of(view: ClusterView, thing: Thing, outages: Outages) -> Onset | None:
+def onset_of(view: ClusterView, thing: Thing, outages: Outages, log: ChangeLog | None = None) -> Onset | None:
     """Return when the symptom of a subject began, or None if nothing records that."""
+    log = log or ChangeLog(view)
     if thing.kind == "services" and any(map(is_troubled, incoming(view, str(thing.key)))):
         outage = outages.get(f"{SERVICE}{thing.key}")
-        return outage.onset if outage else None
+        return outage and _request_onset(log, thing.obj, outage.onset)
     endpoints = view.objects.get("endpoints", *thing.key) if thing.kind == "services" else None
-    if endpoints and not has_addresses(endpoints):
-        return unhealthy_since(view, "endpoints", endpoints, has_addresses)
+    if endpoints and not is_healthy("endpoints", endpoints):
+        return unhealthy_since(view, "endpoints", endpoints)
     if thing.obj and is_deleting(thing.obj):
         return None
     if thing.kind == "pods" or thing.kind in LOOPS:
-        return _workload_onset(view, thing)
+        return _workload_onset(view, log, thing)
     if thing.kind == JOBS and _has_succeeded_before(view, thing):
         return Onset(view.now)
     if thing.kind == "nodes" and not is_true(thing.obj, "Ready"):
@@ -176,13 +196,30 @@ def onset_of(view: ClusterView, thing: Thing, outages: Outages) -> Onset | None:
     return None
 
 
-def _workload_onset(view: ClusterView, thing: Thing) -> Onset:
-    own = unhealthy_since(view, "pods", thing.obj, is_ready) if thing.kind == "pods" else Onset(view.now)
+def _request_onset(log: ChangeLog, service: Obj, onset: Onset) -> Onset:
+    """If the first requests arrive during a fault, they do not show that a Service has never worked."""
+    faults = () if onset.has_worked else (each for each in log.faults if each[0].action == Action.FAULT)
+    is_disturbed = any(created(service) < fault.time <= onset.time < (ended or inf) for fault, ended in faults)
+    return onset._replace(has_worked=True) if is_disturbed else onset
+
+
+def _workload_onset(view: ClusterView, log: ChangeLog, thing: Thing) -> Onset:
+    is_pod = thing.kind == "pods"
+    changes = log.times if is_pod and has_exited(thing.obj) and not is_mirror(thing.obj) else None
+    own = unhealthy_since(view, "pods", thing.obj, changes) if is_pod else Onset(view.now)
     resource, owner = workload_of(view.objects, thing.kind, thing.obj)
     if resource not in LOOPS:
         return own._replace(has_worked=own.has_worked or _has_succeeded_before(view, thing))
-    whole = unhealthy_since(view, resource, owner, is_complete)
+    whole = unhealthy_since(view, resource, owner, changes)
     return Onset(own.time, whole.has_worked, whole.time)
+
+
+def has_exited(pod: Obj) -> bool:
+    """Return whether one of a Pod's containers has failed or has been restarted."""
+    statuses = container_statuses(pod).values()
+    return any(
+        each.get("lastState") or each.get("state", {}).get("terminated", {}).get("exitCode") for each in statuses
+    )
 
 
 def _has_succeeded_before(view: ClusterView, thing: Thing) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from operator import attrgetter
 from typing import Any
 from zlib import crc32
 
@@ -121,7 +122,7 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
     trigger = next(filter(None, triggers), None)
     start = last.time if (last := trigger or known) else since
     healthy_at = None if start is None or origin == Origin.NEW else start - SLACK
-    name = _id_of(min(each.id for each in (cause, *cause.related)) if cause else group[0][1].root)
+    name = _id_of(min((cause, *cause.related), key=attrgetter("time", "id")).id if cause else group[0][1].root)
     return Incident(tuple(problems), known, state, since, failures, name, origin, trigger, healthy_at)
 
 

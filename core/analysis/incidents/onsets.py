@@ -1,16 +1,18 @@
 """When a symptom began."""
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 from typing import Any, NamedTuple
 
 from core.analysis.incidents.deadlines import created, lacks_pods, replica_counts
 from core.analysis.incidents.requests import BRIEF_SECONDS, SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.history import Version, path_of
 from core.analysis.why.rollout import LOOPS
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.traffic import edges_of, is_troubled, newest_rows
+from core.kubernetes.kubelet.backoff import RESET_AFTER
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready
 from core.models.fields import load_json
@@ -19,6 +21,9 @@ QUIET_SECONDS = 15.0  # without slow or failing requests, after which an outage 
 SUCCESSES_MIN = 5  # in a row; fewer can have missed a failing Pod by chance
 IDLE_SECONDS = 90.0  # after which an outage is over even without those
 ROLLOUT_SECONDS = 600.0  # the default progress deadline
+JITTER_SECONDS = 12.0  # by which the runs of a crash loop differ, mostly because of a probe's period
+VERSIONS_MAX = 600  # of one object; a crash loop writes about 50 an hour
+ABSENT = -1  # the generation of an object before its creation
 CLUSTERS_MAX = 256
 PAGE = 10  # journal entries that are read at a time
 
@@ -79,7 +84,8 @@ def outages(view: ClusterView) -> Outages:
         _add(found, entry)
     if len(_newest) >= CLUSTERS_MAX:
         _newest.clear()
-    _newest[cluster.pk] = newest_row, found
+    if not view.is_past:
+        _newest[cluster.pk] = newest_row, found
     return found
 
 
@@ -113,21 +119,59 @@ def _is_over(outage: Outage, time: float) -> bool:
     return time - outage.last > (1.0 if is_brief else QUIET_SECONDS)
 
 
-def unhealthy_since(view: ClusterView, resource: str, obj: Obj, is_healthy: Callable[[Obj], bool]) -> Onset:
-    """Return the end of an object's last healthy period. A crashing Pod is ready too briefly to count."""
-    since, has_worked, has_failed = view.now, False, False
-    versions = view.versions(resource, *key_of(obj))
-    for version in versions:
+class _Period(NamedTuple):
+    """A time in which one generation of an object was healthy. `was_replaced`: it ended with a new generation."""
+
+    start: float
+    end: float
+    generation: int
+    was_replaced: bool
+
+
+def unhealthy_since(view: ClusterView, resource: str, obj: Obj, changes: Sequence[float] | None = None) -> Onset:
+    """Return the end of an object's last healthy period. For a crash loop, pass the times of the users' `changes`.
+
+    A crash loop is ready before each exit. A period that ended without any change shows for how long, and periods of
+    about that length do not count.
+    """
+    periods: Iterable[_Period] = _healthy_periods(view, resource, obj)
+    brief: dict[int, float] = {}
+    if changes is not None:
+        periods = list(periods)
+        for start, end, generation, was_replaced in periods:
+            is_undisturbed = not any(start + BRIEF_SECONDS < time <= end for time in changes)
+            if is_undisturbed and not was_replaced and end - start < RESET_AFTER:
+                brief[generation] = max(brief.get(generation, 0.0), end - start + JITTER_SECONDS)
+    for period in periods:
+        if period.end - period.start >= brief.get(period.generation, BRIEF_SECONDS):
+            return Onset(period.end, has_worked=period.generation != ABSENT)
+    return Onset(view.now, has_worked=False)
+
+
+def _healthy_periods(view: ClusterView, resource: str, obj: Obj) -> Iterator[_Period]:
+    """Yield those that have ended, newest first, and then the time before the oldest known version."""
+    failed_at, failed_generation, is_known = view.now, None, True
+    period = None
+    for version in _versions(view, resource, obj):
         state, time = version.obj, view.now - version.age
         if state is None:
             break
-        if not is_healthy(state):
-            since, has_failed = time, True
-        elif has_failed and since - time >= BRIEF_SECONDS:
-            return Onset(since)
-    else:
-        has_worked = bool(versions) and versions[-1].version > 1  # the older versions are unknown
-    return Onset(max(since, created(obj)), has_worked)
+        generation, is_known = state.get("status", {}).get("observedGeneration", 0), version.version == 1
+        if not is_healthy(resource, state):
+            yield from filter(None, [period])
+            period, failed_at, failed_generation = None, time, state["metadata"].get("generation", 0)
+        elif failed_generation is not None:
+            was_replaced = 0 < generation < failed_generation
+            period = (period or _Period(time, failed_at, generation, was_replaced))._replace(start=time)
+    yield from filter(None, [period])
+    yield _Period(-inf, max(failed_at, created(obj)), ABSENT if is_known else 0, was_replaced=False)
+
+
+def _versions(view: ClusterView, resource: str, obj: Obj) -> Iterator[Version]:
+    recent = view.versions(resource, *key_of(obj))
+    yield from recent
+    if recent and recent[-1].version > 1:
+        yield from view.history.versions(path_of(resource, *key_of(obj)), VERSIONS_MAX)[len(recent) :]
 
 
 def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float) -> bool:
@@ -140,18 +184,15 @@ def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float)
 
 
 def is_healthy(resource: str, obj: Obj) -> bool:
-    """Return whether the status of a Pod or a workload says that it works. True for any other object."""
+    """Return whether a Pod, a workload or Endpoints work. True for any other object."""
     if resource == "pods":
         return is_ready(obj)
-    return resource not in LOOPS or is_complete(obj)
+    if resource == "endpoints":
+        return any(subset.get("addresses") for subset in obj.get("subsets") or ())
+    return resource not in LOOPS or (is_complete(obj) and replica_counts(obj)[0] > 0)
 
 
 def is_complete(workload: Obj) -> bool:
     """Return whether a workload has all its Pods, and no others."""
     desired, existing, _ = replica_counts(workload)
     return not lacks_pods(workload) and existing <= desired
-
-
-def has_addresses(endpoints: Obj) -> bool:
-    """Return whether the Endpoints of a Service have a ready address."""
-    return any(subset.get("addresses") for subset in endpoints.get("subsets") or ())

@@ -20,7 +20,9 @@ from core.analysis.incidents.inputs import (
 )
 from core.analysis.incidents.objects import JOBS, template_of, workload_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Kind, State
 from core.analysis.references.names import used_by
+from core.analysis.references.table import references_of
 from core.analysis.why import image, preemption, slow_start
 from core.analysis.why.answer import Answer, Verdict
 from core.analysis.why.containers import reported
@@ -103,6 +105,11 @@ def of_program(view: ClusterView, pod: Obj, text: str) -> Iterator[Fields]:
     variables = "|".join(sorted(names))
     yield fields(resource, owner, rf"\]\.env\[({variables})\]")
     yield from _configuration(pod)
+    for mount in (
+        references_of(view, Kind.MOUNT, sources=[("pods", *key_of(pod))], reads_nodes=False) if "/" in text else ()
+    ):
+        for file in mount.found if mount.state != State.BROKEN and is_quoted(mount.source.value, text) else ():
+            yield Fields(*file[:2], named(file.name), DATA, Weight.CITED, actions=NO_CREATION)
     yield _descriptions(pod)
 
 

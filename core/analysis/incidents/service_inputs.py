@@ -71,7 +71,7 @@ def of_service(view: ClusterView, service: Thing, answer: Answer | None) -> Iter
         actions = ANY_ACTION if symptom in (NO_ENDPOINT, REFUSES) else NO_CREATION
         yield fields("services", service.obj, ROUTING)._replace(actions=actions)
     if symptom is NO_ENDPOINT:
-        yield from _backends(service.obj, pods, Weight.USED if pods else Weight.CITED)
+        yield from of_backends(service.obj, pods, Weight.USED if pods else Weight.CITED)
         return
     for pod in _one_of_each(view, pods):
         for each in of_program(view, pod, text):
@@ -99,7 +99,7 @@ def of_client(view: ClusterView, pod: Obj, text: str) -> Iterator[Input]:
     for service in needed_services(view, pod, text):
         yield Faults(f"service/{key_of(service)}", weight=Weight.USED)
         if not all(view.objects.get("pods", *key) for key in needed_pods(view, pod, text, service)):
-            yield from _backends(service, [], Weight.USED)
+            yield from of_backends(service, [], Weight.USED)
         for server in _one_of_each(view, pods_of(view, service)):
             policies = _policies(view, [pod, server], blocking_policy(view, pod, service, server))
             yield from (each._replace(weight=Weight.USED) for each in policies)
@@ -132,7 +132,7 @@ def _hosts_text(view: ClusterView, pod: Obj, text: str) -> str:
 def of_capacity(view: ClusterView, service: Obj, weight: Weight) -> Iterator[Input]:
     """Yield what decides how many requests a Service gets, and how many it can serve."""
     pods = pods_of(view, service)
-    yield from _backends(service, pods, weight)
+    yield from of_backends(service, pods, weight)
     for pod in _one_of_each(view, pods):
         resource, owner = source_of(view, pod)
         yield fields(resource, owner, r"\.limits\.cpu", weight, -1)
@@ -165,7 +165,8 @@ def _scales(workload: Obj, scaler: Obj) -> bool:
     return bool(scaler["spec"]["scaleTargetRef"]["name"] == key_of(workload).name)
 
 
-def _backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Fields]:
+def of_backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Fields]:
+    """Yield what decides how many Pods a Service selects."""
     namespace, is_selected = key_of(service).namespace, partial(selects, service)
     labels = POD_LABELS + f"({'|'.join(map(re.escape, service['spec'].get('selector') or ()))})$"
     for resource in WORKLOADS:
@@ -224,7 +225,7 @@ def of_dns(view: ClusterView, clients: list[Obj]) -> Iterator[Fields | Faults]:
     yield Faults(f"service/{SYSTEM}/kube-dns")
     if dns := view.objects.get("services", SYSTEM, "kube-dns"):
         servers = pods_of(view, dns)
-        yield from _backends(dns, servers, Weight.INDIRECT if servers else Weight.CITED)
+        yield from of_backends(dns, servers, Weight.INDIRECT if servers else Weight.CITED)
         yield from (Faults(f"node/{node_of(pod)}", weight=Weight.USED) for pod in servers)
         yield from (_isolating(pod, "Ingress") for pod in servers[:1])
     yield from (_isolating(pod, "Egress") for pod in clients[:1])
