@@ -11,7 +11,7 @@ from core.analysis.incidents.candidates import Candidate, best, joined
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.component_inputs import needed_component, of_component
 from core.analysis.incidents.explanations import Step, steps_of
-from core.analysis.incidents.inputs import Faults, Weight, missing, text_of
+from core.analysis.incidents.inputs import Faults, Weight, messages_of, missing
 from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
@@ -222,7 +222,7 @@ class CauseFinder:
             calls = filter(is_troubled, calls_of(self.view, pods_of(self.view, thing.obj)))
             yield from (f"service/{edge.target.removeprefix(SERVICE)}" for edge in calls)
         elif thing.kind == "pods":
-            text = text_of(answer)
+            text = messages_of(answer)
             for service in service_inputs.needed_services(self.view, thing.obj, text):
                 pods = service_inputs.needed_pods(self.view, thing.obj, text, service)
                 yield from filter(self.steps, (f"service/{key_of(service)}", *(f"pod/{key}" for key in pods)))

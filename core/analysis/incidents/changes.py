@@ -148,12 +148,17 @@ def fields_of(value: Any, path: str = "") -> dict[str, Any]:
     if isinstance(value, dict) and value:
         parts = {f"{path}.{name}".removeprefix("."): part for name, part in value.items()}
     elif isinstance(value, list) and value:
-        names = [part.get("name") if isinstance(part, dict) else None for part in value]
-        is_named = all(names) and len(set(map(str, names))) == len(names)
-        parts = {f"{path}[{names[index] if is_named else index}]": part for index, part in enumerate(value)}
+        parts = {f"{path}[{name}]": part for name, part in items_of(value)}
     else:
         return {path: value}
     return {inner: leaf for name, part in parts.items() for inner, leaf in fields_of(part, name).items()}
+
+
+def items_of(items: list[Any]) -> list[tuple[Any, Any]]:
+    """Return each item of a list with its name or, unless all have different names, its index."""
+    names = [item.get("name") if isinstance(item, dict) else None for item in items]
+    is_named = all(names) and len(set(map(str, names))) == len(names)
+    return list(zip(names, items, strict=True) if is_named else enumerate(items))
 
 
 class ChangeLog:

@@ -18,19 +18,21 @@ from core.analysis.incidents.inputs import (
     Input,
     Weight,
     fields,
+    messages_of,
     missing,
     named,
-    text_of,
 )
 from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, selects, workload_of
 from core.analysis.incidents.onsets import QUIET_SECONDS, Onset, Outages, is_healthy, unhealthy_since
+from core.analysis.incidents.reference_inputs import of_clauses, of_references
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import started_at
+from core.analysis.references.model import Kind
 from core.analysis.why import dns, floods, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.endpoints import NO_ENDPOINT
-from core.analysis.why.ingress import lacks_class, missing_backend
+from core.analysis.why.ingress import lacks_class
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.silence import acting
@@ -41,18 +43,26 @@ from core.analysis.why.webhooks import without_lease
 from core.journal.events import LeaseLost, QuorumChanged
 from core.journal.traffic import is_troubled
 from core.lib.impairments import ETCD, IMPAIRMENTS
-from core.lib.kube import ingresses
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_mirror, node_of
 from core.lib.kube.resources import WORKLOADS
-from core.lib.kube.storage import CLAIMS, CLASSES, VOLUMES, class_of
+from core.lib.kube.storage import CLAIMS, CLASSES
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.lib.kube.wellknown import IS_DEFAULT_CLASS
 
 
-def inputs_of(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterator[Input]:
-    """Yield what the state of one subject depends on."""
+def inputs_of(view: ClusterView, thing: Thing, answer: Answer) -> Iterator[Input]:
+    """Yield what the state of one subject depends on. Of new objects, only one with the faulty field can be the cause."""
+    faulty = {clause.mismatch.field.resource for clause in answer.clauses if clause.mismatch}
+    for each in _inputs(view, thing, answer):
+        if isinstance(each, Fields) and faulty and not each.is_obstacle and each.resource not in faulty:
+            yield each._replace(actions=each.actions & NO_CREATION)
+        else:
+            yield each
+
+
+def _inputs(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterator[Input]:
     if thing.obj and answer and answer.symptom is floods.OVERLOADED:
         yield from of_flood(view, thing)
         return
@@ -63,7 +73,7 @@ def inputs_of(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterato
         yield from missing(["namespaces"], "", thing.key.namespace)
     elif thing.kind == "pods" and answer:
         yield from pod_inputs.of_pod(view, thing.obj, answer)
-        yield from service_inputs.of_client(view, thing.obj, text_of(answer))
+        yield from service_inputs.of_client(view, thing.obj, messages_of(answer))
     elif thing.kind == "services":
         yield from service_inputs.of_service(view, thing, answer)
     elif thing.kind in WORKLOADS:
@@ -72,6 +82,7 @@ def inputs_of(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterato
         yield from _references(view, thing)
     if answer:
         yield from _cited(view, thing, answer)
+        yield from of_clauses(view, answer)
 
 
 def target_of(view: ClusterView, thing: Thing) -> str:
@@ -149,20 +160,15 @@ def _cited(view: ClusterView, thing: Thing, answer: Answer) -> Iterator[Input]:
 def _references(view: ClusterView, thing: Thing) -> Iterator[Input]:
     namespace, spec = thing.key.namespace, thing.obj.get("spec") or {}
     yield fields(thing.kind, thing.obj, r"ackend\." if thing.kind == INGRESSES else r"^spec\.")
-    if thing.kind == INGRESSES and (backend := missing_backend(view.objects, thing.obj)):
-        yield Fields("services", namespace, named(backend[0]), r"^spec\.ports.*\.(port|name)$", actions=NO_CREATION)
-    elif thing.kind == INGRESSES and lacks_class(view.objects, thing.obj):
+    yield from of_references(view, (thing.kind, *thing.key), Kind.BACKEND, Kind.CLASS, Kind.STORAGE_CLASS, Kind.VOLUME)
+    if thing.kind == INGRESSES and lacks_class(view.objects, thing.obj):
         yield fields(thing.kind, thing.obj, r"ingressClassName|ingress\.class", Weight.CITED)
-        yield from missing([ingresses.INGRESS_CLASSES], "", ingresses.class_of(thing.obj))
     elif thing.kind in WEBHOOK_CONFIGURATIONS:
         yield fields(thing.kind, thing.obj, r"clientConfig\.service|failurePolicy")
         for service in filter(None, (each["clientConfig"].get("service") for each in thing.obj["webhooks"])):
             yield from missing(["services"], service["namespace"], service["name"])
-    elif thing.kind == CLAIMS:
-        yield from missing([CLASSES], "", class_of(thing.obj))
-        if "storageClassName" not in spec:
-            yield Fields(CLASSES, "", _is_default_class, re.escape(IS_DEFAULT_CLASS), actions=NO_CREATION)
-        yield from missing([VOLUMES], "", spec.get("volumeName", ""))
+    elif thing.kind == CLAIMS and "storageClassName" not in spec:
+        yield Fields(CLASSES, "", _is_default_class, re.escape(IS_DEFAULT_CLASS), actions=NO_CREATION)
     elif thing.kind == AUTOSCALERS and (resource := OWNER_RESOURCES.get(spec["scaleTargetRef"]["kind"])):
         yield Fields(resource, namespace, named(spec["scaleTargetRef"]["name"]), r"\.resources", actions=NO_CREATION)
 

@@ -77,9 +77,9 @@ def named(*names: str) -> Callable[[Obj], bool]:
     return lambda obj: obj["metadata"]["name"] in names
 
 
-def text_of(answer: Answer) -> str:
-    """Return what a step says. The names and messages that it quotes are the same in every language."""
-    return " ".join(clause.text for clause in answer.clauses)
+def messages_of(answer: Answer) -> str:
+    """Return the untranslated messages that a step quotes from components and logs."""
+    return " ".join(clause.message for clause in answer.clauses if clause.message)
 
 
 def is_quoted(value: object, text: str) -> bool:

@@ -10,7 +10,7 @@ from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.components import subject_of
 from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.file_diffs import changed_lines, changes_only_comments, is_undone
-from core.analysis.incidents.inputs import Files, Weight, is_quoted, text_of
+from core.analysis.incidents.inputs import Files, Weight, is_quoted, messages_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.static_pods import node_holding
 from core.analysis.why.units import UNITS
@@ -37,7 +37,9 @@ def file_changes(log: ChangeLog, source: Files) -> Iterator[tuple[Change, Weight
         return
     prefixes = (*source.prefixes, *_named_in_flags(view, source))
     since, until, stopped = _read_between(view, source.reader)
-    text = " ".join(text_of(answer) for _, answer in steps_of(view, subject_of(source.reader or f"node/{source.node}")))
+    text = " ".join(
+        messages_of(answer) for _, answer in steps_of(view, subject_of(source.reader or f"node/{source.node}"))
+    )
     for index, edit in enumerate(edits):
         if not edit.path.startswith(prefixes) or not since < edit.time <= until or _is_harmless(edit, edits[:index]):
             continue

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from core.analysis.incidents.component_inputs import node_faults, of_static_pod
 from core.analysis.incidents.inputs import (
+    ANY_NAMESPACE,
     ANY_NODE,
     NO_CREATION,
     NO_FIELD,
@@ -14,15 +15,15 @@ from core.analysis.incidents.inputs import (
     Weight,
     fields,
     is_quoted,
+    messages_of,
     missing,
     named,
-    text_of,
 )
 from core.analysis.incidents.objects import JOBS, template_of, workload_of
+from core.analysis.incidents.reference_inputs import DATA, of_references
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.references.model import Kind, State
+from core.analysis.references.model import Kind
 from core.analysis.references.names import used_by
-from core.analysis.references.table import references_of
 from core.analysis.why import image, preemption, slow_start
 from core.analysis.why.answer import Answer, Verdict
 from core.analysis.why.containers import reported
@@ -30,12 +31,14 @@ from core.analysis.why.preemption import PRIORITY_CLASSES
 from core.analysis.why.reasons import TAINTED
 from core.analysis.why.rollout import SETS
 from core.journal.fault_verbs import REMOVED
+from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
 from core.kubernetes.runtime.descriptions.parser import PREFIX
 from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.lib.kube.quantities import compare
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.linux.kernel.processes import OOM_KILLED
 from core.models import SHORTAGE
@@ -48,13 +51,9 @@ REFERENCES = (
     r"spec\.(volumes|volumeClaimTemplates|runtimeClassName|readinessGates)|\.(envFrom|valueFrom)|securityContext"
 )
 PLACEMENT = r"spec\.(nodeSelector|nodeName|affinity|topologySpread|schedul|volume)|hostPort|hostNetwork"
-DATA = r"^(data|binaryData)\b"
-PERMISSIONS = "^(rules|subjects)"
+PERMISSIONS = "^(rules|subjects|roleRef)"
 REPLICAS = r"^spec\.(replicas|parallelism)$"
 POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io"
-RBAC = tuple(
-    f"{name}.rbac.authorization.k8s.io" for name in ("roles", "rolebindings", "clusterroles", "clusterrolebindings")
-)
 
 
 def source_of(view: ClusterView, pod: Obj) -> tuple[str, Obj]:
@@ -65,7 +64,7 @@ def source_of(view: ClusterView, pod: Obj) -> tuple[str, Obj]:
 def of_pod(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
     """Yield the inputs of the stage at which a Pod fails."""
     resource, owner = source_of(view, pod)
-    containers, text = list(reported(pod)), text_of(answer)
+    containers, text = list(reported(pod)), messages_of(answer)
     if is_mirror(pod):
         yield from of_static_pod(view, pod)
     elif not node_of(pod):
@@ -81,7 +80,7 @@ def of_pod(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
         yield from _slow_start(view, pod, answer)
     else:
         yield fields(resource, owner, REFERENCES + r"|spec\.nodeName")
-        yield from (each._replace(weight=Weight.CITED) for each in _configuration(pod, text))
+        yield from of_references(view, ("pods", *key_of(pod)), Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)
         if answer.because:  # a rollout's new Pod waits for the volume of an old one
             yield fields(resource, owner, r"^spec\.template", Weight.INDIRECT)
         yield from node_faults(node_of(pod), Weight.USED)
@@ -105,11 +104,6 @@ def of_program(view: ClusterView, pod: Obj, text: str) -> Iterator[Fields]:
     variables = "|".join(sorted(names))
     yield fields(resource, owner, rf"\]\.env\[({variables})\]")
     yield from _configuration(pod)
-    for mount in (
-        references_of(view, Kind.MOUNT, sources=[("pods", *key_of(pod))], reads_nodes=False) if "/" in text else ()
-    ):
-        for file in mount.found if mount.state != State.BROKEN and is_quoted(mount.source.value, text) else ():
-            yield Fields(*file[:2], named(file.name), DATA, Weight.CITED, actions=NO_CREATION)
     yield _descriptions(pod)
 
 
@@ -126,7 +120,7 @@ def of_workload(view: ClusterView, resource: str, workload: Obj, answer: Answer 
         return
     if workload["spec"].get("paused"):
         yield fields(resource, workload, r"^spec\.paused", Weight.CITED)
-    namespace, text = key_of(workload).namespace, text_of(answer)
+    namespace, text = key_of(workload).namespace, messages_of(answer)
     yield fields(
         resource, workload, r"\.resources\.|securityContext|spec\.(host|serviceAccount|priorityClass|runtimeClass)"
     )
@@ -136,7 +130,6 @@ def of_workload(view: ClusterView, resource: str, workload: Obj, answer: Answer 
         else fields(resource, workload, r"^spec\.template", Weight.INDIRECT)
     )
     spec = template_of(workload)["spec"]
-    yield from missing(["serviceaccounts"], namespace, spec.get("serviceAccountName", ""))
     yield from missing([PRIORITY_CLASSES], "", spec.get("priorityClassName", ""))
     for obstacle in ("resourcequotas", POLICY_BINDINGS):
         yield Fields(obstacle, namespace, lambda obj: is_quoted(key_of(obj).name, text), r"^spec\.", is_obstacle=True)
@@ -150,8 +143,6 @@ def of_workload(view: ClusterView, resource: str, workload: Obj, answer: Answer 
         )
     if "PodSecurity" in text:
         yield Fields("namespaces", "", named(namespace), r"pod-security\.kubernetes\.io/enforce", actions=NO_CREATION)
-    if re.search(r"per (Container|Pod)|must be less than", text):
-        yield Fields("limitranges", namespace, bool, r"^spec\.", is_obstacle=True)
 
 
 def _is_below_usage(quota: Obj) -> bool:
@@ -167,9 +158,8 @@ def _scheduling(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
         return
     yield fields(resource, owner, PLACEMENT)
     yield fields(resource, owner, REPLICAS, Weight.INDIRECT, 1)
-    yield from (
-        each._replace(weight=Weight.CITED) for each in _configuration(pod, text_of(answer)) if "spec.volumes" in proofs
-    )
+    yield from of_references(view, ("pods", *key_of(pod)), Kind.CLAIM)
+    yield from (each for each in _configuration(pod) if each.resource == CLAIMS)  # one can be terminating
     yield Fields("nodes", "", bool, NO_FIELD, Weight.INDIRECT, actions=NO_CREATION)
     yield Faults(ANY_NODE, (REMOVED,), Weight.USED if "spec.volumes" in proofs else Weight.INDIRECT)
     if proofs & {"spec.affinity", "hostPort"}:  # a rollout's new Pod conflicts with the old ones
@@ -252,29 +242,30 @@ def _api_access(view: ClusterView, pod: Obj, text: str) -> Iterator[Fields]:
     if uses_token or "Unauthorized" in text:
         yield from missing(["serviceaccounts"], namespace, account)
     if "forbidden" in text.lower() or (uses_token and is_quoted(403, text)):
-        yield from (Fields(rules, namespace, bool, PERMISSIONS, actions=NO_CREATION) for rules in RBAC)
-    elif account != "default":
-        yield from _own_permissions(view, namespace, account)
+        yield from _own_permissions(view, namespace, account, Weight.USED)
+    elif account != "default":  # it probably calls the API, even if only its probe shows that it cannot
+        yield from _own_permissions(view, namespace, account, Weight.INDIRECT)
 
 
-def _own_permissions(view: ClusterView, namespace: str, account: str) -> Iterator[Fields]:
-    """A Pod with its own ServiceAccount probably calls the API, even if only its probe shows that it cannot."""
+def _own_permissions(view: ClusterView, namespace: str, account: str, weight: Weight) -> Iterator[Fields]:
+    groups = ("system:authenticated", "system:serviceaccounts", f"system:serviceaccounts:{namespace}")
+    names = (account, f"system:serviceaccount:{namespace}:{account}", *groups)
 
     def binds(binding: Obj) -> bool:
         subjects = binding.get("subjects") or ()
-        return any((each.get("namespace", namespace), each.get("name")) == (namespace, account) for each in subjects)
+        return any(each.get("namespace", namespace) == namespace and each.get("name") in names for each in subjects)
 
-    roles = [each["roleRef"]["name"] for resource in RBAC for each in view.objects.all(resource) if binds(each)]
-    for resource in RBAC:
-        applies = binds if "bindings" in resource else named(*roles)
-        yield Fields(resource, namespace, applies, PERMISSIONS, Weight.INDIRECT, actions=NO_CREATION)
+    for resource in (BINDINGS, CLUSTER_BINDINGS):
+        yield Fields(resource, ANY_NAMESPACE, binds, PERMISSIONS, weight, actions=NO_CREATION)
+        for binding in filter(binds, view.objects.all(resource)):
+            roles, home, name = role_key(binding["roleRef"], key_of(binding).namespace)
+            yield Fields(roles, home, named(name), PERMISSIONS, weight, actions=NO_CREATION)
 
 
-def _configuration(pod: Obj, quoted_in: str | None = None) -> Iterator[Fields]:
+def _configuration(pod: Obj) -> Iterator[Fields]:
     for reference in used_by(pod):
         resource, _, name = reference.removesuffix("?").partition("/")
-        if quoted_in is None or is_quoted(name, quoted_in):
-            yield Fields(resource, key_of(pod).namespace, named(name), DATA, actions=NO_CREATION)
+        yield Fields(resource, key_of(pod).namespace, named(name), DATA, actions=NO_CREATION)
 
 
 def _descriptions(pod: Obj) -> Fields:

@@ -16,12 +16,13 @@ from core.analysis.incidents.inputs import (
     Weight,
     fields,
     is_quoted,
+    messages_of,
     missing,
     named,
-    text_of,
 )
 from core.analysis.incidents.objects import OWNER_RESOURCES, pod_warn_at, selects
-from core.analysis.incidents.pod_inputs import DATA, REPLICAS, configuration_text, has_started, of_program, source_of
+from core.analysis.incidents.pod_inputs import REPLICAS, configuration_text, has_started, of_program, source_of
+from core.analysis.incidents.reference_inputs import DATA
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import request_examples, saturation
@@ -62,7 +63,7 @@ COREFILE = Fields("configmaps", SYSTEM, named("coredns"), DATA, actions=NO_CREAT
 
 def of_service(view: ClusterView, service: Thing, answer: Answer | None) -> Iterator[Input]:
     """Yield the inputs of a Service that has no endpoints, or whose requests are slow or failing."""
-    pods, text = pods_of(view, service.obj), text_of(answer) if answer else ""
+    pods, text = pods_of(view, service.obj), messages_of(answer) if answer else ""
     symptom = answer.symptom if answer else None
     waits_for_pod = answer is not None and symptom is NO_ENDPOINT and answer.because
     if waits_for_pod and all(_is_failing(pod, view.now) for pod in pods):
