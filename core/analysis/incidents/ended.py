@@ -102,9 +102,12 @@ def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence
                 lasting.remove(period)
                 ended.append(replace(period, gone=time))
         for incident in found:
+            if paused := [each for each in ended if incident.cause and each.incident.id == incident.id]:
+                ended.remove(paused[0])  # its symptoms flap
+                lasting.append(paused[0])
             _extend(lasting, incident, time)
-    current_causes = {incident.cause for incident in current if incident.cause}
-    ended = [period for period in reversed(ended) if period.incident.cause not in current_causes]
+    current_ids = {incident.id for incident in current}
+    ended = [period for period in reversed(ended) if period.incident.id not in current_ids]
     return list(filter(None, (_measure(_history_of(view.cluster), period) for period in ended[:REPORTS_MAX])))
 
 
