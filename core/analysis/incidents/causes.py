@@ -7,6 +7,7 @@ from math import inf
 from typing import NamedTuple
 
 from core.analysis.incidents import evidence, service_inputs
+from core.analysis.incidents.call_inputs import call_onset
 from core.analysis.incidents.candidates import Candidate, best, joined
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.component_inputs import needed_component, of_component
@@ -210,7 +211,7 @@ class CauseFinder:
             inputs += service_inputs.of_service(view, root, None)
             inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
         onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, thing))
-        onset = next(filter(None, onsets), None)
+        onset = call_onset(view, self.log, answer.call) if answer.call else next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
         candidate = candidate and with_other_changes(view, self.log, root, candidate, since)
         own = Finding(_workload_address(view, root), candidate, since, has_worked=_has_worked(root, candidate, onset))

@@ -6,6 +6,7 @@ from contextlib import suppress
 from math import inf
 
 from core.analysis.incidents import pod_inputs, service_inputs
+from core.analysis.incidents.call_inputs import of_call
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.component_inputs import of_component
 from core.analysis.incidents.deadlines import created, lacks_pods
@@ -66,7 +67,9 @@ def _inputs(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterator[
     if thing.obj and answer and answer.symptom is floods.OVERLOADED:
         yield from of_flood(view, thing)
         return
-    if target := target_of(view, thing):
+    if answer and answer.call:
+        yield from of_call(view, answer.call)
+    elif target := target_of(view, thing):
         yield from of_component(view, target)
     elif thing.obj and is_deleting(thing.obj):
         yield fields(thing.kind, thing.obj, NO_FIELD, Weight.CITED)._replace(actions=NO_CREATION)

@@ -242,12 +242,14 @@ def _api_access(view: ClusterView, pod: Obj, text: str) -> Iterator[Fields]:
     if uses_token or "Unauthorized" in text:
         yield from missing(["serviceaccounts"], namespace, account)
     if "forbidden" in text.lower() or (uses_token and is_quoted(403, text)):
-        yield from _own_permissions(view, namespace, account, Weight.USED)
+        yield from of_permissions(view, pod, Weight.USED)
     elif account != "default":  # it probably calls the API, even if only its probe shows that it cannot
-        yield from _own_permissions(view, namespace, account, Weight.INDIRECT)
+        yield from of_permissions(view, pod, Weight.INDIRECT)
 
 
-def _own_permissions(view: ClusterView, namespace: str, account: str, weight: Weight) -> Iterator[Fields]:
+def of_permissions(view: ClusterView, pod: Obj, weight: Weight) -> Iterator[Fields]:
+    """Yield the bindings of a Pod's ServiceAccount, and their roles."""
+    namespace, account = key_of(pod).namespace, pod["spec"].get("serviceAccountName", "default")
     groups = ("system:authenticated", "system:serviceaccounts", f"system:serviceaccounts:{namespace}")
     names = (account, f"system:serviceaccount:{namespace}:{account}", *groups)
 

@@ -50,9 +50,8 @@ def _of_target(reference: Reference) -> Iterator[Fields]:
 
 def _of_field(view: ClusterView, field: Field) -> Iterator[Fields]:
     """A program that rejects its configuration file fails because of that file, whichever rollout started it."""
-    if not field.path or field.path[-1] in TOO_BROAD:
-        return
-    pattern = f"^{re.escape(_named_path(view, field))}(?!\\w)"
+    is_precise = field.path and field.path[-1] not in TOO_BROAD
+    pattern = rf"^{re.escape(_named_path(view, field))}(?!\w)" if is_precise else NO_FIELD
     if field.resource in (CONFIGMAPS, SECRETS):
         yield _of_object(field.address, pattern, Weight.CITED)
     direction = -1 if "limits" in field.path else 0

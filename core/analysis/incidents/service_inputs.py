@@ -90,8 +90,8 @@ def of_service(view: ClusterView, service: Thing, answer: Answer | None) -> Iter
         yield from _impairments(callers)
         for pod in _one_of_each(view, callers):
             yield from of_program(view, pod, text)
-            yield from _policies(view, [pod, *pods], edge.policy)
-        yield from _policies(view, pods, edge.policy)
+            yield from of_policies(view, [pod, *pods], edge.policy)
+        yield from of_policies(view, pods, edge.policy)
 
 
 def of_client(view: ClusterView, pod: Obj, text: str) -> Iterator[Input]:
@@ -102,7 +102,7 @@ def of_client(view: ClusterView, pod: Obj, text: str) -> Iterator[Input]:
         if not all(view.objects.get("pods", *key) for key in needed_pods(view, pod, text, service)):
             yield from of_backends(service, [], Weight.USED)
         for server in _one_of_each(view, pods_of(view, service)):
-            policies = _policies(view, [pod, server], blocking_policy(view, pod, service, server))
+            policies = of_policies(view, [pod, server], blocking_policy(view, pod, service, server))
             yield from (each._replace(weight=Weight.USED) for each in policies)
     if has_started(pod) and re.search(LOOKUP_ERROR, text):
         yield from (each._replace(weight=Weight.INDIRECT) for each in of_dns(view, [pod]))
@@ -232,7 +232,7 @@ def of_dns(view: ClusterView, clients: list[Obj]) -> Iterator[Fields | Faults]:
     yield from (_isolating(pod, "Egress") for pod in clients[:1])
 
 
-def _policies(view: ClusterView, pods: list[Obj], dropped_by: str) -> Iterator[Fields]:
+def of_policies(view: ClusterView, pods: list[Obj], dropped_by: str) -> Iterator[Fields]:
     """Besides the policies that isolate a Pod, the policy or the label that allowed the connection can have changed."""
     for pod in _one_of_each(view, pods) if dropped_by else ():
         yield from (_isolating(pod, direction) for direction in ("Ingress", "Egress"))

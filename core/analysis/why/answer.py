@@ -9,6 +9,7 @@ from typing import NamedTuple
 from core.analysis.references.model import Address, Field, Reference
 from core.analysis.why.spoken import sentence
 from core.analysis.why.symptoms import Symptom
+from core.lib.kube.failed_calls import FailedCall
 from core.lib.language import tr
 from core.lib.language.durations import span
 
@@ -89,12 +90,14 @@ class Answer:
     clauses   why, the nearest reason first
     next      what happens next
     because   the address of another subject whose state is the reason of the last clause, or of the symptom if there is none
+    call      the failed call that is the symptom; never show its target, which can come from a Secret
     """
 
     symptom: Symptom
     clauses: tuple[Clause, ...] = ()
     next: tuple[Next, ...] = ()
     because: str = ""
+    call: FailedCall | None = None
 
 
 def answer(symptom: Symptom, *clauses: Clause, then: Next | Iterable[Next] = (), because: str = "") -> Answer:

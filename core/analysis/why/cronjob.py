@@ -18,5 +18,7 @@ def why(view: View, cronjob: Thing) -> Answer | None:
     if not message or cronjob.obj["spec"].get("suspend"):
         return None
     webhook, service = failing_webhook(view, message)
-    rejected = fails(tr("The API server rejects its Jobs: {message}", message=message), cronjob.address, "status")
+    rejected = fails(
+        tr("The API server rejects its Jobs: {message}", message=message), cronjob.address, "status", message=message
+    )
     return answer(NO_JOBS, rejected, *webhook, because=service)

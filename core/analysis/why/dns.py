@@ -32,7 +32,7 @@ def with_lookups(why: Why) -> Why:
         found = why(view, pod)
         if found is None or found.because or (longer := with_obstacle(view, pod.obj, found)) is found:
             return found
-        has_error = any(re.search(LOOKUP_ERROR, clause.text) for clause in found.clauses)
+        has_error = any(re.search(LOOKUP_ERROR, clause.message) for clause in found.clauses)
         return longer if has_error or len(list(saturation.probe_clauses(view, pod.obj))) == 1 else found
 
     return continued

@@ -84,7 +84,7 @@ def _failed_call(request: RequestSampled) -> Span | None:
 def _call_clause(view: View, service: Thing, request: RequestSampled, call: Span) -> Clause:
     target = call.target or masked_spans(view, request, (call,))[0].request
     values = {"name": service.key.name, "target": target, "result": result_text(call)}
-    return fails(tr("A call from {name} to {target} failed: {result}", **values), *_proof(request))
+    return fails(tr("A call from {name} to {target} failed: {result}", **values), *_proof(request), message=target)
 
 
 def _proof(request: RequestSampled) -> tuple[str, str]:

@@ -38,7 +38,7 @@ def refused_kubelet(view: View, node: str, symptom: Symptom) -> Answer | None:
     if view.is_past or not (error := view.disk(node).settings.api_error):
         return None
     text = tr("The kubelet on {node} is running, but cannot use the API server: “{error}”", node=node, error=error)
-    return answer(symptom, fails(text, panel_of(f"kubelet/{node}")), then=_repair(node, KUBELET))
+    return answer(symptom, fails(text, panel_of(f"kubelet/{node}"), message=error), then=_repair(node, KUBELET))
 
 
 def _repair(node: str, unit: str) -> Next:

@@ -1,17 +1,19 @@
 """An incident names the right cause at every moment, also if the effect is delayed or the symptoms flap."""
 
 import json
+import shlex
 from collections import defaultdict
 from typing import Any, NamedTuple
 
 import pytest
 
-from core.analysis.why.answer import Clause
 from core.analysis.incidents import onsets
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Clause
 from tests.support.analysis.why.outlook import inject
 from tests.support.linux.kernel.load.shop import shop
+from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
@@ -32,7 +34,7 @@ def site(text: str) -> str:
 
 
 def visitor(host: str) -> str:
-    return f"run visitor --image=busybox -- sh -c 'while sleep 2; do wget -q -T 2 -O /dev/null http://{host}/; done'"
+    return f"run visitor --image=busybox -- sh -c 'while sleep 4; do wget -q -T 2 -O /dev/null http://{host}/; done'"
 
 
 WEB = ["create deploy web --image=nginx:1.27", "expose deploy web --port 80"]
@@ -46,6 +48,8 @@ TYPO, UPGRADE = "create deploy web --image=nginx:1.277", "set image deploy/web n
 STOP, START, RESTART = "scale deploy web --replicas=0", "scale deploy web --replicas=1", "rollout restart deploy/web"
 READER = "run a --image=bitnami/kubectl --command -- sh -c 'while sleep 5; do kubectl get pods; done'"
 ROLE = ["create role r --verb=list --resource=pods", "create rolebinding r --role=r --serviceaccount=NS:default"]
+POLICY = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {policyTypes: [%s]}}"
+POLICIES = {f"/{each}": f"---\n{POLICY % each}".encode() for each in ("Ingress", "Egress")}
 
 
 class Case(NamedTuple):
@@ -96,6 +100,8 @@ CHANGED = {
     ),
 }
 CALLS = {
+    "egress": Case([BASE, ["create -f /Egress"], [UPGRADE]], "change: create NetworkPolicy deny 1"),
+    "isolated": Case([BASE, ["create -f /Ingress"], [UPGRADE]], "change: create NetworkPolicy deny 1"),
     "deleted": Case([BASE, ["delete svc web"], [UPGRADE]], "change: delete Service web 1"),
     "host": Case([WEB, [visitor("wbe")], [UPGRADE]], "new: create Pod visitor 1"),
     "no-role": Case([[READER], WEB], "new: create Pod a 0"),
@@ -121,7 +127,8 @@ def play(cases: dict[str, Case]) -> tuple[World, float]:
     for stage in range(3):
         for name, case in cases.items():
             for command in case.stages[stage] if stage < len(case.stages) else ():
-                kubectl(world, f"-n {name} {command.replace('NS', name)}")
+                result = run_kubectl(world, ["-n", name, *shlex.split(command.replace("NS", name))], files=POLICIES)
+                assert result.status == 0, result.output
         for _ in range(0, STAGE_SECONDS if stage < 2 else 20, 5):
             world.run(5)
     return world, start
@@ -195,3 +202,12 @@ def test_a_patch_after_a_node_failure_is_not_blamed_on_the_creation():
     world.run(60)
     found = {describe(each, start)[:-2] for each in incidents(view_of(world))}
     assert found == {"fault: fault Node worker-1", "change: update Service web"}
+
+
+def test_a_budget_is_the_cause_of_a_blocked_drain():
+    world = World(members=1, workers=1)
+    for command in (WEB[0], "create pdb web --selector app=web --min-available 1"):
+        kubectl(world, command)
+    world.run(20)
+    run_kubectl(world, ["drain", "worker-1", "--ignore-daemonsets", "--timeout=30s"])
+    assert [each.cause and each.cause.kind for each in incidents(view_of(world))] == ["PodDisruptionBudget"]

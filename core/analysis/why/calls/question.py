@@ -100,7 +100,7 @@ def _first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
     for call in calls:
         caller = view.objects.get("pods", *call.client.partition("/")[::2])
         if caller and call.cause in EXPLAINERS and (found := EXPLAINERS[call.cause](view, call, caller)):
-            return found
+            return replace(found, call=call)
     return None
 
 
