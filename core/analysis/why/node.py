@@ -161,8 +161,9 @@ def troubled(view: View, node: Thing) -> Answer | None:
         text = tr("The machine is running, but its kubelet has not registered the node with the API server yet")
         return answer(NOT_READY, waits(text, f"component/kubelet/{node.key.name}"))
     if ready["status"] != "True":
-        text = tr("Its kubelet reports: {message}", message=ready.get("message") or ready.get("reason"))
-        return answer(NOT_READY, fails(text, node.address, "status.conditions[Ready]"))
+        message = ready.get("message") or ready.get("reason", "")
+        text = tr("Its kubelet reports: {message}", message=message)
+        return answer(NOT_READY, fails(text, node.address, "status.conditions[Ready]", message=message))
     if complaints:
         first, *more = (tr(SHORT[kind]) for kind in complaints)
         text = tr("The node is low on {what}", what=first)
