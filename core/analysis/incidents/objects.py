@@ -9,8 +9,9 @@ from core.analysis.incidents.selection import selects as selects
 from core.analysis.incidents.selection import template_of as template_of
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
+from core.analysis.references.inputs import started_at
 from core.analysis.why.asking import ask
-from core.analysis.why.containers import reported
+from core.analysis.why.containers import Reported, reported
 from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.ingress import ROUTES, broken_routes, lacks_class, missing_backend
 from core.analysis.why.rollout import LOOPS, SETS
@@ -73,8 +74,17 @@ def pod_warn_at(pod: Obj, now: float) -> float | None:
     statuses = pod["status"].get("containerStatuses") or ()
     if is_deleting(pod) or all(status.get("restartCount", 0) < RESTARTS_MIN for status in statuses):
         return None
-    exits = filter(None, (container.last_end.get("finishedAt") for container in reported(pod)))
-    return NOW if any(now - parse_timestamp(stamp) < START_SECONDS for stamp in exits) else None
+    return (
+        NOW if any(now < _stable_at(pod, each) for each in reported(pod) if each.last_end.get("finishedAt")) else None
+    )
+
+
+def _stable_at(pod: Obj, container: Reported) -> float:
+    """After a long back-off, a container must first outlast its previous run."""
+    end = container.last_end["finishedAt"]
+    stamps = container.last_end.get("startedAt") or end, end, started_at(pod, container.name) or end
+    started, ended, restarted = map(parse_timestamp, stamps)
+    return max(ended + START_SECONDS, restarted + min(ended - started + 2, START_SECONDS))
 
 
 def _problem(resource: str, obj: Obj, symptom: str, warn_at: float) -> Problem:
