@@ -6,6 +6,7 @@ from shlex import quote
 from core.analysis.incidents.changes import Action
 from core.analysis.incidents.explanations import Step
 from core.analysis.incidents.grouping import Incident
+from core.analysis.why.calls import lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import NO_ENDPOINT, written
 from core.analysis.why.floods import API, DNS, OVERLOADED
@@ -35,7 +36,7 @@ OF_FLOODS = {
 
 def commands_for(incident: Incident, steps: list[Step]) -> list[str]:
     """Return the commands for the last steps of an explanation, and for the cause."""
-    commands = [command for step in steps for command in (*_of_step(step), *_of_policies(step))]
+    commands = [command for step in steps for command in (*_of_step(step), *_of_policies(step), *_of_calls(step))]
     cause = incident.cause
     if (
         cause
@@ -55,6 +56,15 @@ def _of_policies(step: Step) -> Iterator[str]:
             namespace, _, name = subject.removeprefix(POLICY_PREFIX).rpartition("/")
             yield f"kubectl describe networkpolicy {quote(name)}{_namespace(namespace)}"
             yield f"kubectl get pods --show-labels{_namespace(namespace)}"
+
+
+def _of_calls(step: Step) -> Iterator[str]:
+    """A failed lookup or a denied request appears in no status, but only in the log of the caller."""
+    subject, answer = step
+    if answer.symptom in (lookups.UNRESOLVED, permissions.DENIED) and subject.obj and subject.kind != "services":
+        flag = _namespace(subject.key.namespace)
+        yield f"kubectl logs {subject.obj['kind'].lower()}/{quote(subject.key.name)}{flag}"
+        yield f"kubectl get {'rolebindings -o wide' if answer.symptom is permissions.DENIED else 'services'}{flag}"
 
 
 def _of_step(step: Step) -> Iterator[str]:

@@ -95,7 +95,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     sections = sections_of(view, incident, explanations)
     clauses = select_steps(view, sections) or [fails(first.text, first.subject)]
     times = step_times(view, incident, clauses)
-    mismatches = {each.mismatch.field: each.mismatch for each in clauses if each.mismatch}
+    mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}
     advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
     subjects = [
         *(each.subject for each in incident.problems),
@@ -110,7 +110,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         steps=tuple(StoryStep(*each[:3], time) for each, time in zip(clauses, times, strict=True)),
         mismatches=tuple(mismatches.values()),
         advice=" ".join(dict.fromkeys(filter(None, advice))),
-        still_works=" ".join(still_working(view, incident)),
+        still_works=" ".join(still_working(view, incident, mismatches)),
         next=_upcoming(view, sections),
         failed_percent=percent,
         failed_requests=incident.failed_requests,

@@ -8,6 +8,7 @@ from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.grouping import Incident, Origin
 from core.analysis.incidents.overload import overload_clauses
 from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.requests import incoming
 from core.analysis.incidents.selection import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
@@ -16,6 +17,7 @@ from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
 from core.analysis.why.spoken import capitalized
 from core.analysis.why.subjects import ETCD, Thing
 from core.analysis.why.symptoms import NOT_READY
+from core.journal.traffic import is_failing
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import workload_of
 from core.lib.language import tr
@@ -61,7 +63,17 @@ def sections_of(view: ClusterView, incident: Incident, explanations: list[list[S
                 earlier = sections.setdefault(section.name, section)
                 if earlier is not section and section.name not in known:  # a workload after its Pod
                     earlier.clauses.extend(section.clauses)
-    return list(sections.values())
+    return [*sections.values(), *_proxy(view, incident.problems[0])] if sections else []
+
+
+def _proxy(view: ClusterView, problem: Problem) -> list[Section]:
+    """Return the last step for a Service whose users come through an Ingress or a Gateway."""
+    for edge in filter(is_failing, incoming(view, problem.subject.removeprefix("service/"))):
+        if edge.via:
+            kind, _, name = edge.via.split("/")
+            text = tr("The users of {kind} {name} get errors", kind=kind, name=name)
+            return [Section("", [fails(text, problem.subject)])]
+    return []
 
 
 def _overload(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:
@@ -99,8 +111,11 @@ def _section(incident: Incident, subject: Thing, answer: Answer) -> Section:
     clauses = [each for each in answer.clauses if not _is_redundant(incident, each)]
     if answer.symptom in (FAILING, SLOW) and len(clauses) > 1 and not clauses[0].mismatch:
         clauses = clauses[1:]  # the title has the figures
-    elif answer.symptom is NO_ENDPOINT and answer.because.startswith("pod/"):
-        clauses = [fails(answer.symptom.said_of(name), subject.address)]
+        if answer.because.startswith("service/"):  # its queues are then an effect, which the last clause sums up
+            of_pods = [each for each in clauses if each.proof.subject.startswith("pod/") and not each.mismatch]
+            clauses = [*(each for each in clauses if each not in of_pods), *of_pods[-1:]]
+    elif answer.symptom is NO_ENDPOINT and answer.because.startswith(("pod/", "object/")):
+        clauses = [*(each for each in clauses if each.mismatch), fails(answer.symptom.said_of(name), subject.address)]
     elif subject.kind == ETCD:
         clauses = [*(each for each in clauses[1:] if each.verdict != Verdict.WAITS), *clauses[:1]]
     is_probing = subject.kind == "pods" and answer.symptom is NOT_READY
@@ -130,7 +145,11 @@ def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:
             is_decisive = section.is_root and (not number or bool(clause.message))
             rank = 0 if clause.mismatch else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
             text = about_workloads(view, clause.text, clause.message)
-            if not number and len(sections) > 1 and _words(section.name.rpartition(" ")[2]) - _words(text):
+            if (
+                not number
+                and len(sections) > 1
+                and _words(section.name.rpartition(" ")[2]) - _words(text.partition(". ")[0])
+            ):
                 text = f"{section.name}: {text}"
             ranks.setdefault(text, (rank, clause._replace(text=text)))
     kept = sorted(ranks, key=lambda text: ranks[text][0])[:STEPS_MAX]
@@ -139,7 +158,7 @@ def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:
 
 def about_workloads(view: ClusterView, text: str, quoted: str = "") -> str:
     """Replace the generated names of Pods, except those in a message that the text has `quoted`."""
-    words = _words(text) - _words(quoted)
+    words = _words(text.replace(quoted, ""))
     for pod in (each for each in view.objects.all("pods") if each["metadata"]["name"] in words):
         kind, _, workload = workload_of(pod).split("/")
         if kind not in ("Pod", "StatefulSet"):

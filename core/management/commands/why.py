@@ -80,7 +80,8 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
 
 def _other_subjects(view: ClusterView, found: list[Incident]) -> Iterator[str]:
     """Explain what waits or fails outside the incidents, without repeating a step."""
-    printed: set[tuple[str, str]] = set()
+    explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
+    printed = {(each.text, each.proof.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
         if view.hidden or not any(incident.affects(subject) for incident in found):
             clauses = tuple(each for each in chain.clauses if (each.text, each.proof.subject) not in printed)
@@ -93,7 +94,8 @@ def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
     story = story_of(view, incident)
     yield from _heading(view, incident, story)
     yield from (f"  {number}. {step.text}" for number, step in enumerate(story.steps, 1))
-    yield from (f"  Field: {field_text(view, each.field)}" for each in story.mismatches)
+    fields = (field_text(view, each.field) for each in story.mismatches)
+    yield from (f"  Field: {field}" for field in fields if not any(field in step.text for step in story.steps))
     if story.advice:
         yield f"  What to do: {story.advice}"
     if story.still_works:

@@ -10,7 +10,7 @@ from core.simulator.faults import act
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, scale, shop
-from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.traffic.clusters import add_client, kubectl, view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
@@ -79,6 +79,26 @@ def test_the_steps_lead_from_the_field_to_the_service_and_appear_once():
     with in_virtual_time(world):
         response = Client(headers={"Host": "localhost"}).get("/api/clusters/outlook/why/service/api").json()
     assert [step["text"] for step in response["incidents"][0]["story"]["steps"]] == found
+
+
+def test_a_wrong_target_port_is_told_with_both_ends():
+    kubectl(world := web_cluster(), "expose deployment web --name=front --port=80 --target-port=8080")
+    kubectl(world, "create ingress shop --rule=shop.example/=front:80")
+    kubectl(world, "annotate ingress shop cluster-viz.dev/users=20")
+    world.run(25)
+    [story] = (incident["story"] for incident in json.loads(why(world, "--json")))
+    assert story["title"] == "All requests to front fail"
+    assert [(each["wanted"], each["found"]) for each in story["mismatches"]] == [("8080", "80")]
+    assert story["steps"][-1]["text"] == "The users of Ingress shop get errors."
+    assert "targetPort" in story["advice"]
+    assert "still ready" in story["still_works"]
+
+
+def test_a_failed_lookup_points_to_the_log_of_its_caller():
+    add_client(world := web_cluster(), "visitor", "http://wbe/")
+    world.run(50)
+    [incident] = json.loads(why(world, "--json"))
+    assert incident["story"]["commands"][-2:] == ["kubectl logs pod/visitor", "kubectl get services"]
 
 
 def test_a_crash_loop_keeps_its_title_and_its_exit_code():

@@ -30,7 +30,7 @@ def test_the_pane_shows_the_queue_of_coredns_and_commands_for_its_pods():
     run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")
     send(world, "api.example.com", 5000)
     pane = get(world).json()["pane"]
-    assert "queue of coredns-" in pane
+    assert "queue of a Pod of coredns" in pane
     assert "kubectl top pods -l k8s-app=kube-dns -n kube-system" in pane
 
 

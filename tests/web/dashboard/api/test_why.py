@@ -66,7 +66,7 @@ def test_terminal_is_told_the_same(world: World) -> None:
 
 
 def test_without_a_subject_all_that_waits_or_fails_is_told(world: World) -> None:
-    assert shell("lab").startswith("Incident: Pod big: Unschedulable")
+    assert shell("lab").startswith("pod/default/big: Why is it Pending?")
     world.api("delete", "pods", "default", "big", options={"gracePeriodSeconds": 0})
     world.run(1)
     assert shell("lab") == "nothing is waiting or failing\n"
