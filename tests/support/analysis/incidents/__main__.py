@@ -59,11 +59,10 @@ def measure(kind: str, options: Namespace) -> tuple[Counter[str], Counter[str]]:
         if options.replay:
             print(why(trial.world))
         if trial.is_harmful and trial.incidents and counts["searched"] < options.fixes:
-            start = process_time()
             result, commands = try_fix(trial.world)
             counts.update(["searched", result])
             shown = commands if options.replay or result == "wrong fix" else []
-            print(f"  {result} ({process_time() - start:.1f} s)", *shown, sep="\n  ", flush=True)
+            print(f"  {result}", *shown, sep="\n  ", flush=True)
         trial.world.cluster.delete()
         remaining = (
             options.harmful - seeds_with_symptom(verdicts) if kind == CHANGED else options.each - counts["harmful"]
