@@ -43,10 +43,9 @@ def test_the_commands_end_the_incident(name, tmp_path):
     world = play(base(), *steps, 60)
     view = view_of(world)
     result = find_fix_inline(view, incidents(view)[0])
-    print(result)
-    assert result.fix
+    assert result.fix, result
     titles = [each.title.replace("default/", "") for each in result.fix.diff]
-    assert all(fnmatch(*pair) for pair in zip(titles, expected, strict=True))
+    assert all(fnmatch(*pair) for pair in zip(titles, expected, strict=True)), titles
 
     copy = Runner.restore(state_of(world.cluster, world.now))
     apply_fix(result.fix, copy.execute)

@@ -130,6 +130,12 @@ def test_silencing_the_caller_is_no_fix(monkeypatch):
     assert (result.fix, result.tries) == (None, 1)
 
 
+def test_a_policy_that_is_older_than_its_caller_is_not_deleted():
+    world = play(base(), "delete pod visitor", cases.policy("Ingress"), 30, cases.client("a", "-T 2 http://web/"), 60)
+    fix = result_in(world, origin=Origin.CHANGE, healthy_at=1.0).fix
+    assert fix is None or all(edit.after for edit in fix.edits)
+
+
 def test_a_bound_claim_is_not_recreated(monkeypatch):
     world = play(base(), cases.claim(None), cases.DATABASE, 30, cases.BAD_IMAGE, 30)
     other = clone(claim := world.get("persistentvolumeclaims", "default", "data"))

@@ -5,7 +5,7 @@ from typing import cast
 
 from core.analysis.incidents.changes import ChangeLog
 from core.analysis.incidents.deadlines import created
-from core.analysis.incidents.fixes.calls import failed_calls
+from core.analysis.incidents.fixes.calls import Call, failed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import SOURCE_FIELDS, readers_of
 from core.analysis.incidents.fixes.proposals import propose_edit
@@ -17,6 +17,7 @@ from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.calls import pods_in
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
 from core.simulator.faults import NothingToDo
@@ -48,13 +49,14 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
         raise NothingToDo(tr("This exercise hides the cause."))
     subjects, cause = [problem.subject for problem in incident.problems], incident.cause
     protected = protected_objects(view, subjects)
-    affected = [each for each in protected.values() if not controller_of(each)]
+    calls = failed_calls(view, subjects)
+    affected = [each for each in protected.values() if not controller_of(each)] + _oldest_caller(view, calls)
     candidates = [] if incident.origin == Origin.NEW else candidate_changes(view, incident)
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
     return Inputs(
         state=state_of(view.cluster, now),
         subjects=frozenset(subjects),
-        calls=failed_calls(view, subjects),
+        calls=calls,
         fault=cause if cause and not cause.resource and can_undo(cause) else None,
         changes=changes,
         recent=[each for each in changes if each.time >= (incident.healthy_at or 0.0)],
@@ -62,6 +64,11 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
         outdated=list(_outdated_pods(view, protected)),
         language=language(),
     )
+
+
+def _oldest_caller(view: ClusterView, calls: frozenset[Call]) -> list[Obj]:
+    pods = (pod for call in calls if call.caller for pod in pods_in(view, call.caller))
+    return sorted((workload_of(view.objects, "pods", pod)[1] for pod in pods), key=created)[:1]
 
 
 def _outdated_pods(view: ClusterView, protected: Protected) -> Iterator[Obj]:

@@ -5,7 +5,7 @@ from itertools import combinations
 from time import process_time
 from typing import NamedTuple
 
-from core.analysis.incidents.changes import Change
+from core.analysis.incidents.changes import Change, fields_of
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
@@ -91,7 +91,8 @@ class _Search:
         if fault := self.inputs.fault:
             yield Progress(1, tr("Undo: {change}", change=fault.summary))
             return self._undo(fault)
-        found = (yield from self._restart()) or (yield from self._restore()) or (yield from self._propose())
+        first, second = (self._propose, self._restore) if self._corrects_obstacle() else (self._restore, self._propose)
+        found = (yield from self._restart()) or (yield from first()) or (yield from second())
         unaided = None if found and found.edits else self.verifier.unaided_recovery(AHEAD if found else PATIENCE)
         if found and not unaided:
             fix = fix_of(found.edits, found.operations, found.result, self.verifier.calls)
@@ -103,6 +104,12 @@ class _Search:
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
         return self._without_fix(best, len(self.attempts))
+
+    def _corrects_obstacle(self) -> bool:
+        """Correcting a value in a new policy is better than deleting the policy."""
+        edit = self.inputs.proposal
+        obstacles = {(each.resource, each.namespace, each.name) for each in self.inputs.changes if not each.before}
+        return bool(edit and edit[:3] in obstacles and len(fields_of(edit.before)) == len(fields_of(edit.after)))
 
     def _without_fix(self, result: Result, tries: int) -> SearchResult:
         reason = result_text(result)

@@ -42,9 +42,9 @@ def client(name: str, call: str) -> str:
     return f"run {name} --image=busybox -- sh -c 'while sleep 5; do wget -q -O /dev/null {call}; done'"
 
 
-def policy(direction: str):
+def policy(direction: str, **rules):
     return manifest(
-        "networking.k8s.io/v1", "NetworkPolicy", "deny", spec={"podSelector": {}, "policyTypes": [direction]}
+        "networking.k8s.io/v1", "NetworkPolicy", "deny", spec={"podSelector": {}, "policyTypes": [direction], **rules}
     )
 
 
@@ -88,6 +88,10 @@ CASES = {
     "deleted-service": (["delete svc web"], ["Create Service web"]),
     "deleted-config": (["delete cm site", 60, "delete pod -l app=web"], ["Create ConfigMap site", "Delete Pod web-*"]),
     "policy": ([client("patient", "http://web/"), 60, policy("Ingress")], ["Delete NetworkPolicy deny"]),
+    "peer": (
+        [policy("Ingress", ingress=[{"from": [{"podSelector": {"matchLabels": {"run": "vistor"}}}]}])],
+        ["Change NetworkPolicy deny"],
+    ),
     "egress": ([policy("Egress")], ["Delete NetworkPolicy deny"]),
     "quota": (
         ["create quota q --hard=memory=1Gi", "delete pod -l app=web"],
