@@ -127,7 +127,7 @@ def test_silencing_the_caller_is_no_fix(monkeypatch):
     silent["spec"]["containers"][0]["args"] = ["sleep", "9999"]
     monkeypatch.setattr(fix_client, "propose_edit", lambda *_: Edit("pods", "default", "visitor", pod, silent))
     result = result_in(world, origin=Origin.NEW)
-    assert (result.fix, result.tries) == (None, 1)
+    assert (result.fix, result.still_failing) == (None, ("Pod default/visitor: calls do not succeed",))
 
 
 def test_a_policy_that_is_older_than_its_caller_is_not_deleted():

@@ -61,6 +61,6 @@ def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call
 
 
 def is_repaired(call: Call, calls: dict[Call, bool], known: Collection[Call]) -> bool:
-    """Return whether a call succeeds. If it is no longer made, its caller must reach a target that is not `known`."""
+    """Return whether a call succeeds. If it is no longer counted, a call that is not `known` must take its place."""
     others = (each for each in calls if each.caller == call.caller and each not in known and each.target != API)
     return calls[call] if call in calls else any(calls[each] for each in others)

@@ -42,10 +42,15 @@ def name_of(edit: Edit) -> str:
     return f"{(edit.before or edit.after or {})['kind']} {Key(edit.namespace, edit.name)}"
 
 
+def callers_of(calls: Collection[Call]) -> list[str]:
+    """Return the kind and key of each caller in the cluster."""
+    return sorted({call.caller.replace("/", " ", 1) for call in calls if call.caller})
+
+
 def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], result: Result, calls: Collection[Call]) -> Fix:
     """Return a successful try as a fix."""
     text = result_text(result)
-    if callers := sorted({call.caller.replace("/", " ", 1) for call in calls if call.caller}):
+    if callers := callers_of(calls):
         text += " " + tr("The calls from {callers} succeeded.", callers=some(callers))
     commands, note = tuple(map(command_of, operations)), ""
     if any(edit.resource == "secrets" for edit in edits):

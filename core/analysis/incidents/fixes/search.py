@@ -9,7 +9,7 @@ from core.analysis.incidents.changes import Change, fields_of
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
-from core.analysis.incidents.fixes.description import fix_of, name_of, result_text
+from core.analysis.incidents.fixes.description import callers_of, fix_of, name_of, result_text
 from core.analysis.incidents.fixes.model import (
     SECONDS_MAX,
     TRIES_MAX,
@@ -123,7 +123,10 @@ class _Search:
                 tries=TRIES_MAX,
                 seconds=SECONDS_MAX,
             )
-        return SearchResult(None, reason, tuple(each.text for each in result.problems), tries, self.gave_up)
+        failing = [each.text for each in result.problems]
+        if result.outcome == Outcome.CONTINUES and not failing:
+            failing = [tr("{caller}: calls do not succeed", caller=each) for each in callers_of(self.verifier.calls)]
+        return SearchResult(None, reason, tuple(failing), tries, self.gave_up)
 
     def _is_reproduced(self, unaided: Result) -> bool:
         has_problem = any(each.subject in self.inputs.subjects for each in detect(self.view))

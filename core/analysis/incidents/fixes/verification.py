@@ -143,7 +143,7 @@ class Verifier:
 
     def _recovery(self, samples: Iterable[Sample], patience: float, hold: float = 0) -> Result:
         """Read samples until the subjects have stayed healthy and the calls have succeeded."""
-        known = {call for sample in self._control(STEP if self.calls else 0) for call in sample.calls}
+        known = {call for sample in self._control(STEP) for call in sample.calls} - self.calls
         steps = max(self._healthy_steps, self._onset_steps + 1, hold / STEP)
         healthy: list[float] = []
         calls: dict[Call, bool] = {}
