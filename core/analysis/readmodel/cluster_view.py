@@ -141,7 +141,7 @@ class ClusterView:
 
     It also gives access to node disks, watches, fault records, volume contents, object history, and the request counts
     and resource usage since a given time (`traffic`, `usage`). A view of the past has no disks and no watches.
-    `hidden` is what an exercise hides.
+    `hidden` is what an exercise hides. `is_shared` means that the reader may not change the cluster.
     """
 
     cluster: Cluster
@@ -161,6 +161,12 @@ class ClusterView:
     usage: Callable[[float, str], Sequence[Entry[UsageSampled]]] = lambda since, node: ()
     container_rows: Callable[[str], Mapping[str, str]] = lambda node: {}  # much cheaper than the whole disk
     listener_rows: Callable[[], Mapping[str, str | None]] = dict
+    is_shared: bool = False
+
+    @property
+    def shows_commands(self) -> bool:
+        """Whether an explanation may quote a container's command, which can hold a password or an exercise's fault."""
+        return not (self.is_shared or self.hidden)
 
     @classmethod
     def at(cls, cluster: Cluster, time: float) -> "ClusterView":

@@ -5,8 +5,10 @@ names another thing as the reason, that one is asked too, and so on. What was sa
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from core.analysis.why.answer import Answer, Chain, Clause, Next, clause, waits, worst
+from core.analysis.why.containers import without_commands
 from core.analysis.why.questions import about
 from core.analysis.why.subjects import Thing, UnknownSubject, thing_at
 from core.analysis.why.symptoms import NOT_READY
@@ -59,7 +61,11 @@ def answers(view: View, thing: Thing) -> Iterator[tuple[Thing, Answer]]:
 
 def answer_of(view: View, thing: Thing) -> Answer | None:
     """Of the first question about it that has one."""
-    return next(filter(None, (question.why(view, thing) for question in about(thing))), None)
+    found = next(filter(None, (question.why(view, thing) for question in about(thing))), None)
+    if found is None or view.shows_commands or thing.kind not in ("pods", "jobs.batch"):
+        return found
+    pod = thing.obj["spec"].get("template", thing.obj)
+    return replace(found, clauses=tuple(without_commands(each, pod) for each in found.clauses))
 
 
 def _is_introduced(clauses: list[Clause], thing: Thing) -> bool:

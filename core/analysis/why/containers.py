@@ -1,11 +1,13 @@
 """The containers of a pod as their kubelet reported them last, init containers first."""
 
+import re
 import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from core.analysis.references.inputs import PODS, PodSource
 from core.analysis.references.model import Field, Path
+from core.analysis.why.answer import Clause
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses
 from core.lib.language import tr
@@ -53,6 +55,18 @@ def command_text(words: Sequence[str]) -> str:
     """Return the start of a command as one line."""
     line = " ".join(shlex.join(words).replace("'\"'\"'", "'").split())
     return line[:COMMAND_MAX] + "…" * (len(line) > COMMAND_MAX)
+
+
+def without_commands(clause: Clause, pod: Obj) -> Clause:
+    """Mask the commands of a Pod's containers and probes wherever a clause quotes them."""
+    text, mismatch = clause.text, clause.mismatch
+    for container in reported(pod):
+        probes = (value.get("exec") or {} for key, value in container.spec.items() if key.endswith("Probe") and value)
+        for command in filter(None, (container.command, *(command_text(each.get("command") or ()) for each in probes))):
+            text = re.sub(f"(?<=[“„]){re.escape(command)}(?=[”“])", "…", text)
+            if mismatch and command in mismatch.wanted:
+                mismatch = mismatch._replace(field=mismatch.field._replace(value=""), wanted="…")
+    return clause._replace(text=text, mismatch=mismatch)
 
 
 def reported(pod: Obj) -> Iterator[Reported]:

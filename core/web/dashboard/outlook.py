@@ -1,6 +1,7 @@
 """Chooses the one problem that the line above the diagram describes, and assembles the report that contains it."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from core.analysis.incidents.detection import detect, with_cached_reads
@@ -66,7 +67,7 @@ def report_of(
     view: ClusterView, *, may_work: bool, seen: Sequence[float] = (), track: Tracker | None = None
 ) -> dict[str, Any]:
     """Return all that the dashboard shows of a cluster's problems: the line, the top bar's list and the pane."""
-    view = with_cached_reads(view)
+    view = with_cached_reads(replace(view, is_shared=not may_work))
     problems = detect(view)
     overdue = [problem for problem in problems if problem.warn_at <= view.now]
     found = incidents(view, overdue)

@@ -33,4 +33,4 @@ def why_not(kind: str, rights: frozenset[Permission]) -> str:
 
 def as_seen(view: ClusterView, rights: frozenset[Permission]) -> ClusterView:
     """Return the view without the data that the visitor may not read."""
-    return view if Permission.WORK in rights else replace(view, objects=Veiled(view.objects))
+    return view if Permission.WORK in rights else replace(view, objects=Veiled(view.objects), is_shared=True)
