@@ -11,7 +11,7 @@ from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import Reported
 from core.analysis.why.dns import LOOKUP_ERROR
 from core.analysis.why.mismatches import with_field
-from core.analysis.why.spoken import some
+from core.analysis.why.spoken import quoted, some
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
@@ -126,7 +126,7 @@ def _denied(view: View, pod: Thing, container: Reported, record: Container, path
     if not user.uid and user.lacks:
         dropped = some(((container.spec.get("securityContext") or {}).get("capabilities") or {}).get("drop") or ())
         clause = fails(
-            tr("The container drops these capabilities: {names}", names=dropped), pod.address, "securityContext"
+            tr("The container drops these capabilities: {names}", names=quoted(dropped)), pod.address, "securityContext"
         )
         advice = tr("Add the capabilities that the program needs, or use an image that needs none.")
         yield with_field(view, clause, security_field(pod, container, "capabilities"), f"drop: {dropped}", "", advice)

@@ -63,6 +63,7 @@ CRASH_LOOPS = {
         "limits.memory",
     ),
     "hook": case("lifecycle: {postStart: {exec: {command: ['false']}}}", "postStart hook", "lifecycle.postStart"),
+    "capabilities": case("securityContext: {capabilities: {drop: [ALL]}}", "capabilities: ALL"),
     "init": case("", "initContainers[0].command", pod=f"initContainers: [{{name: setup, {script('exit 2')}}}]"),
     "leak": case(
         script("echo error in -p$password; exit 1") + ", envFrom: [{secretRef: {name: login}}]",
@@ -73,6 +74,13 @@ CRASH_LOOPS = {
 CASES = CRASH_LOOPS | {
     "exec": case("readinessProbe: {exec: {command: ['false']}}", "“false”", "exit code 1", "exec.command"),
     "port-name": case("readinessProbe: {httpGet: {port: http}}", "no port with the name http", "httpGet.port"),
+    "unit": case("resources: {limits: {memory: 128m}}", "only 128m", "limits.memory"),
+    "script": case(
+        f"{script('/s/db-url')}, volumeMounts: [{{name: v, mountPath: /s}}]",
+        "mode 0644",
+        pod="volumes: [{name: v, configMap: {name: settings}}]",
+        objects=[SETTINGS],
+    ),
     "tag": case("image: 'nginx:1.277'", "nginx:1.277", "[0].image"),
     "non-root": case(
         "", "spec.template.spec.securityContext.runAsNonRoot", pod="securityContext: {runAsNonRoot: true}"
