@@ -54,8 +54,10 @@ from core.lib.kube.wellknown import IS_DEFAULT_CLASS
 
 
 def inputs_of(view: ClusterView, thing: Thing, answer: Answer) -> Iterator[Input]:
-    """Yield what the state of one subject depends on. Of new objects, only one with the faulty field can be the cause."""
-    faulty = {clause.mismatch.field.resource for clause in answer.clauses if clause.mismatch}
+    """Yield what the state of one subject depends on. Of the new objects around a Service, only the faulty one counts."""
+    faulty = {
+        clause.mismatch.field.resource for clause in answer.clauses if clause.mismatch and thing.kind == "services"
+    }
     for each in _inputs(view, thing, answer):
         if isinstance(each, Fields) and faulty and not each.is_obstacle and each.resource not in faulty:
             yield each._replace(actions=each.actions & NO_CREATION)

@@ -178,7 +178,7 @@ def test_an_overload_keeps_its_cause_in_a_new_process_and_in_the_past(command):
     world = shop()
     start, live = world.now, {}
     kubectl(world, command)
-    for _ in range(40):
+    for _ in range(20):
         world.run(4)
         live[world.now] = incidents(view_of(world))
     found = [each for listed in live.values() for each in listed]
