@@ -13,6 +13,7 @@ from core.analysis.incidents.selection import selects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
 from core.analysis.why.endpoints import NO_ENDPOINT
+from core.analysis.why.floods import OVERLOADED
 from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
 from core.analysis.why.spoken import capitalized
 from core.analysis.why.subjects import ETCD, Thing
@@ -81,6 +82,8 @@ def _overload(view: ClusterView, incident: Incident, explanations: list[list[Ste
     cause = incident.cause
     if not explanations or (cause and cause.action == Action.FAULT):
         return []
+    if any(step[1].symptom is OVERLOADED for step in explanations[0]):
+        return []  # the explanation of a flood also names its sender
     first, *others = ([each for each, _ in steps if each.kind == "services"] for steps in explanations)
     changed = [
         each for found in (first, *others) for each in found if cause and selects(each.obj, cause.after or each.obj)

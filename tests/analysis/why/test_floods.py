@@ -31,6 +31,7 @@ def test_the_pane_shows_the_queue_of_coredns_and_commands_for_its_pods():
     send(world, "api.example.com", 5000)
     pane = get(world).json()["pane"]
     assert "queue of a Pod of coredns" in pane
+    assert "sends up to" in pane
     assert "kubectl top pods -l k8s-app=kube-dns -n kube-system" in pane
 
 
