@@ -38,13 +38,20 @@ def columns_of(trial: Trial) -> list[str]:
     return [column for column in applies if applies[column]]
 
 
-def try_fix(world: World) -> tuple[str, list[str]]:
-    """Run the commands of all incidents' fixes. Return the column that counts the result, and the commands."""
-    fixes = [each["fix"] for each in json.loads(why(world, "--fix", "--json")) if each["fix"]]
-    commands = list(dict.fromkeys(line for fix in fixes for line in fix["commands"]))
+def try_fix(world: World, searches: int = 2) -> tuple[str, list[str]]:
+    """Run the commands of the first fix. Return the column that counts the result, and the commands.
+
+    If there were several incidents, search again, as a user would.
+    """
+    found = json.loads(why(world, "--fix", "--json"))
+    fixes = [each["fix"] for each in found if each["fix"]]
+    commands = next((fix["commands"] for fix in fixes if fix["commands"]), [])
     if not commands:
         return "no commands" if fixes else "no fix", []
-    return "right fix" if restores_service(world, commands) else "wrong fix", commands
+    if restores_service(world, commands):
+        return "right fix", commands
+    result, more = try_fix(world, searches - 1) if len(found) > 1 and searches > 1 else ("", [])
+    return result if result == "right fix" else "wrong fix", commands + more
 
 
 def restores_service(world: World, commands: list[str]) -> bool:
