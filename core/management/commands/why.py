@@ -85,8 +85,9 @@ def _other_subjects(view: ClusterView, found: list[Incident]) -> Iterator[str]:
     for subject, chain in problems(view):
         if view.hidden or not any(incident.affects(subject) for incident in found):
             clauses = tuple(each for each in chain.clauses if (each.text, each.proof.subject) not in printed)
+            upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))
             printed.update((each.text, each.proof.subject) for each in clauses)
-            text = as_text(subject.rstrip("/"), replace(chain, clauses=clauses, next=chain.next if clauses else ()))
+            text = as_text(subject.rstrip("/"), replace(chain, clauses=clauses, next=upcoming if clauses else ()))
             yield text if clauses else f"{text} See above."
 
 

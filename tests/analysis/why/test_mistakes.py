@@ -4,11 +4,13 @@ import re
 
 import pytest
 import yaml
+from django.core.management import call_command
 
 from core.analysis.why.asking import ask
 from core.analysis.why.subjects import named
 from core.lib.kube.resources import REGISTRY
 from tests.support.analysis.why.asked import asked
+from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -219,3 +221,14 @@ def test_a_crash_loop_has_one_explanation_in_every_phase():
             steps = [f"{each.verdict} {each.text}" for each in chain.clauses] if chain else []
             explanations.add(re.sub(r"exited .*? ago|killed .*? ago|\d+", "", " ".join(steps)))
     assert {name: each for name, each in seen.items() if len(each) > 1} == {}
+
+
+def test_a_stopped_scheduler_is_explained_without_repetition(capsys):
+    world = World()
+    fault(world, "kill scheduler")
+    spec = {"containers": [{"name": "app", "image": "nginx"}]}
+    world.create("pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": spec})
+    call_command("why", world.cluster.name)
+    output = capsys.readouterr().out
+    assert "Why is it Pending?" in output
+    assert (output.count("was killed"), output.count("restart it")) == (1, 1)
