@@ -275,7 +275,9 @@ def _focus(view: ClusterView, incident: Incident, story: Story) -> dict[str, Any
         return {"subjects": [], "part": "", "has_mismatch": False}
     has_requests = any(problem.source == Source.REQUESTS for problem in incident.problems)
     part = overloaded_part(view, story.focus) if has_requests else ""
-    return {"subjects": story.focus, "part": part, "has_mismatch": bool(story.mismatches)}
+    is_about_load = has_requests and not story.mismatches  # a Service brings its callers and all of its Pods
+    subjects = [each for each in story.focus if not is_about_load or each.startswith("service/")]
+    return {"subjects": subjects, "part": part, "has_mismatch": bool(story.mismatches)}
 
 
 def _step(reason: Reason, at: float | None = None) -> dict[str, Any]:

@@ -7,6 +7,7 @@ from typing import Any
 from core.analysis.incidents.detection import detect, with_cached_reads
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.story import story_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
 from core.analysis.why.spoken import capitalized
@@ -33,7 +34,12 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
     problems = sorted(found[0].problems, key=lambda each: min(each.source, Source.OBJECT))  # their timers matter most
     if any(each.source == Source.SILENT_NODE for each in problems):
         problems += [each for other in found[1:] for each in other.problems if each.source == Source.SILENT_NODE]
-    return next(filter(None, _by_urgency(view, problems)), None)
+    outlook = next(filter(None, _by_urgency(view, problems)), None)
+    if outlook is None or problems[0].source != Source.REQUESTS:
+        return outlook
+    story = story_of(view, found[0])  # the Service's own explanation changes with each probe
+    upcoming = story.next[0].seen_from(view.now) if story.next else None
+    return replace(outlook, detail=story.steps[0].text, next=upcoming)
 
 
 def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outlook | None]:

@@ -7,10 +7,13 @@ import pytest
 from django.test import Client
 
 from core.analysis.incidents.fixes import client as fixes
+from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
 from core.kubernetes.etcd import Group
 from core.models import ChaosExperiment
+from core.simulator.jobs import positions
+from core.web.common.job_position import browser_key
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, shop
 from tests.support.traffic.clusters import kubectl
@@ -61,6 +64,21 @@ def test_the_main_action_ends_an_injected_fault(faults, label):
     assert "faults" not in get(world).json()
 
 
+def test_the_browser_can_read_the_progress_of_its_search(broken, monkeypatch, client, rf):
+    client.cookies["csrftoken"] = rf.cookies["csrftoken"] = "a" * 32
+    texts = []
+
+    def find_fix(*_):
+        yield Progress(2, "")
+        texts.append(client.get("/job-position").text)
+        yield SearchResult(None, gave_up=True)
+
+    monkeypatch.setattr(fixes, "find_fix", find_fix)
+    with positions.published_as(browser_key(rf.get("/"))):
+        assert "The search gave up" in search(broken)
+    assert [*texts, client.get("/job-position").text] == ["Running attempt 2 on a copy…", ""]
+
+
 def test_a_fix_is_applied_only_on_request_unaltered_and_once(broken):
     assert buttons(broken) == ["Find a fix"]
     html = search(broken)
@@ -106,6 +124,7 @@ def test_an_overload_opens_its_workload_and_has_one_figure():
     report = get(world).json()
     assert report["focus"][0]["part"] == "workload/default/storefront"
     assert "Deployment storefront" in report["marks"][0]["text"]
+    assert "storefront:1.1" in report["detail"]
     figures = report["failures"]["service/default/storefront"]
     assert f"{figures['failed']:,} failed requests" in report["pane"]
     part = get(world, "part?name=workload/default/storefront").text
