@@ -26,7 +26,8 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
             continue
         policies = [view.find(POLICIES, *key.split("/")) for key in decision.policies]
         policy = max(policies, key=lambda each: _closeness(objects, each, direction, other))
-        field, shown = Field.of(POLICIES, policy, ("spec", FIELDS[direction][0])), view.secrets.masked(client.pod, port)
+        field = Field.of(POLICIES, policy, ("spec", FIELDS[direction][0]))
+        shown = view.secrets.masked(client.pod, port) if client.pod.get("spec") else port
         allowed = "; ".join(_rule_text(*each) for each in rules_of(policy, direction))
         found = tr(
             "{peers} on port {ports}",

@@ -17,6 +17,7 @@ from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
 from core.lib.kube.rates import parse_rate, rate_at
 from core.lib.language import tr, trc
+from core.linux.network.servers import INGRESS
 from core.models import LOAD
 
 
@@ -56,9 +57,9 @@ def policy_clause(view: View, call: FailedCall) -> Clause | None:
     """Return the clause for the NetworkPolicy that would drop a call again."""
     client, server = (view.objects.get("pods", *key.partition("/")[::2]) for key in (call.client, call.pod))
     edges = (edge for edge in view.recent_traffic.edges if edge.policy and edge.target == f"Service/{call.target}")
-    if client is None or server is None or any(edge.via for edge in edges):  # a proxy is then the client
-        return None
-    return blocked(view, peer_of(client), peer_of(server), "tcp", call.port)
+    is_proxied = any(edge.via.startswith("Ingress/") for edge in edges)
+    source = INGRESS.peer if is_proxied else peer_of(client) if client else None
+    return blocked(view, source, peer_of(server), "tcp", call.port) if source and server else None
 
 
 def caller_name(pod: Obj) -> str:

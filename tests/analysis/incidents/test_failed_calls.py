@@ -81,6 +81,50 @@ CASES = {
     "class": ([WEB, "k create ingress x --class ngnix --rule b.example/=web:80"], "", ["ngnix", "ingressClassName"]),
     "password": ([MYSQL, WORDPRESS.format("hunter2"), visitor()], "", ["login", "WORDPRESS_DB_PASSWORD", "Secret db"]),
     "database": ([MYSQL, WORDPRESS.format("right"), visitor()], "", ["WORDPRESS_DB_NAME", "MYSQL_DATABASE"]),
+    "route": (
+        [
+            WEB,
+            "kubectl apply -f /usr/share/addons/gateway-api.yaml; sleep 2",
+            create("gateway.networking.k8s.io/v1", "HTTPRoute", parentRefs=[{"name": "public"}]),
+        ],
+        "",
+        ["spec.parentRefs[0]", "Gateway public does not exist"],
+    ),
+    "gateway": (
+        [
+            create(
+                "gateway.networking.k8s.io/v1",
+                "Gateway",
+                gatewayClassName="none",
+                listeners=[{"name": "a", "port": 80, "protocol": "HTTP"}],
+            )
+        ],
+        "",
+        ["gatewayClassName", "simulated"],
+    ),
+    "udp": ([f"{WEB} --protocol UDP"], "", ["80/UDP", "protocol"]),
+    "named": ([f"{WEB} --target-port http"], "", ["targetPort http", "that name"]),
+    "selector": ([f"{WEB} --selector app=web,tier=front"], "", ["tier=front", "closest match"]),
+    "unselected": ([create("v1", "Service", ports=[{"port": 80}])], "", ["no spec.selector"]),
+    "direct": ([f"{WEB} --cluster-ip None", visitor("web:81")], "", ["port 81", "listens on 80"]),
+    "alias": (["k create svc externalname web --external-name web.typo", visitor()], "", ["externalName web.typo"]),
+    "resolver": (
+        [WEB, visitor().replace(" -- ", """ --overrides '{"spec": {"dnsPolicy": "Default"}}' -- """)],
+        "",
+        ["dnsPolicy: Default"],
+    ),
+    "job": (["k create job a --image=bitnami/kubectl -- kubectl get nodes"], "", ["list nodes at the cluster scope"]),
+    "crash": (
+        [WEB, "k run a --image=busybox -- wget -T 2 web-svc"],
+        "",
+        ["no Service web-svc", "closest match is web"],
+    ),
+    "outbound": (
+        [WEB, visitor()],
+        policy(policyTypes=["Egress"], egress=[{"ports": [{"port": 53, "protocol": "UDP"}]}]),
+        ["spec.egress", "53/UDP", "80/TCP"],
+    ),
+    "proxy": ([WEB, ingress("/", "/")], policy(), ["proxy/x", "ingress-nginx", "intended"]),
 }
 HEALTHY = {
     "external": ([visitor("example.com"), WEB], ""),
