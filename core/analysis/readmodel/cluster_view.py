@@ -10,6 +10,7 @@ from collections import UserDict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
+from math import inf
 from typing import Any, Generic, Protocol, TypeVar, cast
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
@@ -17,6 +18,7 @@ from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.analysis.readmodel.history import Objects as Objects
+from core.analysis.readmodel.newest_counts import NewestCounts
 from core.journal.events import FailuresCounted, RequestsCounted, UsageSampled
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
@@ -162,6 +164,7 @@ class ClusterView:
     container_rows: Callable[[str], Mapping[str, str]] = lambda node: {}  # much cheaper than the whole disk
     listener_rows: Callable[[], Mapping[str, str | None]] = dict
     is_shared: bool = False
+    failed_at: Callable[[], float] = lambda: inf  # no call has failed since
 
     @property
     def shows_commands(self) -> bool:
@@ -217,6 +220,7 @@ class ClusterView:
         server = server_of(cluster.pk)
         server.cache.catch_up()
         now = WallClock().now(cluster) if now is None else now
+        counts = NewestCounts(cluster.pk, now)
         return cls(
             cluster,
             now,
@@ -228,7 +232,8 @@ class ClusterView:
             partial(FaultRecords.of, cluster, now),
             partial(volumes_beside, cluster.pk),
             History.of(cluster, server, now),
-            traffic=partial(counted_between, cluster.pk, until=now),
+            traffic=counts.since,
+            failed_at=counts.failed_at,
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             listener_rows=lambda: dict(load_listeners(cluster.pk)),
             container_rows=partial(load_container_rows, cluster.pk),
@@ -279,7 +284,9 @@ class ClusterView:
     @cached_property
     def failure_series(self) -> Mapping[str, Sequence[FailureSeries]]:
         """The failed calls of the last minutes, by client Pod. An exercise that hides anything has none."""
-        if self.hidden or not any(past.age < SERIES_SECONDS for past in self.newest_failures):
+        if self.hidden or self.now - self.failed_at() >= SERIES_SECONDS:
+            return {}
+        if not any(past.age < SERIES_SECONDS for past in self.newest_failures):
             return {}
         entries = self.journal(FailuresCounted, most=SERIES_ENTRIES_MAX)
         return series_by_client([(past.age, past.event) for past in entries], self.now)
