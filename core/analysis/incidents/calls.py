@@ -31,7 +31,7 @@ def call_problems(view: ClusterView) -> Iterator[Problem]:
     for (resource, key), clients in sorted(_callers(view).items())[:CALLERS_MAX]:
         pod = view.objects.get("pods", *clients[0])
         for call, answer in lasting_failures(view, pod) if pod else ():
-            symptom, service = tr(SYMPTOMS[answer.symptom.statement]), service_of(call)
+            symptom, service = tr(SYMPTOMS[answer.symptom.statement]), service_of(view, call)
             if view.objects.get("services", *service.partition("/")[::2]):
                 yield Problem(f"service/{service}", f"Service {service}", symptom, source=Source.REQUESTS)
             else:

@@ -36,8 +36,8 @@ def why(view: View, service: Thing) -> Answer | None:
         text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
         advice = tr("Add a selector with the Pods' labels, or create an EndpointSlice yourself.")
         mismatch = Mismatch(Field.of("services", service.obj, ("spec", "selector")), "", "", advice=advice)
-        is_own = service.key == ("default", "kubernetes")
-        return None if is_own else answer(NO_ENDPOINT, fails(text, service.address, "spec.selector", mismatch=mismatch))
+        is_intended = service.key == ("default", "kubernetes") or not view.objects.all("pods", service.key.namespace)
+        return None if is_intended else answer(NO_ENDPOINT, fails(text, service.address, "spec", mismatch=mismatch))
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
     selected = [pod for pod in pods if selector.items() <= labels_of(pod).items()]
     if not selected:

@@ -11,6 +11,8 @@ from core.lib.language import tr
 from core.linux.network.objects import POLICIES, ListedObjects
 from core.linux.network.policy import EGRESS, FIELDS, INGRESS, Peer, admits, decide, rules_of
 
+GENERATED_LABELS = (TEMPLATE_HASH, "controller-revision-hash", "controller-uid", "batch.kubernetes.io/controller-uid")
+
 
 def peer_of(pod: Obj) -> Peer:
     """Return a Pod as one end of a connection."""
@@ -40,7 +42,7 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
         )
         values = {"field": f"spec.{field.path[-1]}", "allowed": allowed, "found": found}
         detail = (
-            tr("Its {field} allows only {allowed}, but not {found}", **values)
+            tr("Its {field} allows {allowed}, but not {found}", **values)
             if allowed
             else tr("Its {field} has no rule for {found}", **values)
         )
@@ -64,7 +66,7 @@ def _name(pod: Obj) -> str:
 
 
 def _pod_text(view: View, pod: Obj, namespace: str) -> str:
-    labels = {key: value for key, value in labels_of(pod).items() if key != TEMPLATE_HASH}
+    labels = {key: value for key, value in labels_of(pod).items() if key not in GENERATED_LABELS}
     text, home = _pods_text({"matchLabels": labels}) if labels else _name(pod), key_of(pod).namespace
     if home == namespace:
         return text

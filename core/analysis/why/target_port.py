@@ -84,4 +84,5 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         advice = tr("Only the Pod itself can reach 127.0.0.1. Make the server listen on 0.0.0.0.")
     elif protocol != "TCP":
         advice = tr("Check the protocol of the Service's port.")
-    return reference_clause(view, reference, text, advice)
+    clause = reference_clause(view, reference, text, advice)
+    return clause._replace(proof=clause.proof._replace(what="spec.ports"))

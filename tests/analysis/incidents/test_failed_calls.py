@@ -2,7 +2,6 @@
 
 import json
 from contextlib import closing
-from functools import cache
 
 import pytest
 
@@ -13,6 +12,7 @@ from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
+SAMPLES = []
 WEB = "k create deploy web --image=nginx:1.27; k expose deploy web --port 80"
 READER = "k run a --image=bitnami/kubectl --command -- sh -c 'while sleep 9; do kubectl get deploy; done'"
 BINDING = "k create rolebinding b --role r --serviceaccount $NS:default"
@@ -105,9 +105,13 @@ CASES = {
     "udp": ([f"{WEB} --protocol UDP"], "", ["80/UDP", "protocol"]),
     "named": ([f"{WEB} --target-port http"], "", ["targetPort http", "that name"]),
     "selector": ([f"{WEB} --selector app=web,tier=front"], "", ["tier=front", "closest match"]),
-    "unselected": ([create("v1", "Service", ports=[{"port": 80}])], "", ["no spec.selector"]),
+    "unselected": ([WEB, create("v1", "Service", ports=[{"port": 80}])], "", ["no spec.selector"]),
     "direct": ([f"{WEB} --cluster-ip None", visitor("web:81")], "", ["port 81", "listens on 80"]),
-    "alias": (["k create svc externalname web --external-name web.typo", visitor()], "", ["externalName web.typo"]),
+    "alias": (
+        ["k create svc externalname web --external-name web.nowhere.svc.cluster.local", visitor()],
+        "",
+        ["externalName web.nowhere"],
+    ),
     "resolver": (
         [WEB, visitor().replace(" -- ", """ --overrides '{"spec": {"dnsPolicy": "Default"}}' -- """)],
         "",
@@ -167,8 +171,15 @@ def play():
     return world
 
 
-@cache
 def samples():
+    """Play the cases once, even if that fails."""
+    if not SAMPLES:
+        SAMPLES.append(None)
+        SAMPLES[0] = sampled()
+    return SAMPLES[0]
+
+
+def sampled():
     world, found = play(), []
     for seconds in (1, 45, 40, 35, 40):
         world.run(seconds)

@@ -13,7 +13,8 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize(
-    ("name", "reason"), [("gone", "Service gone not found"), ("web", "Service web has no port 81")]
+    ("name", "reason"),
+    [("gone", "Service gone does not exist. Available: web"), ("web", "Service web has no port 81. Available: 80")],
 )
 def test_ingress_names_its_missing_backend(name, reason):
     world = working_world()
@@ -21,7 +22,10 @@ def test_ingress_names_its_missing_backend(name, reason):
     world.create("ingresses.networking.k8s.io", {"metadata": {"name": "shop", "namespace": "default"}, "spec": spec})
     address = "object/ingresses.networking.k8s.io/default/shop"
     view = moment_of(world)
-    assert asked(view, address)[0] == f"Why does a route have no backend? [fails] {reason}."
+    assert (
+        asked(view, address)[0]
+        == f"Why does a route have no backend? [fails] spec.defaultBackend in Ingress shop: {reason}."
+    )
     ((_, answer),) = answers(view, thing_at(view, address))
     assert answer.symptom.said_of("shop") == "shop has a route without a backend"
 

@@ -27,14 +27,14 @@ SERVICES: dict[str, tuple[list[Obj], dict[str, Any], str]] = {
     "no such label": (
         [WEB, pod(app="wep").obj(), pod("db", app="db", tier="back").obj()],
         {},
-        "Why does it have no ready endpoints? [fails] No Pod matches the selector app=web. [fails] The closest "
+        "Why does it have no ready endpoints? [fails] No Pod matches the selector app=web. The closest "
         "match is web-1, with app=wep. → The Service gets an endpoint once a Pod with these labels is ready.",
     ),
     "none ready": ([WEB, pod().obj()], {}, "[waits] No Pod that matches the selector app=web is ready: web-1."),
     "no such port": (
         [NAMED, ready(pod())],
         {},
-        "Its targetPort is a port name that no container of web-1 defines.",
+        "The Service web has targetPort http, but no container has a port with that name.",
     ),
     "nobody writes them": (
         [WEB, ready(pod())],

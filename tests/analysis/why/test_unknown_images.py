@@ -48,7 +48,7 @@ def test_a_service_reaches_it_unless_it_contradicts_a_declared_port(world):
     assert "Connection refused" in kubectl(world, "exec client -- wget -qO- declared")
     assert why(world, "service/default/open") == ""
     text = why(world, "service/default/declared")
-    assert "It forwards to port 3000, but its Pods listen on 8080. [holds] This is an assumption" in text
+    assert "has targetPort 3000, but its Pods listen on 8080. [holds] This is an assumption" in text
     assert "a stand-in runs in its place" in why(world, "pod/default/open")
     cards = [compact.pod(world.get("pods", "default", name)) for name in ("open", "client")]
     assert [card.get("stand_in") for card in cards] == [True, None]
@@ -119,7 +119,7 @@ def test_a_closed_target_port_beside_a_stand_in_lists_no_ports(world):
     kubectl(world, "label pod pair app=pair")
     kubectl(world, "expose pod pair --port=9999")
     world.run(15)
-    assert "port 9999, but no process in its Pods listens on that port." in why(world, "service/default/pair")
+    assert "targetPort 9999, but no process in its Pods listens on that port." in why(world, "service/default/pair")
 
 
 def test_a_known_setup_command_creates_its_secret_as_the_service_account(world):

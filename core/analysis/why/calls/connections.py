@@ -9,6 +9,7 @@ from core.analysis.why.spoken import some
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import other_ports
 from core.analysis.why.view import View
+from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready
@@ -40,7 +41,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
             Field.of("services", service, ("spec", "ports"), ports), ports, f"{values['port']}/TCP", advice=advice
         )
         return answer(UNCONNECTED, fails(text, f"service/{call.target}", "spec.ports", mismatch=mismatch))
-    is_direct = call.cause == Cause.REFUSED and not call.target and call.pod != call.client
+    is_direct = call.cause == Cause.REFUSED and (service is None or is_headless(service)) and call.pod != call.client
     if is_direct and server and is_ready(server) and (ports := other_ports(view, server, call.port)):
         text = tr(
             "{caller} connects directly to port {port} of {pod}, which listens on {ports}",

@@ -11,9 +11,10 @@ from core.analysis.why import dns, ingress
 from core.analysis.why.answer import Answer, Clause
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
-from core.analysis.why.request_paths import pods_named
+from core.analysis.why.request_paths import pods_named, pods_of
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
+from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
@@ -80,11 +81,17 @@ def unknown_host(view: View, pods: list[Obj]) -> tuple[Clause, ...]:
     return found.clauses if found and not found.because else ()
 
 
-def service_of(call: FailedCall) -> str:
+def service_of(view: View, call: FailedCall) -> str:
     """Return the Service that a connection or a login was for, as `namespace/name`. A DNS query counts for its client."""
     if call.cause in logins.REASONS:
         return str(lookups.service_key(call.target, call.client.partition("/")[0]))
-    return call.target if call.cause in CONNECTIONS and call.port != dns.PORT else ""
+    if call.cause not in CONNECTIONS or call.port == dns.PORT:
+        return ""
+    server = None if call.target else view.objects.get("pods", *call.pod.partition("/")[::2])
+    if server is None:
+        return call.target
+    headless = filter(is_headless, view.objects.all("services", key_of(server).namespace))
+    return next((str(key_of(each)) for each in headless if server in pods_of(view, each)), "")
 
 
 def _series_of(view: View, pod: Obj) -> list[FailureSeries]:
@@ -93,7 +100,9 @@ def _series_of(view: View, pod: Obj) -> list[FailureSeries]:
 
 def _series_to(view: View, service: Thing) -> list[FailureSeries]:
     key = str(service.key)
-    return sorted(each for series in view.failure_series.values() for each in series if service_of(each.call) == key)
+    return sorted(
+        each for series in view.failure_series.values() for each in series if service_of(view, each.call) == key
+    )
 
 
 def _first(view: View, calls: Iterable[FailedCall]) -> Answer | None:
