@@ -32,7 +32,7 @@ def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> 
     open_ports = {each.source for each in own if each.state == State.MET}
     for reference in (each for each in own if each.source not in open_ports):
         pods = (view.objects.get(*each.address) for each in reference.found)
-        pod = next((each for each in pods if each and is_ready(each)), None)
+        pod = next((each for each in pods if each and is_ready(each) and _has_machine(view, each)), None)
         index = int(reference.source.path[2])
         for port in service.obj["spec"]["ports"][index : index + 1]:
             if (
@@ -42,6 +42,12 @@ def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> 
             ):
                 return answer(REFUSES, clause, *port_assumption(pod))
     return None
+
+
+def _has_machine(view: View, pod: Obj) -> bool:
+    """A Pod still counts as ready for a while after its machine has stopped."""
+    machine = view.parts.get(f"node/{node_of(pod)}")
+    return machine is None or machine.runs
 
 
 def other_ports(view: View, pod: Obj, port: int) -> str:
