@@ -150,7 +150,7 @@ def test_an_undo_that_breaks_another_service_is_not_confirmed():
 
 def test_deleting_a_harmful_quota_is_a_repair_despite_other_problems():
     world = run(web_cluster(), f"run app {BAD}", "create quota small --hard=pods=1", "delete pods -l app=web")
-    assert 'hx-confirm="Delete ResourceQuota small?"' in get(world).json()["pane"]
+    assert "do/find-fix" in get(world).json()["pane"]
     kubectl(world, "create service clusterip later --tcp=80")
     assert result_of(world, last_write(world, "resourcequotas"), WEB).outcome == Outcome.ENDS
 
