@@ -28,7 +28,7 @@ PAUSES = 16  # between the newest failures, which show how often a client calls
 def of_call(view: ClusterView, call: FailedCall) -> Iterator[Input]:
     """Yield the caller's program, and what decides whether its call gets through."""
     caller = _caller(view, call)
-    namespace, _, name = service_of(call).partition("/")
+    namespace, _, name = service_of(view, call).partition("/")
     yield from pod_inputs.of_program(view, caller, name or call.target)
     if call.cause == Cause.FORBIDDEN:
         yield from pod_inputs.of_permissions(view, caller, Weight.USED)
