@@ -249,7 +249,7 @@ CASES = {
     "endpoint missing": Case(
         [
             create("services", make_service().selects(app="wep").port(80).obj()),
-            create("pods", make_pod("web").label("app", "web").obj()),
+            create("pods", make_pod("web").image("nginx:1.27").label("app", "web").obj()),
         ],
         10,
         "service/default/web",
