@@ -1,4 +1,4 @@
-"""*Test this cause* undoes a change on a copy."""
+"""The test of a cause undoes a change on a copy."""
 
 import pytest
 
