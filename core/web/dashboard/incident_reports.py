@@ -25,12 +25,13 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Mismatch
 from core.journal.traffic import sum_of_edges
 from core.kubernetes.runtime.records import FileEdit
+from core.lib.kube.manifests import configuration_of
 from core.lib.kube.objects import Key
 from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
-from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diffs_of
+from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diff_of, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
 from core.web.dashboard.parts.subjects import overloaded_part
@@ -198,6 +199,9 @@ def _problem(problem: Problem) -> dict[str, str]:
 def _cause(view: ClusterView, change: Change, may_read_values: bool) -> dict[str, Any]:
     revisions = [change.number] if change.action == Action.UPDATE else []
     diffs = diffs_of(view.cluster, revisions, is_shared=not may_read_values, offset=view.clock_offset)
+    if revisions and change.replaced:  # its revision has no predecessor
+        before, after = configuration_of(change.before), configuration_of(change.after)
+        diffs = {change.id: diff_of(change.resource, before, after, not may_read_values)}
     rows = (row for diff in diffs.values() for row in diff if row[0] != "metadata.generation")
     lines = islice(_file_diff(change.edit, may_read_values), FIELDS_MAX) if change.edit else ()
     diff = [{"field": path, "old": old, "new": new} for path, old, new in (*rows, *lines)]

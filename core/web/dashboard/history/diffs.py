@@ -46,11 +46,12 @@ def diffs_of(cluster: Cluster, revisions: Sequence[int], *, is_shared: bool, off
             old, new = (
                 without_record(to_client_time(orjson.loads(each), offset)) for each in (previous[replaced], value)
             )
-            diffs[str(revision)] = _diff(resource, old, new, is_shared)
+            diffs[str(revision)] = diff_of(resource, old, new, is_shared)
     return diffs
 
 
-def _diff(resource: str, old: Any, new: Any, is_shared: bool) -> Diff:
+def diff_of(resource: str, old: Any, new: Any, is_shared: bool) -> Diff:
+    """Return the diff of two versions of an object, with values hidden as in `diffs_of`."""
     diff: Diff = []
     for path, before, after in islice(_changed_fields(old, new, "", not is_shared or resource in REGISTRY), FIELDS_MAX):
         is_shown = resource != SECRETS and (not is_shared or bool(resource in REGISTRY and SHAREABLE.match(path)))
