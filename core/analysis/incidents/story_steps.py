@@ -54,7 +54,7 @@ def sections_of(view: ClusterView, incident: Incident, explanations: list[list[S
     if found := _overload(view, incident, explanations):
         return found
     sections: dict[str, Section] = {}
-    for explanation in explanations:
+    for explanation in sorted(explanations, key=_has_only_figures):
         root, *effects = (_section(incident, *step) for step in reversed(explanation))
         has_field = any(clause.mismatch for clause in root.clauses)
         is_effect = root.name in sections and incident.origin != Origin.FAULT
@@ -65,6 +65,11 @@ def sections_of(view: ClusterView, incident: Incident, explanations: list[list[S
                 if earlier is not section and section.name not in known:  # a workload after its Pod
                     earlier.clauses.extend(section.clauses)
     return [*sections.values(), *_proxy(view, incident.problems[0])] if sections else []
+
+
+def _has_only_figures(explanation: list[Step]) -> bool:
+    _, answer = explanation[-1]
+    return answer.symptom is FAILING and len(answer.clauses) == 1 and not answer.clauses[0].mismatch
 
 
 def _proxy(view: ClusterView, problem: Problem) -> list[Section]:
