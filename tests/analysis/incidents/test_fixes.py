@@ -20,6 +20,7 @@ from core.models import Cluster
 from core.simulator.faults import NothingToDo
 from tests.support.analysis.incidents import fix_cases as cases
 from tests.support.analysis.incidents.fix_cases import base, play
+from tests.support.analysis.incidents.readers import why
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
@@ -144,3 +145,24 @@ def test_a_bound_claim_is_not_recreated(monkeypatch):
     monkeypatch.setattr(fix_client, "propose_edit", lambda *_: edit)
     monkeypatch.setattr(search, "propose_edit", lambda *_: None)
     assert "immutable" in result_in(world, origin=Origin.NEW).reason
+
+
+@pytest.mark.parametrize("selector", ["app=web", "app=other"])
+def test_a_proxy_that_keeps_the_address_of_a_recreated_service_is_restarted(selector):
+    text = "server { listen 80; location / { proxy_pass http://web; } }"
+    site = cases.manifest("v1", "ConfigMap", "proxy", data={"default.conf": text})
+    mount = {"name": "site", "mountPath": "/etc/nginx/conf.d"}
+    proxy = cases.workload(
+        "Deployment", "proxy", [{"name": "site", "configMap": {"name": "proxy"}}], volumeMounts=[mount]
+    )
+    world = play(base(), site, proxy, "expose deploy proxy --port=80", cases.client("a", "-T 2 http://proxy/"), 90)
+    play(world, "delete svc web", f"expose deploy web --port=80 --selector={selector}", 60)
+    assert result_in(world).fix.diff[-1].title == "Restart Deployment default/proxy"
+
+
+def test_a_recreated_object_is_compared_with_the_deleted_one():
+    world = play(base(), *cases.CASES["recreated"][0], 60)
+    (incident,) = json.loads(why(world, "--json"))
+    diff = {row["field"]: (row["old"], row["new"]) for row in incident["cause"]["diff"]}
+    assert diff["spec.template.spec.containers[nginx].image"] == ("nginx:1.27", "nginx:1.277")
+    assert all(field.startswith(("spec.template", "metadata.labels")) for field in diff), diff

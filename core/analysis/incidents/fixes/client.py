@@ -3,8 +3,9 @@
 from collections.abc import Callable, Iterator
 from typing import cast
 
-from core.analysis.incidents.changes import ChangeLog
+from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
+from core.analysis.incidents.dependencies import is_dependency
 from core.analysis.incidents.fixes.calls import Call, failed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import SOURCE_FIELDS, readers_of
@@ -13,6 +14,7 @@ from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
 from core.analysis.incidents.grouping import CauseState, Incident, Origin, candidate_changes
 from core.analysis.incidents.objects import workload_of
+from core.analysis.incidents.pod_inputs import configuration_text
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.undo import can_undo
@@ -62,6 +64,7 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
         recent=[each for each in changes if each.time >= (incident.healthy_at or 0.0)],
         proposal=propose_edit(view, subjects),
         outdated=list(_outdated_pods(view, protected)),
+        callers=list(_earlier_callers(view, protected)),
         language=language(),
     )
 
@@ -78,3 +81,15 @@ def _outdated_pods(view: ClusterView, protected: Protected) -> Iterator[Obj]:
             resource, owner = workload_of(view.objects, "pods", pod)
             if change.after and created(pod) + 1 < change.time and (resource, key_of(owner)) in protected:
                 yield pod
+
+
+def _earlier_callers(view: ClusterView, protected: Protected) -> Iterator[Obj]:
+    """A proxy such as nginx resolves a name only when it starts, but a recreated Service has a new cluster IP."""
+    log = ChangeLog(view)
+    writes = (each for namespace in log.namespaces("services") for each in log.writes("services", namespace))
+    deletions = [each for each in writes if each.action == Action.DELETE]
+    for pod in view.objects.all("pods") if deletions else ():
+        resource, owner = workload_of(view.objects, "pods", pod)
+        text = configuration_text(view, pod) if (resource, key_of(owner)) in protected else ""
+        if any(created(pod) < each.time and is_dependency(pod, text, each.before) for each in deletions):
+            yield pod

@@ -45,6 +45,7 @@ class Inputs(NamedTuple):
     changes   the writes that can be reverted, likeliest first
     recent    those since the application was healthy
     outdated  the Pods that are older than the configuration that they read
+    callers   the Pods that name a Service that was deleted after they had started
     """
 
     state: Checkpoint
@@ -55,6 +56,7 @@ class Inputs(NamedTuple):
     recent: list[Change]
     proposal: Edit | None
     outdated: list[Obj]
+    callers: list[Obj]
     language: str
 
 
@@ -62,6 +64,7 @@ class Attempt(NamedTuple):
     """One try, and the copy on which it ran."""
 
     edits: Sequence[Edit]
+    restarted: list[Obj]
     operations: Sequence[Operation]
     result: Result
     copy: Runner
@@ -142,9 +145,10 @@ class _Search:
 
     def _restart(self) -> Steps:
         """The user may have corrected the mistake already. Any edit would then seem to help, if it replaces Pods."""
-        if not any(pod_replacements(self.view, (), self.inputs.subjects, self.inputs.outdated)):
+        outdated = self.inputs.outdated + self.inputs.callers
+        if not any(pod_replacements(self.view, (), self.inputs.subjects, outdated)):
             return None
-        return (yield from self._try([]))
+        return (yield from self._try([], outdated))
 
     def _restore(self) -> Steps:
         for changes in self._change_sets():
@@ -176,7 +180,7 @@ class _Search:
         edits = restoring_edits(self.view.objects, changes)
         if not edits or any(stops_workload(each.resource, each.before, each.after) for each in edits):
             return None
-        return (yield from self._try(edits))
+        return (yield from self._try(edits, [])) or (yield from self._try(edits, self.inputs.callers))
 
     def _propose(self) -> Steps:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
@@ -190,37 +194,36 @@ class _Search:
             if proposal.before and not edit.after:  # only the copy has this object
                 break
             edits[proposal[:3]] = edit._replace(after=reverted(proposal.after, proposal.before, edit.after))
-            found = yield from self._try(list(edits.values()))
-            if found or not (attempt := self._attempt_with(list(edits.values()))):
+            found = yield from self._try(list(edits.values()), [])
+            if found or not (attempt := self._attempt_with(list(edits.values()), [])):
                 return found
             subjects = self.inputs.subjects | {each.subject for each in attempt.result.problems}
             proposal = propose_edit(view_of(attempt.copy), sorted(subjects))
         return None
 
-    def _attempt_with(self, edits: list[Edit]) -> Attempt | None:
-        return next((each for each in self.attempts if each.edits == edits), None)
+    def _attempt_with(self, edits: list[Edit], restarted: list[Obj]) -> Attempt | None:
+        return next((each for each in self.attempts if each.edits == edits and each.restarted == restarted), None)
 
-    def _try(self, edits: list[Edit]) -> Steps:
-        if (attempt := self._attempt_with(edits)) is None:
+    def _try(self, edits: list[Edit], restarted: list[Obj]) -> Steps:
+        if (attempt := self._attempt_with(edits, restarted)) is None:
             self.gave_up = len(self.attempts) >= TRIES_MAX or process_time() > self.deadline
             if self.gave_up:
                 return None
             text = tr("Change {object}", object=some(list(map(name_of, edits)))) if edits else tr("Replace the Pods")
             yield Progress(len(self.attempts) + 1, text)
-            self.attempts.append(attempt := self._run_copy(edits))
+            self.attempts.append(attempt := self._run_copy(edits, restarted))
         return attempt if attempt.result.outcome == Outcome.ENDS else None
 
-    def _run_copy(self, edits: list[Edit]) -> Attempt:
+    def _run_copy(self, edits: list[Edit], restarted: list[Obj]) -> Attempt:
         copy = Runner.restore(self.inputs.state)
         try:
             operations = [operation_for(edit, copy.execute) for edit in edits]
-            outdated = () if edits else self.inputs.outdated
-            operations += list(pod_replacements(self.view, operations, self.inputs.subjects, outdated))
+            operations += list(pod_replacements(self.view, operations, self.inputs.subjects, restarted))
             for operation in operations:
                 perform(operation, copy.execute)
                 copy.run(0)
         except ApiError as error:
             message = error.reason if any(edit.resource == "secrets" for edit in edits) else str(error)
-            return Attempt(edits, (), Result(Outcome.REFUSED, message=message), copy)
+            return Attempt(edits, restarted, (), Result(Outcome.REFUSED, message=message), copy)
         result = self.verifier.verify(copy, patience=PATIENCE, hold=0 if edits else RESTART_HOLD)
-        return Attempt(edits, operations, result, copy)
+        return Attempt(edits, restarted, operations, result, copy)
