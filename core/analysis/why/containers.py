@@ -58,14 +58,12 @@ def command_text(words: Sequence[str]) -> str:
 
 
 def without_commands(clause: Clause, pod: Obj) -> Clause:
-    """Mask the commands of a Pod's containers and probes wherever a clause quotes them."""
+    """Mask the commands of a Pod's containers wherever a clause quotes them."""
     text, mismatch = clause.text, clause.mismatch
-    for container in reported(pod):
-        probes = (value.get("exec") or {} for key, value in container.spec.items() if key.endswith("Probe") and value)
-        for command in filter(None, (container.command, *(command_text(each.get("command") or ()) for each in probes))):
-            text = re.sub(f"(?<=[“„]){re.escape(command)}(?=[”“])", "…", text)
-            if mismatch and command in mismatch.wanted:
-                mismatch = mismatch._replace(field=mismatch.field._replace(value=""), wanted="…")
+    for command in filter(None, (container.command for container in reported(pod))):
+        text = re.sub(f"(?<=[“„]){re.escape(command)}(?=[”“])", "…", text)
+        if mismatch and command == mismatch.wanted:
+            mismatch = mismatch._replace(field=mismatch.field._replace(value=""), wanted="…")
     return clause._replace(text=text, mismatch=mismatch)
 
 

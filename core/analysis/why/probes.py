@@ -22,6 +22,7 @@ from core.linux.kernel.task import ANY_ADDRESS
 
 FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
+QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command timed out: ").*(?=")')
 SHORT = {
     # part of a probe's message → its summary
     "connection refused": marked("connection refused"),
@@ -42,9 +43,11 @@ def clauses(
     status = re.search(r"statuscode: (\d+)", message)
     reason = f"HTTP {status[1]}" if status else next((tr(SHORT[part]) for part in SHORT if part in message), "")
     message = view.secrets.masked_output(pod.obj, message.rpartition("\n")[2])
+    if not view.shows_commands:
+        message = QUOTED_ACTION.sub("…", message)
     code = tr("exit code {code}", code=report["code"]) if report.get("code") else ""
     reason = reason or ", ".join(filter(None, (code, message and quoted(message)))) or tr("no output")
-    wanted = _action_text(handler, action)
+    wanted = _action_text(handler, action if view.shows_commands else action | {"command": None, "path": "…"})
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
     if handler == "exec":
@@ -66,7 +69,7 @@ def clauses(
 
 def _action_text(handler: str, action: Obj) -> str:
     if handler == "exec":
-        return tr("command “{command}”", command=command_text(action.get("command") or ()))
+        return tr("command “{command}”", command=command_text(action.get("command") or ()) or "…")
     request = {"tcpSocket": "TCP", "grpc": "gRPC"}.get(handler, f"GET {action.get('path', '/')}")
     port = f"{action['host']}:{action['port']}" if action.get("host") else action["port"]
     return tr("{request} on port {port}", request=request, port=port)

@@ -45,6 +45,7 @@ CODES = {
 }
 PROBED = re.compile(PROBE_KILLED.format(name=r"(\S+)", kind=r"(\w+)", restarted=""), re.IGNORECASE)
 UNHEALTHY = re.compile(r"(Liveness|Startup) probe failed")
+HOOK_ACTION = re.compile(r"""(?<=^command ').*(?=' exited with )|(?<=^Get ")[^"]*""")
 SAME_TIME = 2.0  # seconds between a fault and the exit that it causes
 LOOP_RESTARTS = 2  # after which a container that runs again counts as being in a crash loop
 RECOVERY_SECONDS = 30  # by which a container must outlast its previous run to count as recovered
@@ -185,7 +186,10 @@ def _last_record(view: View, pod: Thing, container: Reported) -> Container | Non
 def _killed(view: View, pod: Thing, container: Reported, record: Container | None, end: float) -> Iterator[Clause]:
     """Yield the hook or probe for which the kubelet stopped a container."""
     if record and (error := prober.hook_result(record, prober.POST_START)):
-        error = view.secrets.masked_output(pod.obj, " ".join(error.rpartition(" - error: ")[2].split()))
+        error = " ".join(error.rpartition(" - error: ")[2].split())
+        if not view.shows_commands:
+            error = HOOK_ACTION.sub("…", error)
+        error = view.secrets.masked_output(pod.obj, error)
         text = tr(
             "The kubelet killed container {name} because its postStart hook failed: {message}",
             name=container.name,

@@ -16,7 +16,7 @@ def redacted_view(view: ClusterView) -> ClusterView:
     def journal(*kinds: Any, most: int, **fields: Any) -> list[Past[Any]]:
         return [replace(past, event=_event(past.event)) for past in view.journal(*kinds, most=most, **fields)]
 
-    return replace(view, objects=_RedactedObjects(view.objects), journal=journal)
+    return replace(view, objects=_RedactedObjects(view.objects), journal=journal, is_shared=True)
 
 
 class _RedactedObjects:
