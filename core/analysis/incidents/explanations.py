@@ -1,6 +1,7 @@
 """Asks `core.analysis.why` about one subject, or about everything in the cluster that waits or fails."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.problem import Problem
@@ -33,7 +34,15 @@ def explain(view: ClusterView, address: str) -> Chain | None:
     if kind == PACKET and view.is_past:
         raise NotKept(tr(NO_PAST_PACKETS))
     walk = packets.read(view, *packets.parts_of(subject)).walk if kind == PACKET else None
-    return ask(view, address, walk)
+    chain = ask(view, address, walk)
+    return chain and _for_display(view, chain)
+
+
+def _for_display(view: ClusterView, chain: Chain) -> Chain:
+    """Add the advice, unless the subject has recovered or an exercise hides anything."""
+    needs_advice = not view.hidden and worst(chain.clauses) != Verdict.HOLDS
+    advice = dict.fromkeys(each.mismatch.advice for each in chain.clauses if each.mismatch and needs_advice)
+    return replace(chain, advice=" ".join(filter(None, advice)))
 
 
 def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
@@ -46,7 +55,7 @@ def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:
     listed = {problem.subject for problem in detected}
     for subject in subjects(view):
         if subject not in listed and (chain := ask(view, subject)) and worst(chain.clauses) != Verdict.HOLDS:
-            yield subject, chain
+            yield subject, _for_display(view, chain)
 
 
 def subjects(view: ClusterView) -> Iterator[str]:
@@ -69,4 +78,4 @@ def explanation_of(view: ClusterView, problem: Problem) -> Chain:
     """Explain a problem. If no question covers it, the explanation repeats the symptom."""
     symptom = (fails if problem.warn_at <= view.now else waits)(problem.text, problem.subject)
     chain = chain_of(steps_of(view, problem.subject))
-    return chain if chain and chain.clauses else Chain(tr("What is wrong?"), (symptom,), ())
+    return _for_display(view, chain) if chain and chain.clauses else Chain(tr("What is wrong?"), (symptom,), ())

@@ -112,6 +112,7 @@ class Chain:
     question: str
     clauses: tuple[Clause, ...]
     next: tuple[Next, ...]
+    advice: str = ""
 
     @property
     def is_wrong(self) -> bool:

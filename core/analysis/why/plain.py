@@ -19,5 +19,7 @@ def lines(subject: str, chain: Chain) -> Iterator[str]:
     for one in chain.clauses:
         yield f"  {SIGNS[one.verdict]} {one.text}"
         yield f"      {one.proof.subject.rstrip('/')} {one.proof.what}".rstrip()
+    if chain.clauses and chain.advice:
+        yield f"  What to do: {chain.advice}"
     for step in chain.next:
         yield f"  → {step.said}"

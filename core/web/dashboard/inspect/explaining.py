@@ -27,10 +27,10 @@ def explained(view: ClusterView, address: str, panel: Panel) -> Panel:
         return panel
     reasons, steps = linked(view, chain, address)
     if panel.why.is_wrong:
-        return replace(panel, reasons=Reasons(None, reasons, steps))
+        return replace(panel, reasons=Reasons(None, reasons, steps, chain.advice))
     first, *others = reasons
     why = Why(f"{chain.question} {first.text}", chain.is_wrong)
-    return replace(panel, why=why, reasons=Reasons(first, tuple(others), steps))
+    return replace(panel, why=why, reasons=Reasons(first, tuple(others), steps, chain.advice))
 
 
 def linked(view: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
@@ -77,4 +77,4 @@ def troubles(view: ClusterView) -> Iterator[Trouble]:
     """For the page, with links."""
     for subject, chain in problems(view):
         name = subject.rstrip("/").rpartition("/")[2]
-        yield Trouble(subject, name, chain.question, Reasons(None, *linked(view, chain, subject)))
+        yield Trouble(subject, name, chain.question, Reasons(None, *linked(view, chain, subject), chain.advice))

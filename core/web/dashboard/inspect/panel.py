@@ -73,6 +73,7 @@ class Reasons(NamedTuple):
     proof: Reason | None
     clauses: tuple[Reason, ...]
     next: tuple[Reason, ...]
+    advice: str = ""
 
 
 @dataclass(frozen=True, slots=True)
