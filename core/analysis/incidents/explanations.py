@@ -39,10 +39,11 @@ def explain(view: ClusterView, address: str) -> Chain | None:
 
 
 def _for_display(view: ClusterView, chain: Chain) -> Chain:
-    """Add the advice, unless the subject has recovered or an exercise hides anything."""
+    """Leave out implied clauses. Add the advice, unless the subject has recovered or an exercise hides anything."""
     needs_advice = not view.hidden and worst(chain.clauses) != Verdict.HOLDS
     advice = dict.fromkeys(each.mismatch.advice for each in chain.clauses if each.mismatch and needs_advice)
-    return replace(chain, advice=" ".join(filter(None, advice)))
+    clauses = tuple(each for each in chain.clauses if not each.is_implied)
+    return replace(chain, clauses=clauses, advice=" ".join(filter(None, advice)))
 
 
 def problems(view: ClusterView) -> Iterator[tuple[str, Chain]]:

@@ -57,6 +57,7 @@ class Clause(NamedTuple):
 
     message   the untranslated text that it quotes from a component or a log
     cited     the objects that it names
+    is_implied  the next clause says the same, so only a summary needs this one
     """
 
     text: str
@@ -65,6 +66,7 @@ class Clause(NamedTuple):
     message: str = ""
     cited: tuple[Address, ...] = ()
     mismatch: Mismatch | None = None
+    is_implied: bool = False
 
 
 class Next(NamedTuple):

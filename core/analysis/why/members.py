@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from core.analysis.why.answer import Clause, fails
-from core.analysis.why.last_fault import last_fault
+from core.analysis.why.last_fault import last_action, last_fault
 from core.analysis.why.silence import panel_of
 from core.analysis.why.static_pods import causes, node_holding
 from core.analysis.why.view import View
@@ -31,10 +31,12 @@ def impairments(
 def absent(view: View, row: Mapping[str, Any]) -> Iterator[Clause]:
     """What is wrong with one member, as the status has it, and whose doing that is; nothing when it counts."""
     name, address = row["name"], panel_of(row["name"])
+    is_static = row["state"] == State.STOPPED and node_holding(view, name)
     if row["state"] != State.RUNNING:
-        yield fails(
-            tr("{member} is {state}", member=name, state=term(row["state"])), address, trc("a proof", "its process")
-        )
+        text = tr("{member} is {state}", member=name, state=term(row["state"]))
+        action = None if is_static else last_action(view, name)
+        is_implied = action is not None and action.event.verb in ("kill", "pause")
+        yield fails(text, address, trc("a proof", "its process"))._replace(is_implied=is_implied)
     elif len(row["hears"]) < view.status["etcd"]["needed"]:
         others = len([peer for peer in row["hears"] if peer != name])
         if others:
@@ -49,5 +51,4 @@ def absent(view: View, row: Mapping[str, Any]) -> Iterator[Clause]:
         yield fails(text, address, trc("a proof", "its peers"))
     else:
         return
-    is_static = row["state"] == State.STOPPED and node_holding(view, name)
     yield from causes(view, name) if is_static else last_fault(view, name)
