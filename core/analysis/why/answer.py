@@ -39,8 +39,8 @@ class Mismatch(NamedTuple):
     """A field whose value does not fit what the cluster has. It never holds a Secret's value.
 
     field      the place to edit: in the workload, not in its Pod
-    wanted     what the field asks for
-    found      what exists instead; empty if nothing does
+    wanted     what the field asks for; empty if it has no single value
+    found      what exists instead; empty if there is nothing to compare it with
     reference  the row of the table of references, if it comes from there
     advice     what to do or decide, as a full sentence
     """
