@@ -133,6 +133,8 @@ def _with_identity(old: Obj, new: Obj) -> Obj:
         text = TOKEN_VOLUME.sub(name, text)
     obj: Obj = orjson.loads(text)
     for part, name in ASSIGNED:
+        if part == "spec" and obj["apiVersion"] != "v1":
+            continue
         if obj.get(part, {}).get(name, "None") not in ("None", ["None"]):  # a user chooses a headless Service
             del obj[part][name]
             obj[part] |= {name: new[part][name]} if name in new.get(part, ()) else {}

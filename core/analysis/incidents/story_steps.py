@@ -132,7 +132,7 @@ def _section(incident: Incident, subject: Thing, answer: Answer) -> Section:
 
 def _name(subject: Thing) -> str:
     if subject.kind == "pods":
-        kind, _, name = workload_of(subject.obj).split("/")
+        kind, _, name = workload_of(subject.obj).split("/", 2)
         return f"{kind} {name}"
     return f"{subject.obj['kind']} {subject.key.name}" if subject.obj else subject.name
 
@@ -168,8 +168,8 @@ def about_workloads(view: ClusterView, text: str, quoted: str = "") -> str:
     """Replace the generated names of Pods, except those in a message that the text has `quoted`."""
     words = _words(text.replace(quoted, ""))
     for pod in (each for each in view.objects.all("pods") if each["metadata"]["name"] in words):
-        kind, _, workload = workload_of(pod).split("/")
-        if kind not in ("Pod", "StatefulSet"):
+        kind, _, workload = workload_of(pod).split("/", 2)
+        if kind not in ("Pod", "StatefulSet") and re.fullmatch(r"[\w.-]+", workload):
             name, phrase = key_of(pod).name, tr("a Pod of {workload}", workload=workload)
             text = re.sub(rf"^((The )?Pod )?{name}\b", capitalized(phrase), text)
             text = re.sub(rf"(?<= )((the )?Pod )?{name}\b", phrase, text)

@@ -167,6 +167,6 @@ def autoscaler_check(view: View, service: Thing) -> Iterator[Next]:
 
 
 def _autoscalers(view: View, workload: str) -> list[Obj]:
-    kind, namespace, name = workload.split("/")
+    kind, namespace, name = workload.split("/", 2)
     scalers = view.objects.all(AUTOSCALERS, namespace)
     return [each for each in scalers if each["spec"]["scaleTargetRef"].items() >= {("kind", kind), ("name", name)}]

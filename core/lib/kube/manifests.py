@@ -22,10 +22,11 @@ def manifest_of(obj: Obj) -> Obj:
     """Return a manifest that creates an object like this one in another cluster."""
     found = {key: value for key, value in clone(obj).items() if key != "status"}
     found["metadata"] = _metadata(obj["metadata"])
+    is_built_in = obj["apiVersion"] in ("v1", "apps/v1", "batch/v1")  # a custom resource can have any kind and spec
     spec = found.get("spec") or {}
-    if "template" in spec:
+    if is_built_in and "template" in spec:
         spec["template"] = template_of(obj)
-    match obj["kind"]:
+    match obj["kind"] if is_built_in else "":
         case "Node":
             taints = [each for each in spec.get("taints", ()) if not each["key"].startswith(ADDED_TAINTS)]
             found["metadata"].pop("annotations", None)
