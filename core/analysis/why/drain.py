@@ -42,7 +42,7 @@ def _blocked(source: Field, budget: Obj, pod: Obj, ready: int) -> Answer:
         value=field.value,
     )
     advice = tr(
-        "This may be intended. To drain the node, the budget must allow fewer Pods than the workload has replicas."
+        "This may be intended. To drain the node, the budget must require fewer Pods than the workload has replicas."
     )
     mismatch = Mismatch(
         field,

@@ -72,7 +72,9 @@ def _own_resolver(view: View, caller: Obj) -> Answer | None:
         return None
     field = editable_field(view, Field.of("pods", caller, ("spec", "dnsPolicy"), policy))
     text = tr(
-        "{name} has dnsPolicy: {policy}, so it does not get the cluster's DNS settings", name=field.name, policy=policy
+        "{name} has dnsPolicy: {policy}, so it does not get the cluster's DNS settings",
+        name=field.name,
+        policy=f"{policy} (hostNetwork: true)" if spec.get("hostNetwork") else policy,
     )
     mismatch = Mismatch(
         field, policy, "", advice=tr("To resolve the names of Services, set dnsPolicy to {policy}.", policy=needed)
