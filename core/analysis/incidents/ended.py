@@ -26,7 +26,6 @@ WORK_MAX = 2000  # times × Pods
 DELAYS = (5.0, 20.0, 75.0, 300.0)  # seconds after a change, for an incident that ends by itself
 JUST_BEFORE = 0.01  # seconds
 REPORTS_MAX, SERVICES_MAX = 3, 10
-RECENT_SECONDS = 900  # of cluster time, for which an incident that has ended is reported
 CACHED = 1024
 
 
@@ -85,11 +84,6 @@ def earlier_incidents(view: ClusterView, times: Iterable[float]) -> dict[float, 
     most = max(TIMES_MIN, min(TIMES_MAX, WORK_MAX // (len(view.objects.all("pods")) + 1)))
     history = _history_of(view.cluster)
     return {time: _observed.get((history, time)) or _incidents_at(history, time) for time in earlier[-most:]}
-
-
-def recently_ended(view: ClusterView, current: Sequence[Incident], seen: Iterable[float] = ()) -> list[Ended]:
-    """Return the incidents that have ended lately, newest first. `seen` has further times at which to look."""
-    return ended_incidents(view, [*likely_times(view, view.now - RECENT_SECONDS), *seen], current)
 
 
 def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence[Incident]) -> list[Ended]:

@@ -7,8 +7,8 @@ from functools import wraps
 
 from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer, Clause, fails
-from core.analysis.why.policies import blocked, peer_of
-from core.analysis.why.request_paths import caller_name, pods_of
+from core.analysis.why.policies import blocked, caller_name, peer_of
+from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, key_of

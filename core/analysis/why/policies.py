@@ -36,7 +36,7 @@ def blocked(view: View, client: Peer, server: Peer, protocol: str, port: int) ->
             peers=_pod_text(view, other.pod, field.namespace),
             ports=f"{shown}/{protocol.upper()}",
         )
-        ends = {"client": _name(client.pod), "server": _name(server.pod)}
+        ends = {"client": caller_name(client.pod), "server": caller_name(server.pod)}
         text = tr(
             "The NetworkPolicy {name} drops the connections from {client} to {server}", name=key_of(policy), **ends
         )
@@ -61,13 +61,14 @@ def _closeness(objects: ListedObjects, policy: Obj, direction: str, other: Peer)
     return bool(rules), bool(policy["spec"].get("podSelector")), any(rules)
 
 
-def _name(pod: Obj) -> str:
+def caller_name(pod: Obj) -> str:
+    """Return the name of a Pod's workload, or its own if it has none."""
     return workload_of(pod).rpartition("/")[2]
 
 
 def _pod_text(view: View, pod: Obj, namespace: str) -> str:
     labels = {key: value for key, value in labels_of(pod).items() if key not in GENERATED_LABELS}
-    text, home = _pods_text({"matchLabels": labels}) if labels else _name(pod), key_of(pod).namespace
+    text, home = _pods_text({"matchLabels": labels}) if labels else caller_name(pod), key_of(pod).namespace
     if home == namespace:
         return text
     found = view.objects.get("namespaces", "", home)

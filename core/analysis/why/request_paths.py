@@ -63,11 +63,6 @@ def policy_clause(view: View, call: FailedCall) -> Clause | None:
     return blocked(view, source, peer_of(server), "tcp", call.port) if source and server else None
 
 
-def caller_name(pod: Obj) -> str:
-    """Return the name of a Pod's workload, or its own if it has none."""
-    return workload_of(pod).rpartition("/")[2]
-
-
 def injected_rate(view: View, target: str) -> int:
     """Return the requests a second that the `load` fault now sends to `service/NAMESPACE/NAME`."""
     rows = (row for row in view.status["faults"] if (row["kind"], row["target"]) == (LOAD, target))

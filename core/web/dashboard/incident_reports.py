@@ -23,6 +23,7 @@ from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Mismatch
+from core.analysis.why.mismatches import path_text
 from core.journal.traffic import sum_of_edges
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.manifests import configuration_of
@@ -163,7 +164,7 @@ def mismatch_fields(view: ClusterView, mismatch: Mismatch) -> dict[str, str]:
     return {
         "title": f"{resource.kind if resource else field.resource} {key}",
         "object": f"{field.resource}/{key}",
-        "path": "".join(f"[{each}]" if isinstance(each, int) else f".{each}" for each in field.path).lstrip("."),
+        "path": path_text(field.path),
         **{name: getattr(mismatch, name) for name in ("wanted", "found", "advice")},
     }
 

@@ -2,12 +2,17 @@
 
 import pytest
 
-from core.analysis.incidents.ended import RECENT_SECONDS, recently_ended
+from core.analysis.incidents.ended import ended_incidents, likely_times
 from core.analysis.incidents.grouping import candidate_changes, incidents
+from core.web.dashboard.views.text import ENDED_SECONDS
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def recently_ended(view, current):
+    return ended_incidents(view, likely_times(view, view.now - ENDED_SECONDS), current)
 
 
 def run(world: World, *commands: str, seconds: int = 40) -> None:
@@ -24,7 +29,7 @@ def test_an_ended_incident_is_reported_once_under_its_identity(fault):
     assert recently_ended(view_of(world), [incident]) == []
     run(world, "delete deploy web", "create deploy web --image=nginx:1.27")
     assert [each.incident.id for each in recently_ended(view_of(world), [])] == [incident.id]
-    world.run(RECENT_SECONDS)
+    world.run(ENDED_SECONDS)
     assert recently_ended(view_of(world), []) == []
 
 

@@ -4,7 +4,8 @@ from core.analysis.references.model import Field
 from core.analysis.why import dns
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.calls.lookups import unanswered
-from core.analysis.why.request_paths import caller_name, policy_clause, service_ports
+from core.analysis.why.policies import caller_name
+from core.analysis.why.request_paths import policy_clause, service_ports
 from core.analysis.why.spoken import some
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import other_ports

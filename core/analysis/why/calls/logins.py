@@ -5,7 +5,7 @@ from core.analysis.references.model import Field, Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.mismatches import editable_field, field_text
-from core.analysis.why.request_paths import caller_name
+from core.analysis.why.policies import caller_name
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import Cause, FailedCall

@@ -8,7 +8,7 @@ from core.analysis.why import dns
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.endpoints import has_endpoint
 from core.analysis.why.mismatches import editable_field, field_text
-from core.analysis.why.request_paths import caller_name
+from core.analysis.why.policies import caller_name
 from core.analysis.why.subjects import thing_at
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View

@@ -7,7 +7,7 @@ from core.analysis.references.calls import permission_text
 from core.analysis.references.model import Field, Path
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.mismatches import editable_field
-from core.analysis.why.request_paths import caller_name
+from core.analysis.why.policies import caller_name
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import address_of
 from core.analysis.why.symptoms import Symptom

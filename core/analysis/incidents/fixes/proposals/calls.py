@@ -7,6 +7,7 @@ from core.analysis.incidents.fixes.proposals.model import Proposal, fields_in, u
 from core.analysis.incidents.fixes.proposals.names import near_object
 from core.analysis.incidents.fixes.proposals.services import exclusive_labels
 from core.analysis.incidents.fixes.proposals.similarity import corrected_labels, is_near
+from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.analysis.references import access, selectors
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
@@ -19,7 +20,6 @@ from core.lib.kube.pods import workload_of
 from core.lib.kube.secret_values import MASK
 from core.lib.kube.wellknown import NAMESPACE_NAME
 
-RECENT_SECONDS = 330  # a container that crashes calls again after at most five minutes
 HOST = re.compile(r"([\w-]+)(?:\.([\w-]+)(\.svc(?:\.cluster\.local)?)?)?")
 
 
@@ -71,7 +71,7 @@ def refused_peer(inputs: Inputs, call: FailedCall, caller: Obj) -> Iterator[Prop
         for each in selectors.peers(inputs)
         if "/".join(each.source.address[1:]) in policies and "from" in each.source.path
     ]
-    clients = (each.client for each in recent_failures(inputs.view, RECENT_SECONDS) if each.policy == call.policy)
+    clients = (each.client for each in recent_failures(inputs.view, SERIES_SECONDS) if each.policy == call.policy)
     refused = {workload_of(pod) for client in clients if client and (pod := inputs.get(PODS, *client.split("/")))}
     is_only = len(refused) == 1 and all(each.state == State.BROKEN for each in peers)
     for source in (each.source for each in peers if each.state == State.BROKEN):

@@ -7,6 +7,7 @@ from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.proposals import calls, containers, names, services
 from core.analysis.incidents.fixes.proposals.model import Proposal, edit_of, owner_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.failure_series import SERIES_SECONDS
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Address, Field, Kind, Reference, State
@@ -68,7 +69,7 @@ def _alternatives(inputs: Inputs, subjects: Iterable[str]) -> Iterator[Iterable[
     for reference in references:
         if reference.is_problem or reference.kind == Kind.PROBE:
             yield from (rule(inputs, reference) for rule in RULES.get(reference.kind, ()))
-    for call in recent_failures(inputs.view, calls.RECENT_SECONDS):
+    for call in recent_failures(inputs.view, SERIES_SECONDS):
         caller = inputs.get(PODS, *call.client.split("/")) if call.client else None
         if caller and call.cause in CALL_RULES and (call.client in pods or call.pod in pods):
             yield CALL_RULES[call.cause](inputs, call, caller)
