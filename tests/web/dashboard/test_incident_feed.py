@@ -12,6 +12,8 @@ from channels.testing import WebsocketCommunicator
 from core.web.common.access.rights import Permission
 from core.web.dashboard import outlook
 from core.web.dashboard.feed.broadcast import Subscriber
+from core.web.dashboard.feed.consumers import ClusterConsumer
+from core.web.dashboard.incident_feed import consumer
 from core.web.dashboard.incident_feed.reporter import ROUTINE, URGENT, Reporter, Viewer, pause_after
 from core.web.dashboard.incident_feed.times import IncidentTimes
 from core.web.dashboard.routing import websocket_application
@@ -44,6 +46,27 @@ async def test_a_socket_that_asks_gets_reports_in_its_language():
             assert (await plain.receive_json_from())["t"] != "report"
         for socket in sockets:
             await socket.disconnect()
+
+
+async def test_a_socket_that_fails_stops_its_reporter(monkeypatch):
+    cluster = (await sync_to_async(web_cluster)()).cluster
+    await cluster.arefresh_from_db()
+    path = f"/ws/clusters/{cluster.name}/?since={cluster.revision}.{cluster.journal_seq}&reports=1"
+    socket = WebsocketCommunicator(guarded(websocket_application), path, HEADERS)
+    await socket.connect(30)
+    await told(socket, lambda message: message["t"] == "report", 30)
+    reporters = []
+
+    async def fail(self, **_):
+        reporters.append(consumer._reporters[self.broadcast])
+        await ClusterConsumer.disconnect(self, 1011)
+        raise OSError("lost")
+
+    monkeypatch.setattr(consumer.ReportingConsumer, "receive", fail)
+    await socket.send_to("here")
+    with pytest.raises(OSError, match="lost"):
+        await socket.wait(30)
+    assert reporters[0].task.cancelling()
 
 
 async def test_viewers_with_the_same_rights_share_one_report(monkeypatch):

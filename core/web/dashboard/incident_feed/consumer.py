@@ -32,13 +32,15 @@ class ReportingConsumer(ClusterConsumer):
         if self.broadcast and self.viewer and text_data == HERE:
             _reporters[self.broadcast].invalidate(URGENT)
 
-    async def disconnect(self, code: int) -> None:
-        """Stop the reporter after its last viewer."""
-        if self.broadcast and self.viewer:
-            _reporters[self.broadcast].viewers.discard(self.viewer)
-            if not _reporters[self.broadcast].viewers:
-                _reporters.pop(self.broadcast).task.cancel()
-        await super().disconnect(code)
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        """Stop the reporter after its last viewer. Channels does not call `disconnect` after an error."""
+        try:
+            await super().__call__(scope, receive, send)
+        finally:
+            if self.broadcast and self.viewer:
+                _reporters[self.broadcast].viewers.discard(self.viewer)
+                if not _reporters[self.broadcast].viewers:
+                    _reporters.pop(self.broadcast).task.cancel()
 
     def _rights(self) -> frozenset[Permission]:
         visitor: Visitor = self.scope["current_visitor"]()
