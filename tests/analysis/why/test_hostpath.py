@@ -27,4 +27,5 @@ def test_local_path_refuses_a_claim(claim, error):
     world.run(5)
     assert phase(world, CLAIMS, "data") == "Pending"
     assert any(error in event["message"] for event in world.all("events") if event["reason"] == "ProvisioningFailed")
-    assert "refuses it: " in str(asked(ClusterView.of(world.cluster), "claim/default/data"))
+    text, _ = asked(ClusterView.of(world.cluster), "claim/default/data")
+    assert error in text.partition("refuses it: ")[2]
