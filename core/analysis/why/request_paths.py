@@ -49,8 +49,8 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         yield from packet.partitioned(view, affected if total.failed else ())
     if total.policy:
         calls = sorted(each.call for series in view.failure_series.values() for each in series if each.is_ongoing)
-        ends = {service, *(str(key_of(pod)) for pod in pods)}
-        clauses = (policy_clause(view, call) for call in calls if call.policy and (call.target or call.pod) in ends)
+        servers = {service, *(str(key_of(pod)) for pod in pods)}
+        clauses = (policy_clause(view, call) for call in calls if call.policy and (call.target or call.pod) in servers)
         yield from list(islice(filter(None, clauses), 1)) or packet.blocking(total.policy.split(","))
 
 
