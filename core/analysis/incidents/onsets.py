@@ -13,7 +13,7 @@ from core.analysis.why.rollout import LOOPS
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.traffic import edges_of, is_troubled, newest_rows
 from core.kubernetes.kubelet.backoff import RESET_AFTER
-from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import is_ready
 from core.models.fields import load_json
 
@@ -142,8 +142,9 @@ def unhealthy_since(view: ClusterView, resource: str, obj: Obj, changes: Sequenc
             is_undisturbed = not any(start + BRIEF_SECONDS < time <= end for time in changes)
             if is_undisturbed and not was_replaced and end - start < RESET_AFTER:
                 brief[generation] = max(brief.get(generation, 0.0), end - start + JITTER_SECONDS)
+    shortest = 0 if is_true(obj, "ReplicaFailure") else BRIEF_SECONDS  # rejected Pods are never briefly ready
     for period in periods:
-        if period.end - period.start >= brief.get(period.generation, BRIEF_SECONDS):
+        if period.end - period.start >= brief.get(period.generation, shortest):
             return Onset(period.end, has_worked=period.generation != ABSENT)
     return Onset(view.now, has_worked=False)
 

@@ -69,3 +69,15 @@ def test_a_few_successes_do_not_end_an_outage():
         run_live(world, 4)
         starts |= {each.since for each in incidents(view_of(world)) if each.failures}
     assert len(starts) == 1
+
+
+def test_a_quota_is_the_cause_even_if_the_pods_were_ready_only_briefly():
+    world = World(members=1)
+    kubectl(world, "create deployment wiki --image=nginx:1.27")
+    kubectl(world, "expose deployment wiki --port=80")
+    kubectl(world, "rollout status deployment wiki")
+    kubectl(world, "create quota none --hard=pods=0")
+    world.run(0.5)
+    kubectl(world, "delete pods --all")
+    world.run(40)
+    assert [(each.cause.kind, each.origin) for each in incidents(view_of(world))] == [("ResourceQuota", "change")]

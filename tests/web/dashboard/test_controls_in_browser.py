@@ -1,5 +1,6 @@
 """A panel's menus, Find, Skip ahead and a lesson's footer, on a real instance."""
 
+import re
 import subprocess
 import sys
 
@@ -144,6 +145,8 @@ def test_a_fix_shows_what_it_deletes_before_it_does(machine: Machine, page: Page
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
     namespace = f"{cluster.url}/api/v1/namespaces/default"
+    # A fix keeps a quota that was created within ten seconds of the application.
+    expect(page.locator("#clock")).not_to_contain_text(re.compile("00:00:[01]"), timeout=60_000)
     quota = {"metadata": {"name": "none"}, "spec": {"hard": {"pods": "0"}}}
     cluster.session.post(f"{namespace}/resourcequotas", json=quota).raise_for_status()
     eventually(lambda: cluster.session.get(f"{namespace}/resourcequotas/none").json().get("status"))
