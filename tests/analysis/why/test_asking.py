@@ -14,6 +14,7 @@ from core.analysis.why.rollout import LOOPS as KEPT_UP
 from core.analysis.why.subjects import UnknownSubject, named
 from core.analysis.why.undeleted import FINALIZERS
 from core.kubernetes.scheduler.messages import fit_error, reasons_of
+from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
 from core.web.dashboard.inspect.controller.facts import LOOPS
@@ -122,12 +123,12 @@ def test_reasons_of_the_scheduler_are_read_as_they_were_written() -> None:
 
 
 def test_questions_are_about_things_that_exist() -> None:
-    others = {"etcd", "member", "apiserver", "scheduler", "controllers", "component", "packet"}
+    others = {"etcd", "member", "apiserver", "scheduler", "controllers", "component", "packet", GATEWAYS, HTTP_ROUTES}
     assert {kind for question in QUESTIONS for kind in question.about} <= REGISTRY.keys() | others
 
 
 def test_each_question_is_a_file_and_a_row() -> None:
-    modules = {path.stem: ast.parse(path.read_text()) for path in Path(core.analysis.why.__file__).parent.glob("*.py")}
+    modules = {path.stem: ast.parse(path.read_text()) for path in Path(core.analysis.why.__file__).parent.rglob("*.py")}
     asking = {
         name: (ast.get_docstring(tree) or "").partition(":")[0].lower()
         for name, tree in modules.items()
