@@ -42,6 +42,7 @@ async def test_a_socket_that_asks_gets_reports_in_its_language():
         for socket, symptom in ((english, "paused"), (german, "angehalten")):
             message = await told(socket, lambda message: message.get("report"), 30)
             assert message["report"]["faults"][0]["symptom"] == symptom
+            assert ("How it began" in message["report"]["pane"]) == (socket is english)
         while not plain.output_queue.empty():
             assert (await plain.receive_json_from())["t"] != "report"
         for socket in sockets:
