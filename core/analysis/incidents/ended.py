@@ -117,6 +117,9 @@ def _extend(lasting: list[_Period], incident: Incident, time: float) -> None:
     """Add an incident to the period that it continues, or begin one. During a recovery, its cause can be unknown."""
     for index, period in enumerate(lasting):
         known = period.incident
+        if incident.cause and known.cause in incident.cause.related:  # a second change has made it worse
+            lasting[index] = _Period(replace(incident, since=known.since), period.first, time)
+            return
         if _is_related(known, incident) and len({known.cause, incident.cause} - {None}) < 2:
             subjects = _subjects(known)
             added = tuple(problem for problem in incident.problems if problem.subject not in subjects)

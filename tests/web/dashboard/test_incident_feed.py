@@ -103,3 +103,13 @@ def test_an_incident_that_the_past_does_not_show_gets_an_impact_report():
         world.run(30)
         report = outlook.report_of(view_of(world), may_work=True, track=times.track)
     assert "Resolved: Service default/front" in report["pane"]
+
+
+def test_an_incident_that_gains_a_second_cause_gets_one_impact_report():
+    world, times = web_cluster(), IncidentTimes()
+    for faults in (["kill etcd-1"], ["kill etcd-2"], ["restart etcd-1", "restart etcd-2"]):
+        inject(world, *faults)
+        world.run(5)
+        report = outlook.report_of(view_of(world), may_work=True, track=times.track)
+    assert report["pane"].count("Resolved:") == 1
+    assert "etcd-2 was killed" in report["pane"]
