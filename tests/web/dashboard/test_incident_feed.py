@@ -9,6 +9,7 @@ import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
+from core.models import Cluster
 from core.web.common.access.rights import Permission
 from core.web.dashboard import outlook
 from core.web.dashboard.feed.broadcast import Subscriber
@@ -87,6 +88,19 @@ async def test_viewers_with_the_same_rights_share_one_report(monkeypatch):
     reporter.task.cancel()
     assert len(views) == 2
     assert ["hx-post" in pane for pane in panes] == [True, False] * 3
+
+
+async def test_the_report_of_a_paused_cluster_does_not_expire():
+    world = await sync_to_async(web_cluster)()
+    await sync_to_async(inject)(world, "kill scheduler")
+    reporter = Reporter(SimpleNamespace(server=SimpleNamespace(cluster_id=world.cluster.pk)))
+    reporter.task.cancel()
+    for is_paused, expected in ((False, ROUTINE), (True, inf)):
+        await Cluster.objects.aupdate(paused=is_paused)
+        with in_virtual_time(world):
+            (message,), lifetime = await sync_to_async(reporter._read)([Viewer(Subscriber(), frozenset)])
+        assert "scheduler" in message
+        assert lifetime == expected
 
 
 def test_heartbeats_and_successful_requests_need_no_report():

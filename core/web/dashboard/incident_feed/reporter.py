@@ -135,6 +135,8 @@ class Reporter:
 def _lifetime(view: ClusterView, report: dict[str, Any]) -> float:
     if "problems" not in report:
         return inf
+    if view.cluster.paused and not hasattr(view.cluster, "run"):
+        return inf
     if view.cluster.stands:  # no batch says that a lab's step has stopped hiding the causes
         return ROUTINE
     until_timer: float = (report.get("due", inf) - view.now) / view.cluster.speed
