@@ -104,6 +104,12 @@ def test_two_incidents_are_in_sight(machine: Machine, page: Page) -> None:
         cluster.session.delete(f"{services}/{name}").raise_for_status()
 
 
+def test_a_notification_is_visible_with_reduced_motion(page: Page) -> None:
+    page.emulate_media(reduced_motion="reduce")
+    page.evaluate("document.dispatchEvent(new CustomEvent('said', { detail: { message: 'Refused', tone: 'wait' } }))")
+    expect(page.locator("#said")).to_have_css("opacity", "1")
+
+
 def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport=VIEWPORTS["laptop"], reduced_motion="reduce")
     problems: list[str] = []
