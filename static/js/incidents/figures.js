@@ -5,6 +5,8 @@ import { tr } from '../language.js';
 import { span } from '../words.js';
 import { report } from './report.js';
 
+const NEARLY_ALL = 0.9; // of a Service's requests
+
 let now = NaN;
 
 /** @param {string} subject */
@@ -52,17 +54,26 @@ function drawMark(element) {
  */
 export function withFailures(content) {
   const pattern = new RegExp(failureText('\\d+'));
-  let { edges } = content;
-  const cards = content.cards.map((card) => {
-    const failures = failuresOf(card.subject ?? '');
-    const old = failures && JSON.stringify(card).match(pattern)?.[0];
-    if (!failures || !old) return card;
-    const update = (/** @type {string} */ text) => text.replace(new RegExp(`\\b${old}`), failureText(failures.percent));
-    const proxies = edges.filter(({ source, target }) => target === card.id && /ingress|gateway/i.test(source));
-    const stops = [card.id, ...proxies.map(({ source }) => source)];
-    edges = edges.map((edge) => (stops.includes(edge.target) ? { ...edge, label: update(edge.label ?? '') } : edge));
-    const rows = card.rows.map((row) => ({ ...row, value: update(row.value ?? ''), note: update(row.note ?? '') }));
-    return { ...card, rows, status: update(card.status ?? '') };
-  });
+  let { cards, edges } = content;
+  for (const service of content.cards) {
+    const failures = failuresOf(service.subject ?? '');
+    const old = failures && JSON.stringify(service).match(pattern)?.[0];
+    if (!failures || !old) continue;
+    const update = (text = '', from = new RegExp(`\\b${old}`)) => text.replace(from, failureText(failures.percent));
+    const calls = edges.filter(({ target }) => target === service.id);
+    const proxies = calls.map(({ source }) => source).filter((source) => /ingress|gateway/i.test(source));
+    const total = calls.reduce((sum, { rate }) => sum + (rate ?? 0), 0);
+    const main = proxies.length ? null : calls.find(({ rate }) => (rate ?? 0) > NEARLY_ALL * total);
+    const stops = [service.id, ...proxies];
+    edges = edges.map((edge) => {
+      if (edge === main) return { ...edge, label: update(edge.label, pattern) };
+      return stops.includes(edge.target) ? { ...edge, label: update(edge.label) } : edge;
+    });
+    cards = cards.map((card) => {
+      if (!stops.includes(card.id)) return card;
+      const rows = card.rows.map((row) => ({ ...row, value: update(row.value), note: update(row.note) }));
+      return { ...card, rows, status: update(card.status), figures: card.figures?.map((text) => update(text)) };
+    });
+  }
   return { ...content, cards, edges };
 }
