@@ -9,6 +9,7 @@ from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Verdict
 from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
 from core.analysis.why.spoken import capitalized
 from core.lib.impairments import IMPAIRMENTS, PARTITION
@@ -39,7 +40,8 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
         return outlook
     story = story_of(view, found[0])  # the Service's own explanation changes with each probe
     upcoming = story.next[0].seen_from(view.now) if story.next else None
-    return replace(outlook, detail=story.steps[0].text, next=upcoming)
+    step = min(story.steps, key=lambda each: each.verdict == Verdict.HOLDS)
+    return replace(outlook, detail=step.text, next=upcoming)
 
 
 def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outlook | None]:

@@ -56,7 +56,7 @@ def test_a_restart_is_traced_to_the_load_that_failed_the_probe() -> None:
 def test_the_answer_ends_with_the_cure_and_stays_in_the_past() -> None:
     failures.throttling(world := shop())
     time, answer = world.now, asked(view_of(world), STOREFRONT)
-    assert outlook_of(view_of(world)).detail.endswith("is throttled at its CPU limit (600m).")
+    assert "The Pods of catalog are throttled at their CPU limit (600m)" in outlook_of(view_of(world)).detail
     world.run(1)
     scale(world, "catalog", 3)
     world.run(45)
