@@ -71,7 +71,7 @@ def test_the_browser_can_read_the_progress_of_its_search(broken, monkeypatch, cl
     def find_fix(*_):
         yield Progress(2, "")
         texts.append(client.get("/job-position").text)
-        yield SearchResult(None, gave_up=True)
+        yield SearchResult(None, "The search gave up at its limit.", gave_up=True)
 
     monkeypatch.setattr(fixes, "find_fix", find_fix)
     with positions.published_as(browser_key(rf.get("/"))):
@@ -113,6 +113,7 @@ def test_without_a_fix_the_result_shows_both_ends(broken):
     broken.run(60)
     html = search(broken)
     assert "Apply the fix" not in html
+    assert html.count("No fix found") == 1
     assert all(
         text in html for text in ("No fix found", "spec.selector", "app=billing", "#edit/services/default/billing")
     )
