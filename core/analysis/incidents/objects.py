@@ -150,7 +150,8 @@ def _symptom(resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
     desired, existing, ready = deadlines.replica_counts(owner)
     if deadlines.is_paused_rollout(owner) and ready >= existing:
         return tr("rollout paused")
-    tally = tr("{ready} of {total} Pods ready", ready=ready, total=max(desired, existing))
+    total = desired if ready < desired else max(desired, existing)  # a rollout's extra Pod can be all that fails
+    tally = tr("{ready} of {total} Pods ready", ready=ready, total=total)
     return f"{tally} ({reason})" if reason else tally
 
 

@@ -33,7 +33,9 @@ def incoming(view: ClusterView, service: str) -> list[EdgeCount]:
 def request_problems(view: ClusterView) -> Iterator[Problem]:
     """Yield the Services that users call first, and among the others those with failures."""
     troubled = [edge for edge in view.recent_traffic.edges if edge.target.startswith(SERVICE) and is_troubled(edge)]
-    troubled.sort(key=lambda edge: (edge.source.startswith(SERVICE), not is_failing(edge), -edge.millis))
+    troubled.sort(
+        key=lambda edge: (edge.source.startswith(SERVICE), not is_failing(edge), bool(edge.source), -edge.millis)
+    )
     for key in dict.fromkeys(edge.target.removeprefix(SERVICE) for edge in troubled):
         if _is_one_command(view, key):
             continue

@@ -16,7 +16,7 @@ from core.simulator.jobs import positions
 from core.web.common.job_position import browser_key
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, shop
-from tests.support.traffic.clusters import kubectl
+from tests.support.traffic.clusters import add_client, kubectl
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
@@ -131,3 +131,22 @@ def test_an_overload_opens_its_workload_and_has_one_figure():
     part = get(world, "part?name=workload/default/storefront").text
     assert f"{figures['percent']} % of requests fail" in part
     assert float(data(part, "start")) < report["marks"][0]["at"] < float(data(part, "end"))
+
+
+def test_the_title_and_the_status_line_count_the_same_pods():
+    kubectl(world := web_cluster(), "create deployment blog --image nginx:nope-x --replicas 2")
+    world.run(5)
+    kubectl(world, "set env deployment/blog A=b")
+    world.run(30)
+    report = get(world).json()
+    assert all("0 of 2 Pods ready" in report[name] for name in ("headline", "pane"))
+
+
+def test_the_title_names_the_service_of_the_outside_users():
+    add_client(world := shop(), "reader", "http://catalog")
+    world.run(5)
+    kubectl(world, "set resources deploy/catalog --requests cpu=100m --limits cpu=150m")
+    world.run(35)
+    report = get(world).json()
+    assert "requests to storefront fail" in report["pane"]
+    assert "throttled" in report["detail"]
