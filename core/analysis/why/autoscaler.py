@@ -117,7 +117,7 @@ def _failure(view: View, scaler: Thing, kind: str, found: Obj) -> Clause:
         for field in (each for each in reference.found if not each.value):
             text = tr(
                 "Container {container} of {pod} has no {resource} request, so the autoscaler cannot "
-"calculate its utilization",
+                "calculate its utilization",
                 container=view.find(*field.address)["spec"][field.path[1]][field.path[2]]["name"],
                 pod=field.name,
                 resource=field.path[-1],

@@ -71,7 +71,13 @@ def _found(view: View, reference: Reference) -> list[str]:
         names = [key_of(each).name for each in others if key_of(each).name != ROOT_CA]
         names.sort(key=lambda name: -SequenceMatcher(None, name, missing.name).ratio())
         elsewhere = (each for each in reference.found if each.namespace != missing.namespace)
-        return [*(tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace) for each in elsewhere), *names]
+        return [
+            *(
+                tr("{name} in the namespace {namespace}", name=each.name, namespace=each.namespace)
+                for each in elsewhere
+            ),
+            *names,
+        ]
     if reference.is_confidential:
         return [str(each.path[-1]) for each in reference.found if each.path]
     return [each.value for each in reference.found]

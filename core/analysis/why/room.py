@@ -56,7 +56,9 @@ def lacking(view: View, pod: Thing, reason: str, references: Sequence[Reference]
     failure = fails(text, f"node/{node}", ALLOCATABLE)
     yield with_field(view, failure, reference.source, reference.desired, free, advice, reference)
     if is_restricted and size < requested:
-        outlook = fails(tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total), *shown)
+        outlook = fails(
+            tr("Waiting will not help: no eligible node has more than {amount} allocatable", amount=total), *shown
+        )
     yield outlook
 
 
