@@ -7,7 +7,6 @@ from zlib import crc32
 
 from django.template.defaultfilters import floatformat
 from django.template.loader import render_to_string
-from django.utils import translation
 
 from core.analysis.incidents.active_faults import active_faults
 from core.analysis.incidents.changes import Action, Change
@@ -29,7 +28,7 @@ from core.journal.traffic import sum_of_edges
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.manifests import configuration_of
 from core.lib.kube.objects import Key
-from core.lib.language import language, marked, tr, trc, trn
+from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
@@ -130,10 +129,7 @@ def pane_context(
 
 def pane_html(cluster: Cluster, context: dict[str, Any]) -> str:
     """Render the incident pane. Empty if it has nothing to show."""
-    if not any(context.values()):
-        return ""
-    with translation.override(language()):  # a socket has no middleware that does this
-        return render_to_string("dashboard/incidents.html", context | {"cluster": cluster})
+    return render_to_string("dashboard/incidents.html", context | {"cluster": cluster}) if any(context.values()) else ""
 
 
 def diagram_fields(context: dict[str, Any]) -> dict[str, Any]:

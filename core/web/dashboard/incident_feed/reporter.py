@@ -16,10 +16,12 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 import orjson
+from django.utils import translation
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.journal.events import ClockSet, Continued, Written
+from core.lib.language import language
 from core.models import Cluster
 from core.web.common.access.rights import Permission
 from core.web.dashboard.feed.batches import Batch
@@ -127,7 +129,10 @@ class Reporter:
         self._is_drill = EXPLANATIONS in view.hidden
         rights = [viewer.rights() & {Permission.WORK} for viewer in viewers]
         times = self._times = self._times or IncidentTimes()
-        reports = {each: report_of(as_seen(view, each), may_work=bool(each), track=times.track) for each in set(rights)}
+        with translation.override(language()):  # for templates and numbers; a socket has no middleware that does this
+            reports = {
+                each: report_of(as_seen(view, each), may_work=bool(each), track=times.track) for each in set(rights)
+            }
         messages = {each: orjson.dumps({"t": "report", "report": report}).decode() for each, report in reports.items()}
         return [messages[each] for each in rights], _lifetime(view, reports[rights[0]])
 
