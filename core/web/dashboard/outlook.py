@@ -14,6 +14,7 @@ from core.analysis.why.outlook import Outlook, of_component, of_members, of_node
 from core.analysis.why.spoken import capitalized
 from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.language import tr
+from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
 from core.web.dashboard.incident_reports import diagram_fields, health_fields, pane_context, pane_html
@@ -41,7 +42,9 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
     story = story_of(view, found[0])  # the Service's own explanation changes with each probe
     upcoming = story.next[0].seen_from(view.now) if story.next else None
     step = min(story.steps, key=lambda each: each.verdict == Verdict.HOLDS)
-    return replace(outlook, detail=step.text, next=upcoming)
+    may_be_intended = any(each.field.resource == POLICIES for each in story.mismatches)  # a lab shows only this line
+    detail = f"{step.text} {story.advice}" if may_be_intended else step.text
+    return replace(outlook, detail=detail, next=upcoming)
 
 
 def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outlook | None]:

@@ -16,7 +16,7 @@ from core.simulator.jobs import positions
 from core.web.common.job_position import browser_key
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, shop
-from tests.support.traffic.clusters import add_client, kubectl
+from tests.support.traffic.clusters import add_client, isolate, kubectl
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
@@ -150,3 +150,10 @@ def test_the_title_names_the_service_of_the_outside_users():
     report = get(world).json()
     assert "requests to storefront fail" in report["pane"]
     assert "throttled" in report["detail"]
+
+
+def test_the_status_line_says_that_a_policy_may_be_intended():
+    add_client(world := web_cluster(), "guest", "http://web")
+    isolate(world, {"app": "web"})
+    world.run(30)
+    assert "This may be intended" in get(world).json()["detail"]
