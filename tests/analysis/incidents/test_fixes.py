@@ -14,7 +14,7 @@ from core.analysis.incidents.fixes.applying import apply_fix
 from core.analysis.incidents.fixes.client import find_fix_inline
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.grouping import CauseState, Origin, incidents
-from core.lib.kube.errors import NotAuthorized
+from core.lib.kube.errors import Forbidden, NotAuthorized
 from core.lib.kube.objects import clone
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
@@ -51,16 +51,17 @@ def test_why_prints_the_fix_and_changes_nothing():
     assert Cluster.objects.get().revision == revision
 
 
-def test_a_fix_is_refused_before_any_write():
+@pytest.mark.parametrize("error", [NotAuthorized, Forbidden])
+def test_a_fix_is_refused_before_any_write(error):
     world = play(base(), *cases.TWO_FAULTS, 30)
     fix, send = result_in(world).fix, client_of(world).send
 
     def without_permission(request):
         if request.verb == "patch" and request.resource == fix.edits[-1].resource:
-            raise NotAuthorized("forbidden")
+            raise error("forbidden")
         return send(request)
 
-    with pytest.raises(NotAuthorized):
+    with pytest.raises(error):
         apply_fix(fix, without_permission)
     play(world, f"annotate {fix.edits[-1].resource} web a=b")
     with pytest.raises(NothingToDo, match="has changed since"):

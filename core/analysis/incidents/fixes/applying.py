@@ -18,6 +18,7 @@ Execute = Callable[[Request], Obj]
 
 def apply_fix(fix: Fix, execute: Execute) -> None:
     """Perform a fix's operations. Raises ApiError, or NothingToDo before any write if an object has changed since."""
+    are_independent = all(each.verb in (Verb.PATCH, Verb.RESTART) and each.edit.namespace for each in fix.operations)
     for operation in fix.operations:
         if not _deletes_pod(operation) and _has_changed(operation.edit, execute):
             name = Key(operation.edit.namespace, operation.edit.name)
@@ -25,10 +26,9 @@ def apply_fix(fix: Fix, execute: Execute) -> None:
         for request in _requests(operation, dryRun=["All"]):
             try:
                 execute(request)
-            except NotAuthorized:
-                raise
-            except ApiError:  # a request can depend on an earlier one
-                continue
+            except ApiError as error:  # other requests can depend on earlier ones
+                if are_independent or isinstance(error, NotAuthorized):
+                    raise
     for operation in fix.operations:
         perform(operation, execute)
 
