@@ -8,7 +8,7 @@ from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.dependencies import is_dependency
 from core.analysis.incidents.fixes.calls import Call, failed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
-from core.analysis.incidents.fixes.operations import SOURCE_FIELDS, readers_of
+from core.analysis.incidents.fixes.operations import readers_of
 from core.analysis.incidents.fixes.proposals import propose_edit
 from core.analysis.incidents.fixes.restores import can_restore, restoring_edits
 from core.analysis.incidents.fixes.search import Inputs, search
@@ -20,6 +20,7 @@ from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in
+from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.language import language, tr
 from core.simulator.faults import NothingToDo
@@ -76,7 +77,9 @@ def _oldest_caller(view: ClusterView, calls: frozenset[Call]) -> list[Obj]:
 
 def _outdated_pods(view: ClusterView, protected: Protected) -> Iterator[Obj]:
     log, namespaces = ChangeLog(view), {key.namespace for _, key in protected}
-    for change in (each for resource in SOURCE_FIELDS for name in namespaces for each in log.writes(resource, name)):
+    for change in (
+        each for resource in (CONFIGMAPS, SECRETS) for name in namespaces for each in log.writes(resource, name)
+    ):
         for pod in readers_of(view, change.resource, change.namespace, change.name):
             resource, owner = workload_of(view.objects, "pods", pod)
             if change.after and created(pod) + 1 < change.time and (resource, key_of(owner)) in protected:

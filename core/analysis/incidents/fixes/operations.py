@@ -9,6 +9,7 @@ from core.analysis.incidents.objects import JOBS, pod_warn_at, workload_of
 from core.analysis.incidents.repairs import failing_objects
 from core.analysis.incidents.selection import template_of
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.names import FIELDS
 from core.lib.apimachinery.patches import apply_patch
 from core.lib.kube.errors import Invalid
 from core.lib.kube.manifests import configuration_of, manifest_of, merge_patch
@@ -25,10 +26,6 @@ from core.terminal.kubectl.manifest.threeway import create_patch
 DEPLOYMENTS, STATEFUL_SETS = "deployments.apps", "statefulsets.apps"
 WITH_ROLLOUTS = (DEPLOYMENTS, STATEFUL_SETS, "daemonsets.apps")
 IRREPLACEABLE = ("namespaces", "nodes", "customresourcedefinitions.apiextensions.k8s.io")
-SOURCE_FIELDS = {
-    "configmaps": ("configMap", "configMapRef", "configMapKeyRef"),
-    "secrets": ("secret", "secretRef", "secretKeyRef"),
-}
 
 
 def operation_for(edit: Edit, execute: Execute) -> Operation:
@@ -75,8 +72,9 @@ def _manifest(obj: Obj) -> Obj:
 
 def readers_of(view: ClusterView, resource: str, namespace: str, name: str) -> Iterator[Obj]:
     """Yield the Pods that read an object, if it is a ConfigMap or Secret."""
-    for pod in view.objects.all("pods", namespace) if resource in SOURCE_FIELDS else ():
-        entries = (source.get(key) or {} for source in config_sources(pod["spec"]) for key in SOURCE_FIELDS[resource])
+    keys = [key for key, target in FIELDS.items() if target == resource]
+    for pod in view.objects.all("pods", namespace) if keys else ():
+        entries = (source.get(key) or {} for source in config_sources(pod["spec"]) for key in keys)
         if not is_finished(pod) and any(name == each.get("name", each.get("secretName")) for each in entries):
             yield pod
 
