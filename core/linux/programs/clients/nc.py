@@ -28,7 +28,7 @@ ACCEPTED = Signal.URG  # a thread tells the listening process that it has a conn
 
 
 class Command(NamedTuple):
-    """`program` is what follows `-e`."""
+    """`program` is what follows `-e`, or the shell line of traditional netcat's `-c`."""
 
     options: Options
     program: Sequence[str]
@@ -146,12 +146,13 @@ def relay(
 def _parse(system: System) -> Command:
     words, is_openbsd = list(system.argv[1:]), has_network_tools(system)
     split = words.index("-e") if "-e" in words and not is_openbsd else len(words)
-    options = parse(system, "lkuvzn4p:w:i:s:" + "CdtNq:" * is_openbsd, arguments=words[:split])
+    options = parse(system, "lkuvzn4p:w:i:s:" + "CdtNq:c:" * is_openbsd, arguments=words[:split])
     if "p" in options and "l" not in options:
         system.not_simulated("a source port for nc")
     if "s" in options and "l" not in options and not is_own_source(system, options.get("s")):
         fail(system, f"bind{' failed' * is_openbsd}: {strerror(system, SystemCallError(Errno.EADDRNOTAVAIL))}")
-    return Command(options, words[split + 1 :], is_openbsd, number_option(system, options, "w", 0) or None)
+    program = ["/bin/sh", "-c", options.get("c")] if "c" in options else words[split + 1 :]
+    return Command(options, program, is_openbsd, number_option(system, options, "w", 0) or None)
 
 
 def _connect(system: System, command: Command, host: str, addresses: Sequence[str], port: int) -> bool:

@@ -109,6 +109,7 @@ def test_a_pod_sees_its_interfaces_and_sockets(command, text):
         ("nc -z -s 10.244.1.99 web 80", 1),
         ("nc -l 81 >got & sleep 1; echo a | nc -NC 127.0.0.1 81; wait; exit $(wc -c <got)", 3),
         ("nc -l 81 >got & sleep 1; echo a | nc -dw1 127.0.0.1 81; wait; exit $(wc -c <got)", 0),
+        ("nc -l -p 81 -c 'echo $((3 + 4))' & sleep 1; exit $(nc -d 127.0.0.1 81)", 7),
         ("curl -s --interface eth0 web", 0),
         ("curl -s --interface eth7 web", 45),
     ],
