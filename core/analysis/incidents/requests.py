@@ -51,8 +51,8 @@ def _is_one_command(view: ClusterView, service: str) -> bool:
     troubled = sum_of_edges([edge for edge in incoming(view, service) if is_troubled(edge)])
     if troubled.requests != 1:
         return False
-    calls = [each.call for series in view.failure_series.values() for each in series if each.call.target == service]
-    return bool(calls) and all(call.is_exec for call in calls)
+    calls = [each for series in view.failure_series.values() for each in series if each.call.target == service]
+    return bool(calls) and all(each.call.is_exec and not each.is_lasting for each in calls)
 
 
 def _is_starting(view: ClusterView, key: str) -> bool:
@@ -95,7 +95,7 @@ def _symptom(edges: list[EdgeCount], percent: int) -> str:
 
 def closed_ports(view: ClusterView) -> Iterator[Problem]:
     """Yield the Services without requests whose Pods do not listen on the target port. A new Pod may still open it."""
-    busy = {edge.target for edge in view.recent_traffic.edges}
+    busy = {edge.target for edge in view.recent_traffic.edges if edge.requests > 1 or not edge.failed}
     idle = [each for each in view.objects.all("services") if f"{SERVICE}{key_of(each)}" not in busy]
     idle = [each for each in idle if each["spec"].get("selector")]
     if not idle or view.is_past:

@@ -11,13 +11,14 @@ from core.lib.kube.failed_calls import FailedCall
 SERIES_SECONDS = 330  # a container that crashes calls again after at most five minutes
 SERIES_ENTRIES_MAX = 400
 REPEAT_SECONDS = 20  # for objects that are applied together to start
+EXEC_MIN = 3  # failures from `kubectl exec`; fewer can be a typo or a check
 
 
 class FailureSeries(NamedTuple):
     """One client's calls that failed in the same way. `call` is the newest, and `since` the time of the oldest.
 
     is_ongoing   the next failure is not overdue, even if the client doubles its pauses
-    is_lasting   the container's own program has been failing for `REPEAT_SECONDS`, and still is
+    is_lasting   the call has been failing for `REPEAT_SECONDS`, and still is
     """
 
     call: FailedCall
@@ -39,6 +40,6 @@ def series_by_client(entries: Sequence[tuple[float, FailuresCounted]], now: floa
     for call, ages in groups.values():
         pause = max((older - newer for newer, older in pairwise(ages)), default=0.0)
         is_ongoing = ages[0] <= 2 * pause + WINDOW
-        is_lasting = is_ongoing and ages[-1] - ages[0] >= needed and not call.is_exec
+        is_lasting = is_ongoing and ages[-1] - ages[0] >= needed and (not call.is_exec or len(ages) >= EXEC_MIN)
         found.setdefault(call.client, []).append(FailureSeries(call, now - ages[-1], is_ongoing, is_lasting))
     return found

@@ -8,8 +8,8 @@ from core.analysis.incidents.repairs import failing_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in, recent_failures
 from core.journal.traffic import edges_in, is_failing
-from core.lib.kube.failed_calls import Cause
-from core.lib.kube.objects import key_of
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, workload_of
 
 TIMEOUT = 150  # seconds; a client without its own timeout gives up on a dropped connection after 127
@@ -40,10 +40,8 @@ def _refused_calls(view: ClusterView, seconds: float) -> Iterator[Call]:
         namespace, _, name = call.client.partition("/")
         if (pod := view.objects.get("pods", namespace, name)) is None:
             continue
-        if call.cause == Cause.FORBIDDEN:
-            yield Call(workload_of(pod), API)
-        elif call.cause in (*LOOKUPS, Cause.DROPPED):
-            yield Call(workload_of(pod), call.target.rpartition("/")[2].partition(".")[0])
+        if call.cause in (*LOOKUPS, Cause.DROPPED, Cause.FORBIDDEN):
+            yield _call_of(pod, call)
 
 
 def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call]:
@@ -58,6 +56,20 @@ def failed_calls(view: ClusterView, subjects: Collection[str]) -> frozenset[Call
     clients = (groups & {""}) | {workload_of(pod) for group in groups if group for pod in pods_in(view, group)}
     failed = (call for call, succeeds in calls_in(view, TIMEOUT).items() if not succeeds and call.caller in ready)
     return frozenset(call for call in failed if call.caller in own or (call.caller in clients and call.target in names))
+
+
+def typed_calls(view: ClusterView) -> set[Call]:
+    """Return the calls that have failed only in `kubectl exec`. A copy finishes such a call, but does not repeat it."""
+    calls: dict[bool, set[Call]] = {True: set(), False: set()}
+    for call in recent_failures(view, TIMEOUT):
+        if pod := view.objects.get("pods", *call.client.partition("/")[::2]):
+            calls[call.is_exec].add(_call_of(pod, call))
+    return calls[True] - calls[False]
+
+
+def _call_of(pod: Obj, call: FailedCall) -> Call:
+    target = API if call.cause == Cause.FORBIDDEN else call.target.rpartition("/")[2].partition(".")[0]
+    return Call(workload_of(pod), target)
 
 
 def is_repaired(call: Call, calls: dict[Call, bool], known: Collection[Call]) -> bool:

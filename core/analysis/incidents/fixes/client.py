@@ -6,7 +6,7 @@ from typing import cast
 from core.analysis.incidents.changes import Action, ChangeLog
 from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.dependencies import is_dependency
-from core.analysis.incidents.fixes.calls import Call, failed_calls
+from core.analysis.incidents.fixes.calls import Call, failed_calls, typed_calls
 from core.analysis.incidents.fixes.model import Progress, SearchResult
 from core.analysis.incidents.fixes.operations import readers_of
 from core.analysis.incidents.fixes.proposals import propose_edit
@@ -53,13 +53,15 @@ def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> 
     subjects, cause = [problem.subject for problem in incident.problems], incident.cause
     protected = protected_objects(view, subjects)
     calls = failed_calls(view, subjects)
+    repeated = calls - typed_calls(view)
     affected = [each for each in protected.values() if not controller_of(each)] + _oldest_caller(view, calls)
     candidates = [] if incident.origin == Origin.NEW else candidate_changes(view, incident)
     changes = [each for each in candidates if can_restore(each, affected) and restoring_edits(view.objects, [each])]
     return Inputs(
         state=state_of(view.cluster, now),
         subjects=frozenset(subjects),
-        calls=calls,
+        calls=repeated,
+        is_typed=bool(calls) and not repeated,
         fault=cause if cause and not cause.resource and can_undo(cause) else None,
         changes=changes,
         recent=[each for each in changes if each.time >= (incident.healthy_at or 0.0)],

@@ -41,6 +41,7 @@ PROPOSALS_MAX = 3
 class Inputs(NamedTuple):
     """What the search needs from the history of a cluster, which a copy lacks.
 
+    is_typed  whether all failed calls came from `kubectl exec`
     fault     the cause, if it is an injected fault or the edit of a node's file
     changes   the writes that can be reverted, likeliest first
     recent    those since the application was healthy
@@ -51,6 +52,7 @@ class Inputs(NamedTuple):
     state: Checkpoint
     subjects: frozenset[str]
     calls: frozenset[Call]
+    is_typed: bool
     fault: Change | None
     changes: list[Change]
     recent: list[Change]
@@ -116,7 +118,7 @@ class _Search:
 
     def _without_fix(self, result: Result, tries: int) -> SearchResult:
         reason = result_text(result)
-        if result.outcome == Outcome.ENDS_ANYWAY and not self._is_reproduced(result):
+        if result.outcome == Outcome.ENDS_ANYWAY and (self.inputs.is_typed or not self._is_reproduced(result)):
             reason = tr(
                 "No fix found: the failure did not recur on a copy, which does not repeat commands that you typed."
             )
