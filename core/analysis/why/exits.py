@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import PurePosixPath
 
-from core.analysis.references.model import Field, Kind
+from core.analysis.references.configuration import ANY_KEY
+from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import Reported
 from core.analysis.why.dns import LOOKUP_ERROR
-from core.analysis.why.mismatches import with_field
+from core.analysis.why.mismatches import reference_clause, with_field
 from core.analysis.why.spoken import quoted, some
 from core.analysis.why.subjects import Thing
 from core.analysis.why.view import View
@@ -47,6 +48,10 @@ def causes(view: View, pod: Thing, container: Reported, record: Container | None
             origin = holds(text, pod.address, "volumeMounts", cited=[key.address])
             yield with_field(view, origin, key, path, log, tr("Correct the file, and then restart the Pods."))
     for name in _required_variables(record, log) if record else ():
+        for reference in references_of(view, Kind.VARIABLE, sources=[pod.source], reads_nodes=False):
+            is_own = reference.source.path[:3] == container.path and reference.source.value in (name, ANY_KEY)
+            if is_own and reference.state == State.BROKEN:  # it is optional, so the container has started without it
+                yield reference_clause(view, reference)
         unset = fails(tr("The variable {name} is not set", name=name), pod.address, "env")
         defined = some(sorted(record.config.env)) if record else ""
         advice = tr("Set {name} in the container's environment.", name=name)

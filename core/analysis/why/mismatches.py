@@ -49,7 +49,8 @@ def with_reference(view: View, clause: Clause, reference: Reference | None, advi
     missing, found = reference.missing, some(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX)
     cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
     is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
-    text = f"{clause.text} {tr('Found instead: {values}.', values=found)}" if is_new else clause.text
+    label = marked("Taints: {values}.") if reference.kind == Kind.TOLERATION else marked("Found instead: {values}.")
+    text = f"{clause.text} {tr(label, values=found)}" if is_new else clause.text
     wanted = missing.name if missing else reference.desired
     clause = clause._replace(text=text, cited=(*clause.cited, *cited))
     return with_field(view, clause, reference.source, wanted, found, advice or _advice(view, reference), reference)

@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator
 
 from core.analysis.references.model import Kind, Path
-from core.analysis.why.answer import Clause, fails
+from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import Reported, command_text
+from core.analysis.why.exits import FILE
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field
 from core.analysis.why.spoken import quoted, some
@@ -50,7 +51,12 @@ def clauses(
     wanted = _action_text(handler, action if view.shows_commands else action | {"command": None, "path": "…"})
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
-    if handler == "exec":
+    if handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
+        advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
+        yield failure
+        command = holds(container.command_sentence, pod.address, "command")
+        yield with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)
+    elif handler == "exec":
         advice = tr("Correct the probe's command, or provide what it checks.")
         yield with_field(view, failure, pod.field_at(*path, "command"), wanted, reason, advice)
     elif status and status[1].startswith("4"):
@@ -65,6 +71,12 @@ def clauses(
             yield from _closed_port(view, pod, container, (*path, "port"), action, report.get("sockets"))
         if record and report.get("sockets") == []:
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
+
+
+def _shares_file(container: Reported, action: Obj) -> bool:
+    """Return whether a probe's arguments and the container's command name the same file."""
+    own = FILE.findall(" ".join([*(container.spec.get("command") or ()), *(container.spec.get("args") or ())]))
+    return not (set(own) - {"/dev/null"}).isdisjoint(FILE.findall(" ".join((action.get("command") or ())[1:])))
 
 
 def _action_text(handler: str, action: Obj) -> str:
@@ -95,4 +107,7 @@ def _closed_port(
         advice = tr("If the server is still starting, give it more time. Otherwise, correct the command or the probe.")
     closed = fails(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
     yield with_field(view, closed, pod.field_at(*path), str(port), ports, advice)
-    yield from port_assumption(pod.obj)
+    if ports:
+        yield from port_assumption(pod.obj)
+    elif container.command:
+        yield holds(container.command_sentence, pod.address, "command")

@@ -119,6 +119,9 @@ def uneven(view: View, pod: Thing, reason: str, references: Sequence[Reference])
     text = tr("{subject} would violate its topology spread constraint on {keys}", subject=pod.first, keys=keys)
     advice = tr("Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway.")
     if "missing required label" in reason:
+        text = tr(
+            "{subject} has a topology spread constraint, but nodes lack the label {keys}", subject=pod.first, keys=keys
+        )
         advice = tr("Add the label to a node, or require a label that a node has.")
     clause = fails(text, pod.address, "spec.topologySpreadConstraints")
     yield with_field(view, clause, pod.field_at("spec", "topologySpreadConstraints"), keys, "", advice)

@@ -48,10 +48,15 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         affected = [frozenset((fault.target, fault.peer)) for fault in faults]
         yield from packet.partitioned(view, affected if total.failed else ())
     if total.policy:
-        calls = sorted(each.call for series in view.failure_series.values() for each in series if each.is_ongoing)
-        servers = {service, *(str(key_of(pod)) for pod in pods)}
-        clauses = (policy_clause(view, call) for call in calls if call.policy and (call.target or call.pod) in servers)
-        yield from list(islice(filter(None, clauses), 1)) or packet.blocking(total.policy.split(","))
+        yield from dropping_policy(view, service, pods) or packet.blocking(total.policy.split(","))
+
+
+def dropping_policy(view: View, service: str, pods: list[Obj]) -> list[Clause]:
+    """Return the clause for the first NetworkPolicy that is dropping calls to a Service or its Pods, if any."""
+    calls = sorted(each.call for series in view.failure_series.values() for each in series if each.is_ongoing)
+    servers = {service, *(str(key_of(pod)) for pod in pods)}
+    clauses = (policy_clause(view, call) for call in calls if call.policy and (call.target or call.pod) in servers)
+    return list(islice(filter(None, clauses), 1))
 
 
 def policy_clause(view: View, call: FailedCall) -> Clause | None:

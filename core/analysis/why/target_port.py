@@ -6,6 +6,7 @@ from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.mismatches import reference_clause
+from core.analysis.why.request_paths import dropping_policy
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import Symptom
@@ -40,7 +41,7 @@ def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> 
                 and (port.get("protocol", "TCP") == "TCP" or not open_ports)
                 and (clause := _clause(view, reference, port, pod))
             ):
-                return answer(REFUSES, clause, *port_assumption(pod))
+                return answer(REFUSES, *dropping_policy(view, str(service.key), [pod]), clause, *port_assumption(pod))
     return None
 
 

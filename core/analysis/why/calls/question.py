@@ -8,7 +8,7 @@ from functools import wraps
 from core.analysis.readmodel.failure_series import FailureSeries
 from core.analysis.references.calls import LOOKUP_REASONS
 from core.analysis.why import dns, ingress
-from core.analysis.why.answer import Answer, Clause
+from core.analysis.why.answer import Answer, Clause, Verdict, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.request_paths import pods_named, pods_of
@@ -18,6 +18,7 @@ from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, is_ready
+from core.lib.language import tr
 from core.linux.kernel.processes import OOM_KILLED
 
 CONNECTIONS = (Cause.REFUSED, Cause.DROPPED)
@@ -42,7 +43,7 @@ def why(view: View, thing: Thing) -> Answer | None:
 
 def lasting_failures(view: View, pod: Obj) -> Iterator[tuple[FailedCall, Answer]]:
     """Yield the calls of a running Pod that keep failing, with their explanations."""
-    series = () if is_finished(pod) or is_deleting(pod) else _series_of(view, pod)
+    series = () if is_finished(pod) or is_deleting(pod) else _series_of(view, pod, with_exec=True)
     for call in sorted(each.call for each in series if each.is_lasting):
         if not _is_optional(view, call, pod) and (found := _first(view, [call])):
             yield call, found
@@ -62,9 +63,21 @@ def with_calls(why: dns.Why) -> dns.Why:
         has_exited = is_finished(pod.obj) or any(each.last_end for each in containers)
         calls = [each.call for each in _series_of(view, pod.obj) if has_exited or each.is_ongoing]
         cause = _first(view, [*calls, *_direct_queries(view, pod, found)])
+        if not cause and any(call.cause == Cause.NO_INTERNET for call in calls):
+            return _without_internet(pod, found)
         return replace(found, clauses=(*found.clauses, *cause.clauses), because=cause.because) if cause else found
 
     return continued
+
+
+def _without_internet(pod: Thing, found: Answer) -> Answer:
+    """The command may be right, so withdraw the advice to correct it."""
+    text = tr("It looks up a name outside the cluster, but the simulated cluster has no internet access")
+    clauses = (
+        each._replace(mismatch=None) if each.proof.what == "command" and each.verdict == Verdict.HOLDS else each
+        for each in found.clauses
+    )
+    return replace(found, clauses=(*clauses, holds(text, pod.address, "spec")))
 
 
 def at_service(view: View, service: Thing, pods: list[Obj]) -> tuple[Clause, ...]:
@@ -94,8 +107,9 @@ def service_of(view: View, call: FailedCall) -> str:
     return next((str(key_of(each)) for each in headless if server in pods_of(view, each)), "")
 
 
-def _series_of(view: View, pod: Obj) -> list[FailureSeries]:
-    return [each for each in view.failure_series.get(str(key_of(pod)), ()) if not each.call.is_exec][:SERIES_MAX]
+def _series_of(view: View, pod: Obj, *, with_exec: bool = False) -> list[FailureSeries]:
+    series = view.failure_series.get(str(key_of(pod)), ())
+    return [each for each in series if with_exec or not each.call.is_exec][:SERIES_MAX]
 
 
 def _series_to(view: View, service: Thing) -> list[FailureSeries]:

@@ -1,0 +1,111 @@
+"""The symptom points at one field, but the mistake is elsewhere, or only a typed command shows it."""
+
+from contextlib import closing
+
+import pytest
+
+from core.analysis.incidents.fixes.client import find_fix_inline
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.story import story_of
+from core.terminal.workstation.virtual_shell import VirtualShell
+from tests.support.analysis.incidents.fix_cases import claim, play, policy, workload
+from tests.support.traffic.clusters import view_of
+from tests.support.world import World, played_once
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+WEB, EXPOSE = workload("Deployment", "web"), "expose deploy web --port=80"
+OPTIONAL = {"name": "MAIL_HOST", "valueFrom": {"configMapKeyRef": {"name": "mail", "key": "host", "optional": True}}}
+NEEDS_HOST = "echo MAIL_HOST is missing; exit 1"
+SPREAD = {"maxSkew": 1, "topologyKey": "rack", "whenUnsatisfiable": "DoNotSchedule"}
+
+
+@played_once
+def cluster():
+    return play(World(members=1, workers=1), 5, "run shell --image=busybox -- sleep 9999", 5)
+
+
+def script(line, image="busybox", **fields):
+    return workload("Deployment", "web", image=image, command=["sh", "-c", line], **fields)
+
+
+def with_spec(**fields):
+    obj = workload("Deployment", "web")
+    obj["spec"]["template"]["spec"] |= fields
+    return obj
+
+
+def typed(world, command, times):
+    with closing(VirtualShell(world.driver, world.clock)) as shell:
+        shell.run(f"sleep 8; kubectl exec shell -- {command};" * times)
+    return world
+
+
+def text_in(world):
+    (incident,) = incidents(view := view_of(world))
+    story = story_of(view, incident)
+    return " ".join([*(step.text for step in story.steps), story.advice])
+
+
+def result_in(world):
+    return find_fix_inline(view := view_of(world), incidents(view)[0])
+
+
+@pytest.mark.parametrize(
+    ("steps", "right", "wrong"),
+    [
+        (["create cm mail --from-literal=server=a", script(NEEDS_HOST, env=[OPTIONAL])], "server", "Set MAIL_HOST"),
+        ([script(NEEDS_HOST, env=[OPTIONAL])], "create ConfigMap mail", "Set MAIL_HOST"),
+        (
+            [script("sleep 900; touch /up", readinessProbe={"exec": {"command": ["cat", "/up"]}})],
+            "sleep 900",
+            "Correct the probe",
+        ),
+        (
+            [
+                script(
+                    "sleep 900", "acme/shop:1", ports=[{"containerPort": 80}], readinessProbe={"httpGet": {"port": 80}}
+                )
+            ],
+            "sleep 900",
+            "assumption",
+        ),
+        ([script("wget example.org || echo offline; exit 1")], "no internet access", "Correct the command"),
+        (["taint node worker-1 team=a:NoSchedule", WEB], "team=a:NoSchedule", "Found instead"),
+        ([with_spec(topologySpreadConstraints=[SPREAD])], "lack the label", "violate"),
+    ],
+)
+def test_the_story_names_the_mistake(steps, right, wrong):
+    text = text_in(play(cluster(), *steps, 100))
+    assert right in text
+    assert wrong not in text
+
+
+@pytest.mark.parametrize(
+    ("steps", "command", "times", "part"),
+    [
+        ([EXPOSE, policy("Ingress")], "wget web", 2, "NetworkPolicy default/deny"),
+        ([EXPOSE, policy("Egress")], "wget web", 4, "UDP port 53"),
+        ([f"{EXPOSE} --target-port=81", policy("Ingress")], "wget -T 3 web", 4, "NetworkPolicy default/deny"),
+        ([f"{EXPOSE} --target-port=81"], "wget web; sleep 3", 1, "targetPort 81"),
+        ([EXPOSE], "wget wbe", 5, "closest match is web"),
+    ],
+)
+def test_a_typed_call_is_explained(steps, command, times, part):
+    assert part in text_in(typed(play(cluster(), WEB, *steps, 70), command, times))
+
+
+def test_the_search_says_that_a_copy_does_not_repeat_a_typed_call():
+    world = typed(play(cluster(), WEB, EXPOSE, policy("Ingress"), 70), "wget -T 3 web", 5)
+    assert "commands that you typed" in result_in(world).reason
+
+
+def test_a_typed_call_does_not_prevent_a_fix():
+    world = typed(play(cluster(), WEB, f"{EXPOSE} --target-port=81", 70), "wget web", 5)
+    assert result_in(world).fix
+
+
+def test_an_edit_is_not_blamed_for_the_next_mistake():
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+    result = result_in(play(cluster(), claim("standrd"), script("sleep 9999", volumes=volumes), EXPOSE, 100))
+    assert "continued" in result.reason
+    assert result.still_failing == ("Service default/web: target port closed",)
