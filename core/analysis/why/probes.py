@@ -108,6 +108,6 @@ def _closed_port(
     closed = fails(text, f"container/{pod.key}/{container.name}", trc("a proof", "its process"))
     yield with_field(view, closed, pod.field_at(*path), str(port), ports, advice)
     if ports:
-        yield from port_assumption(pod.obj)
+        yield from port_assumption(view, pod.obj)
     elif container.command:
         yield holds(container.command_sentence, pod.address, "command")

@@ -10,10 +10,10 @@ from core.analysis.why.request_paths import dropping_policy
 from core.analysis.why.spoken import some
 from core.analysis.why.subjects import Thing
 from core.analysis.why.symptoms import Symptom
-from core.analysis.why.unknown_image import port_assumption
+from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import target_port
-from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.objects import Obj
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import marked, tr
@@ -41,7 +41,9 @@ def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> 
                 and (port.get("protocol", "TCP") == "TCP" or not open_ports)
                 and (clause := _clause(view, reference, port, pod))
             ):
-                return answer(REFUSES, *dropping_policy(view, str(service.key), [pod]), clause, *port_assumption(pod))
+                return answer(
+                    REFUSES, *dropping_policy(view, str(service.key), [pod]), clause, *port_assumption(view, pod)
+                )
     return None
 
 
@@ -53,8 +55,7 @@ def _has_machine(view: View, pod: Obj) -> bool:
 
 def other_ports(view: View, pod: Obj, port: int) -> str:
     """Return the TCP ports on which a Pod listens, or nothing if it also listens on `port`."""
-    tasks = () if view.is_past else (each.task for each in view.disk(node_of(pod)).containers.of_pod(str(key_of(pod))))
-    listeners = [each for task in tasks if task is not None for each in task.listeners if each.protocol == TCP]
+    listeners = [each for each in listeners_of(view, pod) if each.protocol == TCP]
     if any(each.accepts(port) for each in listeners):
         return ""
     return view.secrets.masked(pod, some([str(each or "*") for each in sorted({each.port for each in listeners})]))

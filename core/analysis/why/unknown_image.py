@@ -10,9 +10,10 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import containers_of
+from core.lib.kube.pods import containers_of, node_of
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import marked, tr
+from core.linux.kernel.state import Listener
 
 STAND_IN = Symptom(marked("What does it run?"), marked("{subject} runs a stand-in"))
 
@@ -39,9 +40,18 @@ def assumptions(pod: Obj) -> Iterator[Clause]:
             yield holds(text, address, f"spec.containers[{container.name}].command")
 
 
-def port_assumption(pod: Obj) -> Iterator[Clause]:
-    """Explain a closed port of a Pod that has a stand-in."""
+def listeners_of(view: View, pod: Obj) -> list[Listener]:
+    """Return a Pod's listening sockets. Those of the past are unknown."""
+    tasks = () if view.is_past else (each.task for each in view.disk(node_of(pod)).containers.of_pod(str(key_of(pod))))
+    return [each for task in tasks if task is not None for each in task.listeners]
+
+
+def port_assumption(view: View, pod: Obj) -> Iterator[Clause]:
+    """Explain a closed port of a Pod that has a stand-in, unless the Pod's own commands have opened its ports."""
     names = unknown_containers(pod)
+    handlers = {each.handler for each in listeners_of(view, pod)} if names else set()
+    if handlers and "stand-in/connection" not in handlers:
+        return
     if container := next(
         (each for each in containers_of(pod["spec"]) if each["name"] in names and "ports" in each), None
     ):

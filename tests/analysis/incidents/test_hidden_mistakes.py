@@ -70,6 +70,15 @@ def result_in(world):
             "assumption",
         ),
         ([script("wget example.org || echo offline; exit 1")], "no internet access", "Correct the command"),
+        ([script("nc -lk -p 81", "acme/shop:1", ports=[{"containerPort": 80}]), EXPOSE], "listen on 81", "assumption"),
+        (
+            [
+                "create rolebinding read --clusterrole=view --user=ann",
+                script("while sleep 9; do kubectl get secrets; done", "bitnami/kubectl"),
+            ],
+            "RoleBinding read is for User ann",
+            "No binding",
+        ),
         (["taint node worker-1 team=a:NoSchedule", WEB], "team=a:NoSchedule", "Found instead"),
         ([with_spec(topologySpreadConstraints=[SPREAD])], "lack the label", "violate"),
     ],
@@ -106,6 +115,7 @@ def test_a_typed_call_does_not_prevent_a_fix():
 
 def test_an_edit_is_not_blamed_for_the_next_mistake():
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
-    result = result_in(play(cluster(), claim("standrd"), script("sleep 9999", volumes=volumes), EXPOSE, 100))
+    web = script("sleep 9999", "alpine", volumes=volumes, volumeMounts=[{"name": "data", "mountPath": "/d"}])
+    result = result_in(play(cluster(), claim("standrd"), web | {"kind": "StatefulSet"}, EXPOSE, 100))
     assert "continued" in result.reason
     assert result.still_failing == ("Service default/web: target port closed",)

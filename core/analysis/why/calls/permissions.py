@@ -66,7 +66,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
             "{caller} uses the ServiceAccount {account}, which may not {permission} at the cluster scope", **values
         )
     own = editable_field(view, Field.of("pods", caller, ("spec", "serviceAccountName"), account.name))
-    field, detail = next(_near_misses(bindings, call, account), (own, tr("No binding gives it a role")))
+    field, detail = next(_near_misses(bindings, call, account), (own, _unbound_text(bindings)))
     advice = tr(
         "This may be intended. If it is not, bind a role that allows “{permission}” to the ServiceAccount of {caller}.",
         **values,
@@ -157,6 +157,19 @@ def _near_misses(bindings: list[Binding], call: FailedCall, account: Key) -> Ite
                 Field(*role_key(role, key.namespace), ("rules",), text),
                 tr("Its {role} allows only {rules}", rules=text, **names),
             )
+
+
+def _unbound_text(bindings: list[Binding]) -> str:
+    """The only binding in the namespace may have both the wrong subject and the wrong role."""
+    local = [each for each in bindings if each.resource == BINDINGS and each.is_in_scope]
+    if len(local) != 1:
+        return tr("No binding gives it a role")
+    return tr(
+        "The RoleBinding {name} is for {subjects}, and its role {role} also lacks this permission",
+        name=key_of(local[0].obj).name,
+        subjects=some(local[0].accounts),
+        role=local[0].obj["roleRef"]["name"],
+    )
 
 
 def _rule_text(rule: Obj) -> str:
