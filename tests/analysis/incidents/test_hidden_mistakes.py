@@ -116,6 +116,8 @@ def test_a_typed_call_does_not_prevent_a_fix():
 def test_an_edit_is_not_blamed_for_the_next_mistake():
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
     web = script("sleep 9999", "alpine", volumes=volumes, volumeMounts=[{"name": "data", "mountPath": "/d"}])
-    result = result_in(play(cluster(), claim("standrd"), web | {"kind": "StatefulSet"}, EXPOSE, 100))
+    result = result_in(
+        play(cluster(), claim("standrd"), web | {"kind": "StatefulSet"}, "create svc clusterip web --tcp=80", 100)
+    )
     assert "continued" in result.reason
     assert result.still_failing == ("Service default/web: target port closed",)

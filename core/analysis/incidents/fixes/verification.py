@@ -92,6 +92,8 @@ class Verifier:
         added = self._added_problems(copy, samples)
         if lost := next(self._lost_objects(view_of(copy)), None):
             return Result(Outcome.STOPS_WORKLOAD, result.seconds, lost)
+        if added and all(each.subject in self.subjects for each in added):  # the next mistake has shown only now
+            return Result(Outcome.CONTINUES, result.seconds, problems=added)
         return Result(Outcome.ADDS_PROBLEM, result.seconds, added[0].name, added) if added else result
 
     def unaided_recovery(self, seconds: float) -> Result | None:
