@@ -38,7 +38,7 @@ export class ViewChooser {
     if (report()?.isUnknown) return;
     const keys = (report()?.focus ?? []).map(({ key }) => key);
     const isChosen = this.isLevelChosen || ['level', 'parts', 'zoom'].some(asked) || rememberedLevel();
-    this.settled ??= new Set(keys); // a page keeps the view with which it has opened
+    this.settled ??= new Set(isChosen ? keys : []);
     if (this.opened.part && !keys.includes(this.opened.key)) closePart(this.opened.part);
     const focus = incidentFocus();
     if (!focus || this.settled.has(focus.key) || openDetail() || isMatrix() || location.hash) return;

@@ -45,3 +45,7 @@ def test_a_report_opens_the_workload_once_and_gives_all_views_its_figures():
             expect(page.locator(view)).to_contain_text("13 % fail")
         expect(page.locator("#part")).to_be_hidden()
         expect(page.get_by_text("A result")).to_be_visible()
+
+        responses[REPORT] = json.dumps(report).encode()
+        page.goto(f"{origin}/clusters/test/")
+        expect(page.locator(".part-summary")).to_be_visible()

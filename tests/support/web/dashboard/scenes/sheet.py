@@ -117,7 +117,7 @@ def opened(browser: Browser, scene: Scene, responses: Responses) -> Iterator[Pag
         page.emulate_media(color_scheme="dark" if scene.is_dark else "light")
         page.add_init_script(FROZEN_TIME)
         feed = Feed(page)
-        query = f"?parts={scene.part}" if scene.part else ""
+        query = f"?parts={scene.part}" if scene.part else "" if scene.path else "?level=components"
         page.goto(f"{origin}/clusters/test/{scene.path}{query}#{scene.selected}")
         feed.wait_for_connection()
         if scene.part:
