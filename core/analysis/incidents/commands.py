@@ -81,7 +81,8 @@ def _of_step(step: Step) -> Iterator[str]:
     flag, name = _namespace(thing.key.namespace), quote(thing.key.name)
     if answer.symptom in (FAILING, SLOW) and (selector := thing.obj["spec"].get("selector")):
         labels = written(selector).replace(" ", "")
-        yield from (f"kubectl {verb} -l {labels}{flag}" for verb in ("top pods", "logs"))
+        verbs = () if any(_of_policies(step)) else ("top pods", "logs")
+        yield from (f"kubectl {verb} -l {labels}{flag}" for verb in verbs)
         return
     yield f"kubectl describe {thing.obj['kind'].lower()} {name}{flag}"
     if answer.symptom is NO_ENDPOINT:
