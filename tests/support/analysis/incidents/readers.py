@@ -3,10 +3,13 @@
 import json
 from io import StringIO
 from typing import Any
+from unittest.mock import patch
 
 from django.core.management import call_command
 from django.utils.html import escape
 
+from core.analysis.incidents.fixes import client
+from core.simulator.jobs.runner import state_of
 from core.web.dashboard.search import search
 from tests.support.analysis.why.outlook import get
 from tests.support.traffic.clusters import view_of
@@ -15,7 +18,8 @@ from tests.support.world import World
 
 
 def why(world: World, *words: str) -> str:
-    with in_virtual_time(world):
+    copy_now = patch.object(client, "state_of", lambda cluster, now: state_of(cluster, world.now))
+    with in_virtual_time(world), copy_now:
         call_command("why", world.cluster.name, *words, stdout=(output := StringIO()))
     return output.getvalue()
 
