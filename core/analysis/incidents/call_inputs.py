@@ -58,9 +58,9 @@ def call_onset(view: ClusterView, log: ChangeLog, call: FailedCall) -> Onset:
         rows = rows.alias(text=Cast("data", TextField())).filter(text__contains=word)
     times = list(rows.order_by("-seq").values_list("time", flat=True)[:FAILURES_MAX]) or [view.now]
     pauses = sorted(newer - older for newer, older in pairwise(times[:PAUSES]))
-    silence = QUIET_SECONDS + 2 * min(pauses[-2:], default=0.0)
-    first = next((newer for newer, older in pairwise(times) if newer - older > silence), times[-1])
-    return Onset(first, has_worked=any(created(owner) + silence < time <= first for time in log.times))
+    unavailability = QUIET_SECONDS + 2 * min(pauses[-2:], default=0.0)
+    first = next((newer for newer, older in pairwise(times) if newer - older > unavailability), times[-1])
+    return Onset(first, has_worked=any(created(owner) + unavailability < time <= first for time in log.times))
 
 
 def _caller(view: ClusterView, call: FailedCall) -> Obj:

@@ -8,7 +8,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import drain, ingress
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.calls.question import lasting_failures, service_of
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.pods import is_ready
@@ -42,7 +42,7 @@ def call_problems(view: ClusterView) -> Iterator[Problem]:
         (("nodes", drain.why), (INGRESSES, ingress.unrouted_users)) if "" in view.failure_series else ()
     ):
         for obj in view.objects.all(resource):
-            if found := why(view, Thing(address_of(resource, key_of(obj)), resource, obj=obj)):
+            if found := why(view, Subject(address_of(resource, key_of(obj)), resource, obj=obj)):
                 yield _problem(resource, key_of(obj), tr(SYMPTOMS[found.symptom.statement]))
 
 

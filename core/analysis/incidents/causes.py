@@ -24,7 +24,7 @@ from core.analysis.why.answer import Answer
 from core.analysis.why.request_paths import calls_of, pods_of
 from core.analysis.why.rollout import SETS
 from core.analysis.why.slow_service import AUTOSCALERS
-from core.analysis.why.subjects import Thing, address_of, thing_at
+from core.analysis.why.subjects import Subject, address_of, subject_at
 from core.journal.traffic import WINDOW, is_troubled
 from core.lib.impairments import ETCD
 from core.lib.kube.objects import condition, is_true, key_of
@@ -172,60 +172,60 @@ class CauseFinder:
     def _of_subject(self, subject: str) -> Finding:
         """Start at the root of the explanation, and go back toward the symptom until a change fits."""
         findings = []
-        for thing, answer in reversed(self.steps(subject)):
-            if thing.address == subject or not self._is_bystander(thing):
-                findings.append(self._of_step(thing, answer))
+        for target, answer in reversed(self.steps(subject)):
+            if target.address == subject or not self._is_bystander(target):
+                findings.append(self._of_step(target, answer))
                 if findings[-1].is_firm:
                     break
         return _first_firm(findings) if findings else self._of_absent(subject)
 
-    def _is_bystander(self, thing: Thing) -> bool:
+    def _is_bystander(self, subject: Subject) -> bool:
         """A Pod that is starting normally, or an autoscaler at its maximum, does not begin an incident."""
-        if thing.kind == "pods":
-            return (pod_warn_at(thing.obj, self.view.now) or 0.0) > self.view.now
-        return thing.kind == AUTOSCALERS
+        if subject.kind == "pods":
+            return (pod_warn_at(subject.obj, self.view.now) or 0.0) > self.view.now
+        return subject.kind == AUTOSCALERS
 
     def _of_absent(self, subject: str) -> Finding:
         word, *key = subject.split("/")
         inputs = missing(["services"], *key) if word == "service" else ()
         return Finding(subject, best(self.log, inputs, None))
 
-    def _of_step(self, thing: Thing, answer: Answer) -> Finding:
-        if thing.address not in self._findings:
-            self._findings[thing.address] = Finding(thing.address)  # Services can call each other in a circle
-            self._findings[thing.address] = self._examine(thing, answer)
-        return self._findings[thing.address]
+    def _of_step(self, subject: Subject, answer: Answer) -> Finding:
+        if subject.address not in self._findings:
+            self._findings[subject.address] = Finding(subject.address)  # Services can call each other in a circle
+            self._findings[subject.address] = self._examine(subject, answer)
+        return self._findings[subject.address]
 
-    def _examine(self, thing: Thing, answer: Answer) -> Finding:
-        view, root = self.view, thing
-        if underlying := evidence.underlying_subject(view, thing):
+    def _examine(self, examined: Subject, answer: Answer) -> Finding:
+        view, root = self.view, examined
+        if underlying := evidence.underlying_subject(view, examined):
             return self._of_subject(underlying)
-        if (target := evidence.target_of(view, thing)) and needed_component(view, target):
-            return Finding(thing.address, self._of_component(target))
-        for pod in evidence.restarted_backends(view, thing, answer)[:1]:
+        if (target := evidence.target_of(view, examined)) and needed_component(view, target):
+            return Finding(examined.address, self._of_component(target))
+        for pod in evidence.restarted_backends(view, examined, answer)[:1]:
             if (finding := self._of_subject(pod)).is_firm:
                 return finding
-        inputs = list(evidence.inputs_of(view, thing, answer))
-        for subject in evidence.overloaded_services(view, thing)[:1]:
-            root = thing_at(view, subject)
+        inputs = list(evidence.inputs_of(view, examined, answer))
+        for subject in evidence.overloaded_services(view, examined)[:1]:
+            root = subject_at(view, subject)
             inputs += service_inputs.of_service(view, root, None)
             inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
-        onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, thing))
+        onsets = (evidence.onset_of(view, each, self.outages, self.log) for each in (root, examined))
         onset = call_onset(view, self.log, answer.call) if answer.call else next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
         candidate = candidate and with_other_changes(view, self.log, root, candidate, since)
         own = Finding(_workload_address(view, root), candidate, since, has_worked=_has_worked(root, candidate, onset))
         return self._with_dependencies(own, self._dependencies(root, answer))
 
-    def _dependencies(self, thing: Thing, answer: Answer) -> Iterator[str]:
+    def _dependencies(self, subject: Subject, answer: Answer) -> Iterator[str]:
         """Yield the failing Services that a Service calls or that a Pod needs."""
-        if thing.kind == "services":
-            calls = filter(is_troubled, calls_of(self.view, pods_of(self.view, thing.obj)))
+        if subject.kind == "services":
+            calls = filter(is_troubled, calls_of(self.view, pods_of(self.view, subject.obj)))
             yield from (f"service/{edge.target.removeprefix(SERVICE)}" for edge in calls)
-        elif thing.kind == "pods":
+        elif subject.kind == "pods":
             text = messages_of(answer)
-            for service in service_inputs.needed_services(self.view, thing.obj, text):
-                pods = service_inputs.needed_pods(self.view, thing.obj, text, service)
+            for service in service_inputs.needed_services(self.view, subject.obj, text):
+                pods = service_inputs.needed_pods(self.view, subject.obj, text, service)
                 yield from filter(self.steps, (f"service/{key_of(service)}", *(f"pod/{key}" for key in pods)))
 
     def _with_dependencies(self, own: Finding, dependencies: Iterator[str]) -> Finding:
@@ -238,17 +238,17 @@ class CauseFinder:
         return _first_firm([*closer, own])
 
 
-def _workload_address(view: ClusterView, thing: Thing) -> str:
+def _workload_address(view: ClusterView, subject: Subject) -> str:
     """A workload stands for its Pods, which come and go."""
-    if thing.kind not in ("pods", JOBS):
-        return thing.address
-    resource, owner = workload_of(view.objects, thing.kind, thing.obj, ("pods", SETS, JOBS))
+    if subject.kind not in ("pods", JOBS):
+        return subject.address
+    resource, owner = workload_of(view.objects, subject.kind, subject.obj, ("pods", SETS, JOBS))
     return address_of(resource, key_of(owner))
 
 
-def _has_worked(thing: Thing, candidate: Candidate | None, onset: Onset | None) -> bool:
+def _has_worked(subject: Subject, candidate: Candidate | None, onset: Onset | None) -> bool:
     """Where no status records it, assume that a subject worked until it was changed."""
-    if (onset and onset.has_worked) or not thing.obj:
+    if (onset and onset.has_worked) or not subject.obj:
         return True
     if candidate is None:
         return False

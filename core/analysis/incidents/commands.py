@@ -51,7 +51,7 @@ def commands_for(incident: Incident, steps: list[Step]) -> list[str]:
 def _of_policies(step: Step) -> Iterator[str]:
     """A connection that a NetworkPolicy drops appears neither in the logs nor in the metrics of its target."""
     _, answer = step
-    for subject in (clause.proof.subject for clause in answer.clauses):
+    for subject in (clause.evidence.subject for clause in answer.clauses):
         if subject.startswith(POLICY_PREFIX):
             namespace, _, name = subject.removeprefix(POLICY_PREFIX).rpartition("/")
             yield f"kubectl describe networkpolicy {quote(name)}{_namespace(namespace)}"
@@ -68,26 +68,26 @@ def _of_calls(step: Step) -> Iterator[str]:
 
 
 def _of_step(step: Step) -> Iterator[str]:
-    thing, answer = step
+    subject, answer = step
     if answer.symptom is OVERLOADED:
-        yield from OF_FLOODS.get(thing.address, ())
+        yield from OF_FLOODS.get(subject.address, ())
         return
-    if thing.kind in OF_COMPONENTS:
-        yield OF_COMPONENTS[thing.kind]
-    elif thing.kind == "component":
-        yield f"kubectl describe node {thing.address.rpartition('/')[2]}"
-    if not thing.obj:
+    if subject.kind in OF_COMPONENTS:
+        yield OF_COMPONENTS[subject.kind]
+    elif subject.kind == "component":
+        yield f"kubectl describe node {subject.address.rpartition('/')[2]}"
+    if not subject.obj:
         return
-    flag, name = _namespace(thing.key.namespace), quote(thing.key.name)
-    if answer.symptom in (FAILING, SLOW) and (selector := thing.obj["spec"].get("selector")):
+    flag, name = _namespace(subject.key.namespace), quote(subject.key.name)
+    if answer.symptom in (FAILING, SLOW) and (selector := subject.obj["spec"].get("selector")):
         labels = written(selector).replace(" ", "")
         verbs = () if any(_of_policies(step)) else ("top pods", "logs")
         yield from (f"kubectl {verb} -l {labels}{flag}" for verb in verbs)
         return
-    yield f"kubectl describe {thing.obj['kind'].lower()} {name}{flag}"
+    yield f"kubectl describe {subject.obj['kind'].lower()} {name}{flag}"
     if answer.symptom is NO_ENDPOINT:
         yield f"kubectl get pods --show-labels{flag}"
-    if thing.kind == "pods" and (exited := next((each for each in reported(thing.obj) if each.last_end), None)):
+    if subject.kind == "pods" and (exited := next((each for each in reported(subject.obj) if each.last_end), None)):
         yield f"kubectl logs {name} -c {exited.name}{flag}{'' if exited.ended else ' --previous'}"
 
 

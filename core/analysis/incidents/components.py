@@ -6,8 +6,8 @@ from typing import Any
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import floods, leases
+from core.analysis.why.availability import APISERVER, active_instance, panel_of, unreachable_nodes
 from core.analysis.why.members import absent
-from core.analysis.why.silence import APISERVER, acting, panel_of, unheard_nodes
 from core.analysis.why.static_pods import failing_api_servers
 from core.analysis.why.webhooks import without_lease
 from core.journal.fault_verbs import UNDO
@@ -23,7 +23,7 @@ CONTROL_PLANE = (APISERVER, "controller-manager", "scheduler")
 
 def component_problems(view: ClusterView) -> Iterator[Problem]:
     """Yield the problems of everything that is not a Kubernetes object."""
-    unheard = unheard_nodes(view)
+    unheard = unreachable_nodes(view)
     yield from _etcd(view)
     yield from _silent_nodes(view, unheard)
     yield from _processes(view, unheard)
@@ -69,7 +69,7 @@ def _silent_nodes(view: ClusterView, names: frozenset[str]) -> Iterator[Problem]
 def _processes(view: ClusterView, unheard: frozenset[str]) -> Iterator[Problem]:
     stopped = [part for part in view.parts.values() if not part.runs and part.node not in unheard]
     for part in sorted(stopped, key=lambda each: each.kind):
-        is_essential = part.kind in CONTROL_PLANE and not acting(view, part).runs
+        is_essential = part.kind in CONTROL_PLANE and not active_instance(view, part).runs
         source = Source.CONTROL_PLANE if is_essential else Source.COMPONENT
         yield Problem(panel_of(part.target), part.target, term(part.state), source=source, target=part.target)
     for kind in leases.NAMES:

@@ -9,10 +9,10 @@ from core.analysis.readmodel import packets
 from core.analysis.readmodel.cluster_view import NO_PAST_PACKETS, ClusterView, NothingThere, NotKept
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
 from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
-from core.analysis.why.asking import answers, ask, chain_of
-from core.analysis.why.silence import outage
+from core.analysis.why.availability import outage
+from core.analysis.why.chains import answers, ask, chain_of
 from core.analysis.why.slow_service import AUTOSCALERS
-from core.analysis.why.subjects import PACKET, Thing, UnknownSubject, address_of, thing_at
+from core.analysis.why.subjects import PACKET, Subject, UnknownSubject, address_of, subject_at
 from core.lib.kube.objects import controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
@@ -20,7 +20,7 @@ from core.lib.language import tr
 
 OBJECTS_MAX = 200  # of each resource
 
-Step = tuple[Thing, Answer]
+Step = tuple[Subject, Answer]
 
 
 def explain(view: ClusterView, address: str) -> Chain | None:
@@ -70,7 +70,7 @@ def subjects(view: ClusterView) -> Iterator[str]:
 def steps_of(view: ClusterView, subject: str, *, is_named: bool = False) -> list[Step]:
     """Return each subject that the explanation passes through, with what it says there. The root comes last."""
     try:
-        return list(answers(view, thing_at(view, subject, is_named=is_named)))
+        return list(answers(view, subject_at(view, subject, is_named=is_named)))
     except UnknownSubject:
         return []
 

@@ -9,12 +9,12 @@ from core.analysis.incidents.service_inputs import COREFILE, of_capacity
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import floods
 from core.analysis.why.request_paths import pods_named
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 
 CLIENT_FIELDS = r"\]\.(image|command|args|env)|\.dns(Config|Policy)|\.serviceAccountName"
 
 
-def of_flood(view: ClusterView, service: Thing) -> Iterator[Input]:
+def of_flood(view: ClusterView, service: Subject) -> Iterator[Input]:
     """Yield what decides how many requests the server gets, and how many it can serve."""
     for client in floods.main_clients(view, service.address):
         for pod in pods_named(view, client.source)[:1]:

@@ -10,8 +10,8 @@ from core.analysis.incidents.selection import template_of as template_of
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.pod_states import queue_of
 from core.analysis.references.inputs import started_at
-from core.analysis.why.asking import ask
-from core.analysis.why.containers import Reported, reported
+from core.analysis.why.chains import ask
+from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.cronjob import CRONJOBS
 from core.analysis.why.ingress import ROUTES, broken_routes, lacks_class, missing_backend
 from core.analysis.why.rollout import LOOPS, SETS
@@ -79,7 +79,7 @@ def pod_warn_at(pod: Obj, now: float) -> float | None:
     )
 
 
-def _stable_at(pod: Obj, container: Reported) -> float:
+def _stable_at(pod: Obj, container: ContainerReport) -> float:
     """After a long back-off, a container must first outlast its previous run."""
     end = container.last_end["finishedAt"]
     stamps = container.last_end.get("startedAt") or end, end, started_at(pod, container.name) or end

@@ -10,9 +10,9 @@ from core.analysis.incidents.requests import incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import kept_connections, request_paths, saturation, slow_service
 from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.formatting import short_list
 from core.analysis.why.saturation import FULL, SAMPLES_BACK, Server
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.journal.events import PodUsage, UsageSampled
 from core.journal.traffic import sum_of_edges
 from core.lib.kube.events import happened_at, newest_about
@@ -23,7 +23,7 @@ from core.models import JournalEntry
 MORE_CPU = 1.2  # the factor from which a request needs more CPU time than before; rates are rounded
 
 
-def overload_clauses(view: ClusterView, incident: Incident, service: Thing) -> Iterator[Clause]:
+def overload_clauses(view: ClusterView, incident: Incident, service: Subject) -> Iterator[Clause]:
     """Yield the steps from the CPU time of a request to the full queues. Nothing if the limit is not the reason."""
     pods, requests = request_paths.pods_of(view, service.obj), incoming(view, str(service.key))
     server = saturation.last_overloaded(view, pods) if requests else None
@@ -39,7 +39,7 @@ def overload_clauses(view: ClusterView, incident: Incident, service: Thing) -> I
         limit=usage.cpu_limit,
         most=round(usage.cpu_limit / _millis(usage)),
     )
-    yield fails(text, *server.proof)
+    yield fails(text, *server.evidence)
     yield from slow_service.added_load(view, service, server, sum_of_edges(requests))
     yield fails(
         tr("Requests wait in the queues of {name}, because its Pods cannot keep up", name=name), service.address
@@ -62,12 +62,12 @@ def _millis(usage: PodUsage) -> float:
 def _cpu_time(view: ClusterView, incident: Incident, server: Server, pod: Obj) -> Clause:
     now = _millis(server.usage)
     before = _earlier_millis(view, server.usage.workload, incident.cause.time) if incident.cause else 0.0
-    images = some([each["image"].rpartition("/")[2] for each in pod["spec"]["containers"]])
+    images = short_list([each["image"].rpartition("/")[2] for each in pod["spec"]["containers"]])
     values = {"image": images, "now": decimal(f"{now:g}"), "before": decimal(f"{before:g}")}
     if 0 < MORE_CPU * before < now:
         text = tr("With {image}, a request needs {now} ms of CPU time, up from {before} ms (simulated)", **values)
-        return fails(text, *server.proof)
-    return holds(tr("With {image}, a request needs {now} ms of CPU time (simulated)", **values), *server.proof)
+        return fails(text, *server.evidence)
+    return holds(tr("With {image}, a request needs {now} ms of CPU time (simulated)", **values), *server.evidence)
 
 
 def _earlier_millis(view: ClusterView, workload: str, time: float) -> float:

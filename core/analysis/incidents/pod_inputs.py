@@ -28,8 +28,8 @@ from core.analysis.why import image, preemption, slow_start
 from core.analysis.why.answer import Answer, Verdict
 from core.analysis.why.containers import reported
 from core.analysis.why.preemption import PRIORITY_CLASSES
-from core.analysis.why.reasons import TAINTED
 from core.analysis.why.rollout import SETS
+from core.analysis.why.scheduler_reasons import TAINTED
 from core.journal.fault_verbs import REMOVED
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
 from core.kubernetes.runtime.descriptions.parser import PREFIX
@@ -114,7 +114,7 @@ def of_workload(view: ClusterView, resource: str, workload: Obj, answer: Answer 
         yield fields(resource, workload, r"^spec\." if resource == JOBS else r"^spec\.jobTemplate\.spec\.(?!template)")
     if answer is None or not (
         is_true(workload, "ReplicaFailure")
-        or any(each.proof.what == "status" for each in answer.clauses)
+        or any(each.evidence.what == "status" for each in answer.clauses)
         or not workload.get("status", {}).get("replicas")
     ):
         return
@@ -153,7 +153,7 @@ def _is_below_usage(quota: Obj) -> bool:
 
 def _scheduling(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
     resource, owner = source_of(view, pod)
-    proofs, spec = {clause.proof.what for clause in answer.clauses}, pod["spec"]
+    proofs, spec = {clause.evidence.what for clause in answer.clauses}, pod["spec"]
     if not proofs - {""}:  # the scheduler has not looked at it
         return
     yield fields(resource, owner, PLACEMENT)
@@ -189,7 +189,7 @@ def _scheduling(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
 
 def _is_too_large(answer: Answer) -> bool:
     """Return whether a Pod would not even fit on an empty node, so that the number of replicas does not matter."""
-    return {each.verdict for each in answer.clauses if each.proof.what == "status.allocatable"} == {Verdict.FAILS}
+    return {each.verdict for each in answer.clauses if each.evidence.what == "status.allocatable"} == {Verdict.FAILS}
 
 
 def _limits_as_requests(workload: Obj) -> Iterator[str]:
@@ -227,7 +227,7 @@ def _running(view: ClusterView, pod: Obj, text: str) -> Iterator[Input]:
 
 def _slow_start(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Fields]:
     resource, owner = source_of(view, pod)
-    proofs = {each.proof.what for each in answer.clauses} & {slow_start.LIMIT, slow_start.REQUEST}
+    proofs = {each.evidence.what for each in answer.clauses} & {slow_start.LIMIT, slow_start.REQUEST}
     for path in sorted(proofs):
         yield fields(resource, owner, re.escape(path), direction=-1)
         yield fields(resource, owner, r"\.(liveness|startup)Probe\.")

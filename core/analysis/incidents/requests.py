@@ -11,7 +11,7 @@ from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import target_port
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.journal.events import EdgeCount, Outcome
 from core.journal.traffic import LATE_MAX, SLOW_MILLIS, WINDOW, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
@@ -104,7 +104,7 @@ def closed_ports(view: ClusterView) -> Iterator[Problem]:
     view = replace(view, disk=cache(view.disk))
     for service in idle[:IDLE_MAX]:
         key = key_of(service)
-        if target_port.closed_port(view, Thing(f"service/{key}", "services", obj=service), references):
+        if target_port.closed_port(view, Subject(f"service/{key}", "services", obj=service), references):
             warn_at = (
                 view.now
                 - max((_ready_seconds(view, pod) for pod in pods_of(view, service)), default=0)

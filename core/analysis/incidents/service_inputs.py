@@ -32,7 +32,7 @@ from core.analysis.why.dns import LOOKUP_ERROR
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.request_paths import calls_of, pods_named, pods_of
 from core.analysis.why.slow_service import AUTOSCALERS
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.target_port import REFUSES
 from core.journal.traffic import is_troubled
 from core.kubernetes.apiserver.admission import limitranger
@@ -61,7 +61,7 @@ LINK_IMPAIRMENTS = (
 COREFILE = Fields("configmaps", SYSTEM, named("coredns"), DATA, actions=NO_CREATION)
 
 
-def of_service(view: ClusterView, service: Thing, answer: Answer | None) -> Iterator[Input]:
+def of_service(view: ClusterView, service: Subject, answer: Answer | None) -> Iterator[Input]:
     """Yield the inputs of a Service that has no endpoints, or whose requests are slow or failing."""
     pods, text = pods_of(view, service.obj), messages_of(answer) if answer else ""
     symptom = answer.symptom if answer else None
@@ -182,7 +182,7 @@ def of_backends(service: Obj, pods: list[Obj], weight: Weight) -> Iterator[Field
         yield Fields("pods", namespace, is_selected, labels, Weight.INDIRECT, actions=NO_CREATION)
 
 
-def _path(view: ClusterView, service: Thing, pods: list[Obj]) -> Iterator[Input]:
+def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Input]:
     """A kube-proxy or an EndpointSlice that is out of date sends requests to Pods that are gone."""
     yield Faults(service.address, weight=Weight.USED)
     yield from (Faults(f"pod/{key_of(pod)}", weight=Weight.USED) for pod in pods)
@@ -203,7 +203,7 @@ def _impairments(callers: list[Obj]) -> Iterator[Faults]:
     return (Faults(target, LINK_IMPAIRMENTS, Weight.USED) for target in sorted(targets))
 
 
-def _calls(view: ClusterView, service: Thing, pods: list[Obj], text: str) -> Iterator[Input]:
+def _calls(view: ClusterView, service: Subject, pods: list[Obj], text: str) -> Iterator[Input]:
     """A call to a name or a port that does not exist reaches no Service, so only its caller has a problem."""
     namespace = service.key.namespace
     yield from missing(["services"], namespace, text)

@@ -9,10 +9,10 @@ from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.onsets import outages
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.answer import Clause, Proof, Verdict
+from core.analysis.why.answer import Clause, Evidence, Verdict
+from core.analysis.why.availability import panel_of
 from core.analysis.why.saturation import SAMPLES_BACK, Server
-from core.analysis.why.silence import panel_of
-from core.analysis.why.subjects import UnknownSubject, thing_at
+from core.analysis.why.subjects import UnknownSubject, subject_at
 from core.journal.events import UsageSampled
 from core.journal.traffic import is_troubled
 from core.lib.kube.objects import Obj, key_of
@@ -25,28 +25,28 @@ def step_times(view: ClusterView, incident: Incident, clauses: Sequence[Clause])
 
     A step that would begin after one of its effects has only recurred then, and gets no time.
     """
-    since = cache(lambda proof: _failing_since(view, proof))
+    since = cache(lambda evidence: _failing_since(view, evidence))
     earliest = incident.cause.time if incident.cause else 0.0
-    times = (each.proof.at or (None if each.verdict == Verdict.HOLDS else since(each.proof)) for each in clauses)
+    times = (each.evidence.at or (None if each.verdict == Verdict.HOLDS else since(each.evidence)) for each in clauses)
     known = [max(time, earliest) if time and earliest - 1 < time < view.now else None for time in times]
     return [time if time and time == min(filter(None, known[number:])) else None for number, time in enumerate(known)]
 
 
-def _failing_since(view: ClusterView, proof: Proof) -> float | None:
-    subject = proof.subject
+def _failing_since(view: ClusterView, evidence: Evidence) -> float | None:
+    subject = evidence.subject
     for part in view.parts.values():
         if not part.runs and panel_of(part.target) == subject:
             return view.now - part.age
     with suppress(UnknownSubject):
-        thing = thing_at(view, subject)
-        if thing.kind == "pods" and proof.what == trc("a proof", "its usage"):
-            return _overloaded_since(view, thing.obj)
-        if thing.kind == "services" and any(map(is_troubled, incoming(view, str(thing.key)))):
-            outage = outages(view).get(f"{SERVICE}{thing.key}")
+        target = subject_at(view, subject)
+        if target.kind == "pods" and evidence.what == trc("a proof", "its usage"):
+            return _overloaded_since(view, target.obj)
+        if target.kind == "services" and any(map(is_troubled, incoming(view, str(target.key)))):
+            outage = outages(view).get(f"{SERVICE}{target.key}")
             return outage.start if outage else None
-        if thing.kind == "pods" and is_ready(thing.obj):
+        if target.kind == "pods" and is_ready(target.obj):
             return None
-        if onset := onset_of(view, thing, {}):
+        if onset := onset_of(view, target, {}):
             return onset.time
     return None
 

@@ -9,8 +9,8 @@ from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Field
 from core.analysis.why.containers import reported
+from core.analysis.why.formatting import short_list
 from core.analysis.why.request_paths import pods_named, pods_of
-from core.analysis.why.spoken import some
 from core.journal.traffic import is_troubled
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready
@@ -31,7 +31,7 @@ def still_working(view: ClusterView, incident: Incident, fields: Iterable[Field]
     elif any(_is_port_of_ready_pods(view, field) for field in fields):
         yield tr("Kubernetes does not check this field, so the Pods are still ready.")
     elif incident.origin != Origin.NEW and (names := _healthy_services(view, incident)):
-        yield tr("Requests to {services} still succeed.", services=some(names))
+        yield tr("Requests to {services} still succeed.", services=short_list(names))
     elif incident.origin != Origin.FAULT and (count := _ready_pods(view, incident)):
         yield trn("{count} of its Pods is still ready.", "{count} of its Pods are still ready.", count)
 

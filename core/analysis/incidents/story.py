@@ -13,12 +13,12 @@ from core.analysis.incidents.step_times import step_times
 from core.analysis.incidents.still_working import still_working
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.answer import Chain, Clause, Mismatch, Next, Proof, Verdict, fails
+from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict, fails
 from core.analysis.why.containers import reported
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import field_text
-from core.analysis.why.spoken import some
 from core.analysis.why.subjects import ETCD, address_of
-from core.analysis.why.symptoms import SILENT
+from core.analysis.why.symptoms import NOT_RESPONDING
 from core.journal.sentences import actor_name
 from core.journal.traffic import is_failing, is_troubled
 from core.kubernetes.kubelet.backoff import RESET_AFTER
@@ -39,7 +39,7 @@ class StoryStep(NamedTuple):
 
     text: str
     verdict: Verdict
-    evidence: Proof
+    evidence: Evidence
     time: float | None = None
 
 
@@ -99,7 +99,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     advice = [each.advice for each in mismatches.values() if each.advice] or [each.advice for each in sections]
     subjects = [
         *(each.subject for each in incident.problems),
-        *(each.proof.subject for each in clauses),
+        *(each.evidence.subject for each in clauses),
         *(address_of(each.resource, Key(each.namespace, each.name)) for each in mismatches),
     ]
     percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
@@ -146,7 +146,7 @@ def _title(view: ClusterView, problem: Problem, percent: int) -> str:
             return tr("Writes to etcd are delayed")
         return tr("etcd is electing a leader")
     if problem.source == Source.SILENT_NODE:
-        return SILENT.said_of(name)
+        return NOT_RESPONDING.statement_about(name)
     if problem.source == Source.OBJECT and _keeps_restarting(view, (*problem.affected, problem.subject)[0]):
         return tr("{name} keeps restarting", name=name)
     return f"{name}: {problem.symptom}".replace("ErrImagePull", "ImagePullBackOff")
@@ -179,7 +179,9 @@ def cause_text(incident: Incident) -> str:
         return tr(WITHOUT_CAUSE[incident.cause_state])
     if not cause.related:
         return change_text(cause)
-    return tr("{cause} (also: {others})", cause=change_text(cause), others=some(list(map(change_text, cause.related))))
+    return tr(
+        "{cause} (also: {others})", cause=change_text(cause), others=short_list(list(map(change_text, cause.related)))
+    )
 
 
 def change_text(change: Change) -> str:

@@ -14,9 +14,9 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.floods import OVERLOADED
+from core.analysis.why.formatting import capitalized
 from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
-from core.analysis.why.spoken import capitalized
-from core.analysis.why.subjects import ETCD, Thing
+from core.analysis.why.subjects import ETCD, Subject
 from core.analysis.why.symptoms import NOT_READY
 from core.journal.traffic import is_failing
 from core.lib.kube.objects import key_of
@@ -104,7 +104,7 @@ def _overload(view: ClusterView, incident: Incident, explanations: list[list[Ste
     return []
 
 
-def _lost_pods(incident: Incident, service: Thing, explanations: list[list[Step]]) -> list[Section]:
+def _lost_pods(incident: Incident, service: Subject, explanations: list[list[Step]]) -> list[Section]:
     """Pods that cannot start can be why the others are overloaded."""
     for subject, answer in (explanation[-1] for explanation in explanations):
         fields = [each.mismatch.field for each in answer.clauses if each.mismatch]
@@ -114,23 +114,26 @@ def _lost_pods(incident: Incident, service: Thing, explanations: list[list[Step]
     return []
 
 
-def _section(incident: Incident, subject: Thing, answer: Answer) -> Section:
+def _section(incident: Incident, subject: Subject, answer: Answer) -> Section:
     name = _name(subject)
     clauses = [each for each in answer.clauses if not _is_redundant(incident, each)]
     if answer.symptom in (FAILING, SLOW) and len(clauses) > 1 and not clauses[0].mismatch:
         clauses = clauses[1:]  # the title has the figures
         if answer.because.startswith("service/"):  # its queues are then an effect, which the last clause sums up
-            of_pods = [each for each in clauses if each.proof.subject.startswith("pod/") and not each.mismatch]
+            of_pods = [each for each in clauses if each.evidence.subject.startswith("pod/") and not each.mismatch]
             clauses = [*(each for each in clauses if each not in of_pods), *of_pods[-1:]]
     elif answer.symptom is NO_ENDPOINT and answer.because.startswith(("pod/", "object/")):
-        clauses = [*(each for each in clauses if each.mismatch), fails(answer.symptom.said_of(name), subject.address)]
+        clauses = [
+            *(each for each in clauses if each.mismatch),
+            fails(answer.symptom.statement_about(name), subject.address),
+        ]
     elif subject.kind == ETCD:
         clauses = [*(each for each in clauses[1:] if each.verdict != Verdict.WAITS), *clauses[:1]]
     is_probing = subject.kind == "pods" and answer.symptom is NOT_READY
     return Section(name, clauses, () if is_probing else answer.next)
 
 
-def _name(subject: Thing) -> str:
+def _name(subject: Subject) -> str:
     if subject.kind == "pods":
         kind, _, name = workload_of(subject.obj).split("/", 2)
         return f"{kind} {name}"
@@ -139,10 +142,10 @@ def _name(subject: Thing) -> str:
 
 def _is_redundant(incident: Incident, clause: Clause) -> bool:
     """Return whether a clause only counts retries, or repeats the injected fault that is shown as the cause."""
-    if clause.verdict == Verdict.HOLDS and clause.proof.subject.startswith(RETRY_COUNTS):
+    if clause.verdict == Verdict.HOLDS and clause.evidence.subject.startswith(RETRY_COUNTS):
         return not clause.mismatch
     changes = (incident.cause, *incident.cause.related) if incident.cause else ()
-    return any(each.event and abs(each.time - (clause.proof.at or 0.0)) < SLACK for each in changes)
+    return any(each.event and abs(each.time - (clause.evidence.at or 0.0)) < SLACK for each in changes)
 
 
 def select_steps(view: ClusterView, sections: list[Section]) -> list[Clause]:

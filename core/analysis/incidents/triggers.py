@@ -9,7 +9,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Address
 from core.analysis.references.names import CONFIGMAPS, SECRETS, used_by
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
@@ -28,19 +28,19 @@ READ_AT_START = (
 
 
 def with_other_changes(
-    view: ClusterView, log: ChangeLog, thing: Thing, candidate: Candidate, since: float | None
+    view: ClusterView, log: ChangeLog, subject: Subject, candidate: Candidate, since: float | None
 ) -> Candidate:
     """Return the candidate for a subject's symptom, which began at `since`, with its trigger and related changes."""
     cause = candidate.change.as_update
-    pods = pods_of(view, thing.obj) if thing.kind == "services" else [thing.obj] if thing.kind == "pods" else []
-    if cause.resource == thing.kind == "services" and cause.before and not (pods or pods_of(view, cause.before)):
+    pods = pods_of(view, subject.obj) if subject.kind == "services" else [subject.obj] if subject.kind == "pods" else []
+    if cause.resource == subject.kind == "services" and cause.before and not (pods or pods_of(view, cause.before)):
         second = best(log, of_backends(cause.before, [], Weight.CITED), None)
         return joined(candidate, [second.change] if second else [])
     if pods and candidate.weight == Weight.USED and _changes_only_images(cause):
         return joined(candidate, _unread_edits(view, log, pods[0], cause))
-    if cause.resource not in READ_AT_START or not (pods or thing.kind in WORKLOADS):
+    if cause.resource not in READ_AT_START or not (pods or subject.kind in WORKLOADS):
         return candidate
-    workload = _source_address(view, pods[0]) if pods else (thing.kind, thing.key.namespace, thing.key.name)
+    workload = _source_address(view, pods[0]) if pods else (subject.kind, subject.key.namespace, subject.key.name)
     later = [each for each in _pod_starts(view, log, workload) if each.time > cause.time + COMMAND_SECONDS]
     timely = (each for each in later if since is None or since - INDIRECT_SECONDS <= each.time <= since + SLACK)
     return candidate._replace(trigger=next(timely, None))

@@ -41,7 +41,7 @@ def _sentences(view: ClusterView, first: Problem) -> tuple[str, ...]:
     """Return the title, the cause and the explanation."""
     (found,) = incidents(view, [first])
     clauses = explanation_of(view, first).clauses
-    if first.source == Source.REQUESTS and clauses[0].proof.subject == first.subject:
+    if first.source == Source.REQUESTS and clauses[0].evidence.subject == first.subject:
         clauses = clauses[1:]  # the first repeats the title
     return first.text, found.cause.summary if found.cause else "", *(each.text for each in clauses)
 

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import template_of
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import broken_references, reference_clause, with_field
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import REJECTED, failing_webhook
 from core.lib.kube.objects import Key, key_of
@@ -18,14 +18,14 @@ CLASSES = {"PriorityClass": "priorityClassName", "RuntimeClass": "runtimeClassNa
 LIMIT_RANGE = re.compile(r"(usage|ratio) per (Container|Pod)|must be less than or equal to \S+ limit")
 
 
-def rejection(view: View, workload: Thing, message: str, what: str) -> tuple[tuple[Clause, ...], str]:
+def rejection(view: View, workload: Subject, message: str, what: str) -> tuple[tuple[Clause, ...], str]:
     """Return the clauses for a rejection, and the Service of a webhook that fails. `what` is where the message is."""
     webhook, service = failing_webhook(view, message)
     rejected = fails(tr(REJECTED, message=message), workload.address, what, message=message)
     return ((rejected, *webhook) if webhook else tuple(_with_fields(view, workload, rejected))), service
 
 
-def _with_fields(view: View, workload: Thing, rejected: Clause) -> Iterator[Clause]:
+def _with_fields(view: View, workload: Subject, rejected: Clause) -> Iterator[Clause]:
     template, message = template_of(workload.kind, workload.obj), rejected.message
     containers = list(template.containers())
     named = (path for path, each in containers if re.search(rf'(: |"){each["name"]}("|,|;|$)', message))
@@ -42,7 +42,7 @@ def _with_fields(view: View, workload: Thing, rejected: Clause) -> Iterator[Clau
         cited = [Field.of("limitranges", each).address for each in ranges]
         text = tr(
             "The LimitRange {name} sets the bounds and defaults in this namespace",
-            name=some([each[2] for each in cited]),
+            name=short_list([each[2] for each in cited]),
         )
         clause = holds(text, address_of("limitranges", key_of(ranges[0])), "spec.limits", cited=cited)
         advice = tr("Set requests and limits within those bounds, or change the LimitRange.")

@@ -7,7 +7,7 @@ from functools import partial
 from typing import NamedTuple
 
 from core.analysis.references.model import Address, Field, Reference
-from core.analysis.why.spoken import sentence
+from core.analysis.why.formatting import sentence
 from core.analysis.why.symptoms import Symptom
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.language import tr
@@ -22,7 +22,7 @@ class Verdict(StrEnum):
     FAILS = "fails"
 
 
-class Proof(NamedTuple):
+class Evidence(NamedTuple):
     """Where you can verify a clause.
 
     subject   the panel that shows it, by its address: `node/worker-1`
@@ -62,7 +62,7 @@ class Clause(NamedTuple):
 
     text: str
     verdict: Verdict
-    proof: Proof
+    evidence: Evidence
     message: str = ""
     cited: tuple[Address, ...] = ()
     mismatch: Mismatch | None = None
@@ -134,7 +134,7 @@ def clause(
     mismatch: Mismatch | None = None,
 ) -> Clause:
     """Return a clause. `text` is a sentence without its final period."""
-    return Clause(f"{text}.", verdict, Proof(subject, what, at), message, tuple(cited), mismatch)
+    return Clause(f"{text}.", verdict, Evidence(subject, what, at), message, tuple(cited), mismatch)
 
 
 holds, waits, fails = (partial(clause, verdict) for verdict in Verdict)

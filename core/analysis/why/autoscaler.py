@@ -6,11 +6,11 @@ from itertools import pairwise
 
 from core.analysis.references.model import Kind
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.availability import unavailability_of
+from core.analysis.why.formatting import ago, capitalized, quoted
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
-from core.analysis.why.silence import silence_of
-from core.analysis.why.spoken import ago, capitalized, quoted
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.actors import is_person
@@ -22,13 +22,13 @@ from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 
-IDLE = Symptom(marked("Why is it not scaling?"), marked("{subject} is not scaling"))
-AT_ITS_MOST = Symptom(marked("Why is it not scaling up?"), marked("{subject} is not scaling up"))
-HELD = Symptom(marked("Why has it not scaled yet?"), marked("{subject} has not scaled yet"))
+NOT_SCALING = Symptom(marked("Why is it not scaling?"), marked("{subject} is not scaling"))
+AT_MAXIMUM = Symptom(marked("Why is it not scaling up?"), marked("{subject} is not scaling up"))
+STABILIZING = Symptom(marked("Why has it not scaled yet?"), marked("{subject} has not scaled yet"))
 OVERRIDDEN = Symptom(marked("Why did the number of Pods change?"), marked("{subject} was overridden"))
 
 
-def why(view: View, scaler: Thing) -> Answer | None:
+def why(view: View, scaler: Subject) -> Answer | None:
     """Name a recent write that overrode the autoscaler, and what its conditions report."""
     found, override = _from_conditions(view, scaler), _override(view, scaler)
     if override is None:
@@ -45,7 +45,7 @@ def next_check(view: View) -> Next:
     )
 
 
-def _override(view: View, scaler: Thing) -> Clause | None:
+def _override(view: View, scaler: Subject) -> Clause | None:
     """`kubectl apply` resets `replicas` if the manifest has that field."""
     target = scaler.obj["spec"]["scaleTargetRef"]
     key = Key(scaler.key.namespace, target["name"])
@@ -67,43 +67,46 @@ def _override(view: View, scaler: Thing) -> Clause | None:
     return None
 
 
-def _from_conditions(view: View, scaler: Thing) -> Answer | None:
+def _from_conditions(view: View, scaler: Subject) -> Answer | None:
     """Explain the autoscaler's conditions."""
-    if silence := silence_of(view, "controller-manager"):
-        nobody = fails(
-            tr("The desired number of replicas is not being calculated: {silence}", silence=silence), silence.subject
+    if unavailability := unavailability_of(view, "controller-manager"):
+        unavailable = fails(
+            tr("The desired number of replicas is not being calculated: {silence}", silence=unavailability),
+            unavailability.subject,
         )
-        return answer(IDLE, nobody, because=silence.subject)
+        return answer(NOT_SCALING, unavailable, because=unavailability.subject)
     look = next_check(view)
     found = {kind: condition(scaler.obj, kind) or {} for kind in ("AbleToScale", "ScalingActive", "ScalingLimited")}
     for kind in ("AbleToScale", "ScalingActive"):
         if found[kind].get("status") == "False":
-            return answer(IDLE, _failure(view, scaler, kind, found[kind]), then=look)
+            return answer(NOT_SCALING, _failure(view, scaler, kind, found[kind]), then=look)
     status = scaler.obj.get("status") or {}
     if not status.get("currentMetrics"):
         return answer(
-            IDLE, waits(tr("It has not collected any metrics yet"), scaler.address, "status.currentMetrics"), then=look
+            NOT_SCALING,
+            waits(tr("It has not collected any metrics yet"), scaler.address, "status.currentMetrics"),
+            then=look,
         )
     if found["ScalingLimited"].get("reason") == TOO_MANY[0]:
         most = tr(
             "The metrics call for more Pods than maxReplicas ({most}) allows", most=scaler.obj["spec"]["maxReplicas"]
         )
-        return answer(AT_ITS_MOST, fails(most, scaler.address, "spec.maxReplicas"), then=look)
+        return answer(AT_MAXIMUM, fails(most, scaler.address, "spec.maxReplicas"), then=look)
     held = found["AbleToScale"].get("reason")
     if held == HELD_UP[0]:
         text = tr("The metrics call for more Pods, but the stabilization window keeps the lowest recent recommendation")
-        return answer(HELD, waits(text, scaler.address, "spec.behavior.scaleUp"), then=look)
+        return answer(STABILIZING, waits(text, scaler.address, "spec.behavior.scaleUp"), then=look)
     if held == HELD_DOWN[0]:
         text = tr(
             "The metrics call for fewer Pods, but the stabilization window keeps the highest recommendation of "
             "the last {span}",
             span=span(WINDOW_DOWN),
         )
-        return answer(HELD, waits(text, scaler.address, "status.conditions[AbleToScale]"), then=look)
+        return answer(STABILIZING, waits(text, scaler.address, "status.conditions[AbleToScale]"), then=look)
     return None
 
 
-def _failure(view: View, scaler: Thing, kind: str, found: Obj) -> Clause:
+def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
     """Explain a condition that is False."""
     message, shown = found.get("message", ""), (scaler.address, f"status.conditions[{kind}]")
     needed = Kind.SCALE_TARGET if kind == "AbleToScale" else Kind.METRIC

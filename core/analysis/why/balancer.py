@@ -1,8 +1,8 @@
 """Load balancer pending: a Service of type LoadBalancer has no external IP yet."""
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.silence import silence_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.availability import unavailability_of
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.cloud.service import wants_load_balancer
@@ -12,7 +12,7 @@ from core.lib.language import marked, tr
 NO_ADDRESS = Symptom(marked("Why does it have no external IP?"), marked("{subject} has no external IP"))
 
 
-def why(view: View, service: Thing) -> Answer | None:
+def why(view: View, service: Subject) -> Answer | None:
     """The cloud provider assigns the address when the cloud controller manager requests a load balancer."""
     status = service.obj.get("status") or {}
     if not wants_load_balancer(service.obj) or (status.get("loadBalancer") or {}).get("ingress"):
@@ -20,12 +20,12 @@ def why(view: View, service: Thing) -> Answer | None:
     if CLOUD in view.status.get("without", ()):
         text = tr("This cluster has no cloud provider, so nothing creates a load balancer. Its node ports work")
         return answer(NO_ADDRESS, fails(text, service.address, "spec.type"))
-    if silence := silence_of(view, "cloud-controller-manager"):
+    if unavailability := unavailability_of(view, "cloud-controller-manager"):
         blocked = fails(
-            tr("No load balancer is being requested from the cloud provider: {silence}", silence=silence),
-            silence.subject,
+            tr("No load balancer is being requested from the cloud provider: {silence}", silence=unavailability),
+            unavailability.subject,
         )
-        return answer(NO_ADDRESS, blocked, because=silence.subject)
+        return answer(NO_ADDRESS, blocked, because=unavailability.subject)
     text = tr("The cloud provider is provisioning a load balancer for it")
     later = Next(
         tr("the Service is reachable from outside once its status shows the IP address"), None, "controller/service"

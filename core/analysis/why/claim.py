@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from core.analysis.references.model import Field, Kind, Path, Reference
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
+from core.analysis.why.availability import panel_of, unavailability_of
+from core.analysis.why.formatting import quoted
 from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field, with_reference
-from core.analysis.why.silence import panel_of, silence_of
-from core.analysis.why.spoken import quoted
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.controllers.volumes.binding import LOST, PENDING
@@ -36,7 +36,7 @@ from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 
 UNBOUND = Symptom(marked("Why is it not bound?"), marked("{subject} is not bound"))
-BEREFT = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
+VOLUME_LOST = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
@@ -49,7 +49,7 @@ FIELDS: dict[str, Path] = {
 """The field of a claim's spec for each message of the volume controller."""
 
 
-def why(view: View, claim: Thing) -> Answer | None:
+def why(view: View, claim: Subject) -> Answer | None:
     """Explain a claim according to its phase."""
     obj = claim.obj
     if is_deleting(obj):
@@ -59,9 +59,9 @@ def why(view: View, claim: Thing) -> Answer | None:
         nothing = Next(
             tr("this does not resolve on its own: a Lost claim is never bound to another volume"), None, claim.address
         )
-        return answer(BEREFT, fails(text, claim.address, PHASE), then=nothing)
+        return answer(VOLUME_LOST, fails(text, claim.address, PHASE), then=nothing)
     if is_bound(obj):
-        return held(view, claim)
+        return attached_elsewhere(view, claim)
     broken = next(iter(broken_references(view, claim.source, Kind.VOLUME)), None)
     if name := obj["spec"].get("volumeName"):
         text = tr(
@@ -71,20 +71,24 @@ def why(view: View, claim: Thing) -> Answer | None:
         )
         return answer(UNBOUND, reference_clause(view, broken) if broken else waits(text, f"volume/{name}"))
     is_blocked = broken and class_named(view, claim).get("provisioner") == NO_PROVISIONER and any(users(view, obj))
-    found = unclassed(view, claim) or (None if is_blocked else unclaimed(view, claim)) or ordered(view, claim)
+    found = (
+        without_class(view, claim)
+        or (None if is_blocked else without_consumer(view, claim))
+        or provisioning(view, claim)
+    )
     if broken and found.clauses[0].verdict == Verdict.FAILS:
         return replace(found, clauses=tuple(_with_volumes(view, claim, found.clauses[0], broken)))
     return found
 
 
-def _with_volumes(view: View, claim: Thing, failure: Clause, reference: Reference) -> Iterator[Clause]:
+def _with_volumes(view: View, claim: Subject, failure: Clause, reference: Reference) -> Iterator[Clause]:
     """Compare a claim with the nearest unbound volume. A class need not exist if a volume has its name."""
     volumes = [(each, view.find(*each.address)) for each in reference.found]
     volumes.sort(key=lambda each: (class_of(each[1]) != class_of(claim.obj), bool(claimed_by(each[1]))))
     if missing := broken_references(view, claim.source, Kind.STORAGE_CLASS):
         yield with_reference(view, failure, missing[0])
     elif not volumes or class_of(volumes[0][1]) != class_of(claim.obj):
-        key = "accessModes" if failure.proof.what == "spec.accessModes" else "storageClassName"
+        key = "accessModes" if failure.evidence.what == "spec.accessModes" else "storageClassName"
         advice = tr(
             "Create a matching volume, or recreate the claim with a class and access mode that can be provisioned."
         )
@@ -117,7 +121,7 @@ def unreachable_volumes(view: View, claim: Obj) -> list[Reference]:
     return broken if len(broken) == len(names) else []
 
 
-def unclassed(view: View, claim: Thing) -> Answer | None:
+def without_class(view: View, claim: Subject) -> Answer | None:
     """Explain a claim that has no StorageClass, or a missing one."""
     name = class_of(claim.obj)
     if name and view.objects.get(CLASSES, "", name) is not None:
@@ -134,7 +138,7 @@ def unclassed(view: View, claim: Thing) -> Answer | None:
     return answer(UNBOUND, fails(text, claim.address, CLASS), then=later)
 
 
-def unclaimed(view: View, claim: Thing) -> Answer | None:
+def without_consumer(view: View, claim: Subject) -> Answer | None:
     """Explain a claim that waits for its first consumer."""
     found = class_named(view, claim)
     if found.get("volumeBindingMode") != WAITS_FOR_CONSUMER or SELECTED_NODE in annotations_of(claim.obj):
@@ -159,7 +163,7 @@ def unclaimed(view: View, claim: Thing) -> Answer | None:
     return answer(UNBOUND, rule, because=address_of("pods", key_of(pod)))
 
 
-def ordered(view: View, claim: Thing) -> Answer:
+def provisioning(view: View, claim: Subject) -> Answer:
     """Explain a claim that waits for its provisioner."""
     provisioner = class_named(view, claim)["provisioner"]
     shown = address_of(CLASSES, key_of(class_named(view, claim))), "provisioner"
@@ -190,11 +194,11 @@ def ordered(view: View, claim: Thing) -> Answer:
     if modes := sorted(MANY_NODES & set(claim.obj["spec"]["accessModes"])):
         text = tr("It requests {modes}, but a disk can be attached to only one node at a time", modes=", ".join(modes))
         return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
-    if silence := silence_of(view, CLOUD):
+    if unavailability := unavailability_of(view, CLOUD):
         return answer(
             UNBOUND,
-            fails(tr("Its disk is not being provisioned: {silence}", silence=silence), silence.subject),
-            because=silence.subject,
+            fails(tr("Its disk is not being provisioned: {silence}", silence=unavailability), unavailability.subject),
+            because=unavailability.subject,
         )
     later = Next(tr("the claim is bound once the disk exists"), None, "controller/csi-provisioner")
     return answer(
@@ -208,9 +212,9 @@ def ordered(view: View, claim: Thing) -> Answer:
     )
 
 
-def held(view: View, claim: Thing) -> Answer | None:
+def attached_elsewhere(view: View, claim: Subject) -> Answer | None:
     """Explain a volume that is attached to another node than that of its Pod."""
-    attachment = holder(view, claim.obj)
+    attachment = blocking_attachment(view, claim.obj)
     if attachment is None:
         return None
     name = attachment["spec"]["nodeName"]
@@ -232,7 +236,7 @@ def held(view: View, claim: Thing) -> Answer | None:
     return answer(NOT_FREE, fails(text, *shown), then=Next(taken, None, "controller/attachdetach"), because=address)
 
 
-def holder(view: View, claim: Obj) -> Obj | None:
+def blocking_attachment(view: View, claim: Obj) -> Obj | None:
     """Return an attachment that no Pod needs, while a Pod on another node waits for the volume."""
     pods = [pod for pod in users(view, claim) if not is_finished(pod)]
     if not any(node_of(pod) and phase_of(pod) == PENDING for pod in pods):
@@ -255,21 +259,21 @@ def users(view: View, claim: Obj) -> Iterator[Obj]:
     return (pod for pod in view.objects.all("pods", key.namespace) if str(key) in by_claim(pod))
 
 
-def class_named(view: View, claim: Thing) -> Obj:
+def class_named(view: View, claim: Subject) -> Obj:
     """Return a claim's StorageClass, or `{}`."""
     return view.objects.get(CLASSES, "", class_of(claim.obj)) or {}
 
 
-def _waits_for_directory(view: View, claim: Thing, provisioner: str) -> Answer:
+def _waits_for_directory(view: View, claim: Subject, provisioner: str) -> Answer:
     loop = "controller/hostpath-provisioner"
     if message := refusal(provisioner, claim.obj, annotations_of(claim.obj).get(SELECTED_NODE, "")):
         text = tr(
             "The provisioner {provisioner} refuses it: {message}", provisioner=provisioner, message=quoted(message)
         )
         return answer(UNBOUND, fails(text, claim.address, "spec"))
-    if silence := silence_of(view, CLOUD):
-        text = tr("Its volume is not being provisioned: {silence}", silence=silence)
-        return answer(UNBOUND, fails(text, silence.subject), because=silence.subject)
+    if unavailability := unavailability_of(view, CLOUD):
+        text = tr("Its volume is not being provisioned: {silence}", silence=unavailability)
+        return answer(UNBOUND, fails(text, unavailability.subject), because=unavailability.subject)
     return answer(
         UNBOUND, waits(tr("The provisioner {provisioner} is creating its volume", provisioner=provisioner), loop)
     )

@@ -16,7 +16,7 @@ COMMAND_MAX = 160  # characters
 
 
 @dataclass(frozen=True, slots=True)
-class Reported:
+class ContainerReport:
     """`waiting`, `ended` and `last_end` are those parts of its status, `{}` where they do not apply."""
 
     spec: Obj
@@ -67,14 +67,14 @@ def without_commands(clause: Clause, pod: Obj) -> Clause:
     return clause._replace(text=text, mismatch=mismatch)
 
 
-def reported(pod: Obj) -> Iterator[Reported]:
+def reported(pod: Obj) -> Iterator[ContainerReport]:
     """Yield each container. One without a status has only its spec."""
     by_name = container_statuses(pod)
     for path, spec in PodSource(Field.of(PODS, pod), pod).containers():
         report = by_name.get(spec["name"], {})
         now, before = report.get("state") or {}, report.get("lastState") or {}
         ended = now.get("terminated") or {}
-        yield Reported(
+        yield ContainerReport(
             spec=spec,
             path=path,
             started_at=(now.get("running") or {}).get("startedAt"),

@@ -1,7 +1,7 @@
 """Job not created: the API server rejects the Jobs of a CronJob."""
 
 from core.analysis.why.answer import Answer, answer, fails
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import failing_webhook
@@ -12,7 +12,7 @@ CRONJOBS = "cronjobs.batch"
 NO_JOBS = Symptom(marked("Why does it create no Jobs?"), marked("{subject} creates no Jobs"))
 
 
-def why(view: View, cronjob: Thing) -> Answer | None:
+def why(view: View, cronjob: Subject) -> Answer | None:
     """Only an Event reports the rejection."""
     message = failed_creation(view.objects.all("events", cronjob.key.namespace), cronjob.obj)
     if not message or cronjob.obj["spec"].get("suspend"):

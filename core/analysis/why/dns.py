@@ -9,7 +9,7 @@ from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer, Clause, fails
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready
@@ -21,14 +21,14 @@ LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
 SERVICE = "service/kube-system/kube-dns"
 PROOF, PORT = "DNS", 53
 
-Why = Callable[[View, Thing], Answer | None]
+Why = Callable[[View, Subject], Answer | None]
 
 
 def with_lookups(why: Why) -> Why:
     """Continue a question about a Pod that reports a failed lookup, or that is overloaded without lacking CPU."""
 
     @wraps(why)
-    def continued(view: View, pod: Thing) -> Answer | None:
+    def continued(view: View, pod: Subject) -> Answer | None:
         found = why(view, pod)
         if found is None or found.because or (longer := with_obstacle(view, pod.obj, found)) is found:
             return found
@@ -43,7 +43,9 @@ def with_obstacle(view: View, pod: Obj, found: Answer) -> Answer:
     uses_cluster_dns = pod["spec"].get("dnsPolicy") not in ("Default", "None") and not pod["spec"].get("hostNetwork")
     if not uses_cluster_dns or not pod.get("status", {}).get("podIP") or (clause := _obstacle(view, pod)) is None:
         return found
-    return replace(found, clauses=(*found.clauses, clause), because=SERVICE if clause.proof.subject == SERVICE else "")
+    return replace(
+        found, clauses=(*found.clauses, clause), because=SERVICE if clause.evidence.subject == SERVICE else ""
+    )
 
 
 def _obstacle(view: View, pod: Obj) -> Clause | None:
@@ -66,4 +68,4 @@ def _obstacle(view: View, pod: Obj) -> Clause | None:
         name=f"{policy.namespace}/{policy.name}",
         pod=caller_name(pod),
     )
-    return fails(text, clause.proof.subject, PROOF, cited=clause.cited, mismatch=clause.mismatch)
+    return fails(text, clause.evidence.subject, PROOF, cited=clause.cited, mismatch=clause.mismatch)

@@ -3,7 +3,7 @@
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.lib.kube.failed_calls import Cause
@@ -14,7 +14,7 @@ from core.lib.language import marked, tr
 BLOCKED = Symptom(marked("Why can it not be drained?"), marked("{subject} cannot be drained"))
 
 
-def why(view: View, node: Thing) -> Answer | None:
+def why(view: View, node: Subject) -> Answer | None:
     """A budget that only waits for a replacement Pod is doing its job."""
     is_drainable = node.obj.get("spec", {}).get("unschedulable") and is_true(node.obj, "Ready")
     series = view.failure_series.get("", ()) if is_drainable else ()

@@ -7,10 +7,10 @@ from difflib import SequenceMatcher
 from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
+from core.analysis.why.availability import unavailability_of
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause
-from core.analysis.why.silence import silence_of
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import closed_port
 from core.analysis.why.view import View
@@ -27,7 +27,7 @@ SIMILARITY_MIN = 0.6
 CONTROLLER = "controller/endpoint-slice"
 
 
-def why(view: View, service: Thing) -> Answer | None:
+def why(view: View, service: Subject) -> Answer | None:
     """Whom its selector finds, and what these lack."""
     selector = selector_of(service.obj)
     if service.obj["spec"].get("type") == "ExternalName" or has_endpoint(view, service):
@@ -44,18 +44,21 @@ def why(view: View, service: Thing) -> Answer | None:
         return _without_pods(view, service)
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod)]
     if not ready:
-        first, names = address_of("pods", key_of(selected[0])), some([key_of(pod).name for pod in selected])
+        first, names = address_of("pods", key_of(selected[0])), short_list([key_of(pod).name for pod in selected])
         text = tr("No Pod that matches the selector {labels} is ready: {pods}", labels=written(selector), pods=names)
         return answer(NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=first)
     if service.obj["spec"].get("ports") and not any(ports_of(service.obj, pod) for pod in ready):
         references = references_of(view, Kind.TARGET_PORT, sources=[("services", *service.key)], reads_nodes=False)
         if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
             return replace(found, symptom=NO_ENDPOINT)
-    if silence := silence_of(view, "controller-manager"):
+    if unavailability := unavailability_of(view, "controller-manager"):
         return answer(
             NO_ENDPOINT,
-            fails(tr("Its EndpointSlices are not being updated: {silence}", silence=silence), silence.subject),
-            because=silence.subject,
+            fails(
+                tr("Its EndpointSlices are not being updated: {silence}", silence=unavailability),
+                unavailability.subject,
+            ),
+            because=unavailability.subject,
         )
     return answer(
         NO_ENDPOINT,
@@ -67,7 +70,7 @@ def why(view: View, service: Thing) -> Answer | None:
     )
 
 
-def _without_pods(view: View, service: Thing) -> Answer | None:
+def _without_pods(view: View, service: Subject) -> Answer | None:
     """If a workload's template matches, the selector is right, and another Pod's labels would mislead."""
     later = Next(tr("the Service gets an endpoint once a Pod with these labels is ready"), None, CONTROLLER)
     for reference in references_of(view, Kind.SELECTOR, sources=[("services", *service.key)]):
@@ -91,7 +94,7 @@ def _without_pods(view: View, service: Thing) -> Answer | None:
     return None
 
 
-def _unmatched(view: View, service: Thing, reference: Reference) -> Clause:
+def _unmatched(view: View, service: Subject, reference: Reference) -> Clause:
     selector = selector_of(service.obj) or {}
     text = tr("No Pod matches the selector {labels}", labels=written(selector))
     advice = tr("Create a workload whose Pods have these labels, or correct the selector.")
@@ -123,7 +126,7 @@ def _may_be_meant(view: View, reference: Reference, labels: Field) -> bool:
     return bool(found) and own.keys() != {"run"} and not any(each.items() <= own.items() for each in selectors)
 
 
-def has_endpoint(view: View, service: Thing) -> bool:
+def has_endpoint(view: View, service: Subject) -> bool:
     """Whether connections lead to somebody; readiness that is not told counts as ready, as the API has it."""
     return any(
         (endpoint.get("conditions") or {}).get("ready") is not False

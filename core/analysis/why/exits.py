@@ -9,11 +9,11 @@ from core.analysis.references.configuration import ANY_KEY
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, fails, holds
-from core.analysis.why.containers import Reported
+from core.analysis.why.containers import ContainerReport
 from core.analysis.why.dns import LOOKUP_ERROR
+from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.mismatches import reference_clause, with_field
-from core.analysis.why.spoken import quoted, some
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cgroups import is_too_small_to_start
@@ -32,7 +32,9 @@ FILE = re.compile(r"(?<![\w/:.])/[\w./-]*\w")
 CALL_ERROR = re.compile(LOOKUP_ERROR + "|connect|timed out|forbidden|unauthorized|HTTP/|access denied|authentication")
 
 
-def causes(view: View, pod: Thing, container: Reported, record: Container | None, log: str) -> Iterator[Clause]:
+def causes(
+    view: View, pod: Subject, container: ContainerReport, record: Container | None, log: str
+) -> Iterator[Clause]:
     """Yield the settings that can explain the quoted lines in `log`, the most specific first."""
     paths = FILE.findall(log)
     if record and paths and "read-only file system" in log.lower():
@@ -53,19 +55,19 @@ def causes(view: View, pod: Thing, container: Reported, record: Container | None
             if is_own and reference.state == State.BROKEN:  # it is optional, so the container has started without it
                 yield reference_clause(view, reference)
         unset = fails(tr("The variable {name} is not set", name=name), pod.address, "env")
-        defined = some(sorted(record.config.env)) if record else ""
+        defined = short_list(sorted(record.config.env)) if record else ""
         advice = tr("Set {name} in the container's environment.", name=name)
         yield with_field(view, unset, pod.field_at(*container.path, "env"), name, defined, advice)
     if container.command:
         text = container.command_sentence
         if "no such file" in log.lower() and (mounts := _mount_paths(container)):
-            text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=some(mounts))
+            text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
         found = tr("exit code {code}", code=container.last_end.get("exitCode"))
         field, advice = pod.field_at(*container.command_path), tr("Correct the command, or provide what it needs.")
         yield with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
 
 
-def completed(view: View, pod: Thing, container: Reported) -> Clause:
+def completed(view: View, pod: Subject, container: ContainerReport) -> Clause:
     """Explain why a container is restarted although it has succeeded."""
     text = tr("{sentence}, which ends, but restartPolicy is Always", sentence=container.command_sentence)
     advice = tr("Run a command that stays in the foreground, or use a Job for work that ends.")
@@ -73,7 +75,7 @@ def completed(view: View, pod: Thing, container: Reported) -> Clause:
     return with_field(view, fails(text, pod.address, "command"), pod.field_at(*container.command_path), *values, advice)
 
 
-def with_small_limit(view: View, pod: Thing, container: Reported, failure: Clause) -> Clause:
+def with_small_limit(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
     """Add a container's memory limit to a failed start, if no container can start with so little."""
     limit = ((container.spec.get("resources") or {}).get("limits") or {}).get("memory")
     if not limit or not is_too_small_to_start(int(parse(limit)) or 1):
@@ -83,13 +85,13 @@ def with_small_limit(view: View, pod: Thing, container: Reported, failure: Claus
     return with_field(view, failure, pod.field_at(*container.path, "resources", "limits", "memory"), limit, "", advice)
 
 
-def security_field(pod: Thing, container: Reported, name: str) -> Field:
+def security_field(pod: Subject, container: ContainerReport, name: str) -> Field:
     """Return a field of the security context that is in effect: the container's, unless only the Pod sets it."""
     own, shared = (name in (each.get("securityContext") or ()) for each in (container.spec, pod.obj["spec"]))
     return pod.field_at(*(("spec",) if shared and not own else container.path), "securityContext", name)
 
 
-def _mount_paths(container: Reported) -> list[str]:
+def _mount_paths(container: ContainerReport) -> list[str]:
     mounts = container.spec.get("volumeMounts") or ()
     return [each["mountPath"] for each in mounts if not each["name"].startswith("kube-api-access-")]
 
@@ -109,7 +111,7 @@ def _required_variables(record: Container, log: str) -> list[str]:
     return [name for name in names if not record.config.env.get(name)]
 
 
-def _read_only(view: View, pod: Thing, container: Reported, record: Container, path: str) -> Iterator[Clause]:
+def _read_only(view: View, pod: Subject, container: ContainerReport, record: Container, path: str) -> Iterator[Clause]:
     mounts = enumerate(container.spec.get("volumeMounts") or ())
     covering = [(each["mountPath"], i) for i, each in mounts if PurePosixPath(path).is_relative_to(each["mountPath"])]
     if covering:
@@ -125,11 +127,13 @@ def _read_only(view: View, pod: Thing, container: Reported, record: Container, p
     yield with_field(view, fails(text, pod.address, "securityContext"), field, path, tr("read-only"), advice)
 
 
-def _denied(view: View, pod: Thing, container: Reported, record: Container, path: str) -> Iterator[Clause]:
+def _denied(view: View, pod: Subject, container: ContainerReport, record: Container, path: str) -> Iterator[Clause]:
     if (user := record.config.user) is None:
         return
     if not user.uid and user.lacks:
-        dropped = some(((container.spec.get("securityContext") or {}).get("capabilities") or {}).get("drop") or ())
+        dropped = short_list(
+            ((container.spec.get("securityContext") or {}).get("capabilities") or {}).get("drop") or ()
+        )
         clause = fails(
             tr("The container drops these capabilities: {names}", names=quoted(dropped)), pod.address, "securityContext"
         )
@@ -155,7 +159,7 @@ def _denied(view: View, pod: Thing, container: Reported, record: Container, path
             yield with_field(view, clause, security_field(pod, container, "runAsUser"), str(user.uid), owner, advice)
 
 
-def _nearest_file(view: View, pod: Thing, record: Container, path: str) -> tuple[str, Inode] | None:
+def _nearest_file(view: View, pod: Subject, record: Container, path: str) -> tuple[str, Inode] | None:
     """Return the file at a path in a container, or the nearest directory above it that exists."""
     disk = view.disk(node_of(pod.obj))
     tasks, copy = observe(disk, view.volumes(disk), record.pod, view.now)

@@ -9,7 +9,7 @@ from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, hol
 from core.analysis.why.containers import reported
 from core.analysis.why.request_paths import pods_named
 from core.analysis.why.saturation import Server
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import RequestsCounted
@@ -36,21 +36,21 @@ class Client(NamedTuple):
     rate: float
 
 
-def why(view: View, thing: Thing) -> Answer | None:
+def why(view: View, subject: Subject) -> Answer | None:
     """Explain the Service of either server. The API server's own panel leads to its Service."""
-    if thing.kind == "pods":
-        return _why_restarting(view, thing)
-    if thing.kind == APISERVER and overloaded_api_server(view):
+    if subject.kind == "pods":
+        return _why_restarting(view, subject)
+    if subject.kind == APISERVER and overloaded_api_server(view):
         return answer(OVERLOADED, fails(tr("The API server cannot keep up with its requests"), API), because=API)
-    if thing.address == API and (server := overloaded_api_server(view)):
+    if subject.address == API and (server := overloaded_api_server(view)):
         effect = holds(tr("kubectl, the controllers and the scheduler wait in the same queue"), f"{APISERVER}/")
         return answer(OVERLOADED, *_limits(server), effect, _estimate(API), *_senders(view, API))
-    if thing.address == DNS and (symptoms := dns_symptoms(view)):
+    if subject.address == DNS and (symptoms := dns_symptoms(view)):
         return answer(OVERLOADED, *symptoms, _estimate(DNS), *_senders(view, DNS), *_search_list(view))
     return None
 
 
-def _why_restarting(view: View, pod: Thing) -> Answer | None:
+def _why_restarting(view: View, pod: Subject) -> Answer | None:
     """Continue from a CoreDNS Pod that has run out of memory to the queries that filled it."""
     is_coredns = pod.key.namespace == SYSTEM and labels_of(pod.obj).get("k8s-app") == "kube-dns"
     if not (is_coredns and any(_oom_kills(view, pod.obj)) and dns_symptoms(view)):
@@ -120,7 +120,7 @@ def _oom_kills(view: View, pod: Obj) -> Iterator[Clause]:
     for container in reported(pod):
         end = container.last_end
         if end.get("reason") == OOM_KILLED and (view.age(end.get("finishedAt")) or 0.0) <= RESET_AFTER:
-            yield restarting.ended(view, Thing(f"pod/{key_of(pod)}", "pods", obj=pod), container, Verdict.FAILS)
+            yield restarting.ended(view, Subject(f"pod/{key_of(pod)}", "pods", obj=pod), container, Verdict.FAILS)
 
 
 def _limits(server: Server) -> list[Clause]:

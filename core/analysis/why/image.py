@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
-from core.analysis.why.containers import Reported, reported
-from core.analysis.why.kubelets import look_of, then, wait_for
+from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.mismatches import reference_clause, with_field
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.context import SyncContext
@@ -25,26 +25,26 @@ REASONS = frozenset({ERR_IMAGE_PULL, INVALID_IMAGE_NAME, NEVER, "ImagePullBackOf
 DENIED = ("pull access denied", "401 Unauthorized")
 
 
-def why(view: View, pod: Thing) -> Answer | None:
+def why(view: View, pod: Subject) -> Answer | None:
     """Explain the first container that lacks its image."""
     lacking = next((one for one in reported(pod.obj) if one.waiting.get("reason") in REASONS), None)
     if lacking is None:
         return None
-    sync = look_of(view, pod.obj)
+    sync = sync_context_of(view, pod.obj)
     wait = wait_for(sync, lacking.name)
     nothing = Next(tr("this does not resolve on its own: correct the image name"), None, pod.address)
-    tries = tuple(then(sync, wait, tr("the kubelet tries to pull {image} again", image=lacking.spec["image"])))
+    tries = tuple(after_wait(sync, wait, tr("the kubelet tries to pull {image} again", image=lacking.spec["image"])))
     named = lacking.waiting["reason"] != INVALID_IMAGE_NAME
     return answer(
         in_status(summary(pod.obj).word),
         *_failure(view, pod, lacking),
         *assumed(pod, lacking),
-        *asked(sync, lacking),
+        *pull_failures(sync, lacking),
         then=tries if named else (nothing,),
     )
 
 
-def _failure(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
+def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
     is_denied = any(words in container.waiting.get("message", "") for words in DENIED)
     key, advice = "image", tr("Correct the image's name or tag.")
     if container.waiting["reason"] == NEVER:
@@ -57,7 +57,7 @@ def _failure(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
     yield from (reference_clause(view, each) for each in secrets if each.missing)
 
 
-def missing(pod: Thing, container: Reported) -> str:
+def missing(pod: Subject, container: ContainerReport) -> str:
     """Return why the node cannot get the image."""
     image, reason = container.spec["image"], container.waiting["reason"]
     if reason == NEVER:
@@ -79,7 +79,7 @@ def missing(pod: Thing, container: Reported) -> str:
     return tr("The image {image} does not exist on {registry}", registry=registry, image=image)
 
 
-def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
+def assumed(pod: Subject, container: ContainerReport) -> Iterator[Clause]:
     """The simulator's part in a failed pull of an image that it does not know."""
     message, shown = container.waiting.get("message", ""), (pod.address, "status.containerStatuses")
     if message.endswith(ASSUMED):
@@ -88,7 +88,7 @@ def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
         yield holds(tr("In this cluster, only images that are in the catalog or described exist"), *shown)
 
 
-def asked(sync: SyncContext | None, container: Reported) -> tuple[Clause, ...]:
+def pull_failures(sync: SyncContext | None, container: ContainerReport) -> tuple[Clause, ...]:
     """Return how often the pull has failed."""
     pull = latest_pull(sync, sync.container(container.name)) if sync is not None else None
     if sync is None or pull is None or not pull.failures:

@@ -5,9 +5,9 @@ from functools import partial
 
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
+from core.analysis.why.formatting import NAMED_MAX, short_list
 from core.analysis.why.mismatches import broken_references, field_text, reference_clause
-from core.analysis.why.spoken import NAMED_MAX, some
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import Objects, View
 from core.lib.kube.aliases import aliases_of
@@ -31,7 +31,7 @@ UNROUTED = Symptom(marked("Why do requests get status 404?"), marked("{subject} 
 ROUTES = (INGRESSES, HTTP_ROUTES, GATEWAYS)
 
 
-def why(view: View, route: Thing) -> Answer | None:
+def why(view: View, route: Subject) -> Answer | None:
     """Name the first broken reference."""
     for reference in broken_routes(view, route.kind, route.obj):
         return answer(NO_BACKEND if reference.kind == Kind.BACKEND else NOT_WORKING, _clause(view, reference))
@@ -53,7 +53,7 @@ def _clause(view: View, reference: Reference) -> Clause:
     if missing and missing.namespace and reference.found:
         text += ". " + tr(
             "It is in the namespace {other}, but must be in {namespace}",
-            other=some([each.namespace for each in reference.found]),
+            other=short_list([each.namespace for each in reference.found]),
             namespace=missing.namespace,
         )
         advice = tr("Create both objects in the same namespace.")
@@ -65,7 +65,7 @@ def _clause(view: View, reference: Reference) -> Clause:
         fields = [Field.of(missing.resource, each, (), key_of(each).name) for each in others]
         fields.sort(key=lambda each: -SequenceMatcher(None, each.name, missing.name).ratio())
         reference = reference._replace(found=tuple(fields[:NAMED_MAX]))
-    if values := some([each.value for each in reference.found if each.value]):
+    if values := short_list([each.value for each in reference.found if each.value]):
         text += ". " + tr("Available: {names}", names=values)
     advice = (
         tr("Correct the name, or create {name}.", name=missing.name)
@@ -80,7 +80,7 @@ def unrouted(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     return _unrouted(view.secrets.masked(caller, call.target), view.objects.all(INGRESSES))
 
 
-def unrouted_users(view: View, ingress: Thing) -> Answer | None:
+def unrouted_users(view: View, ingress: Subject) -> Answer | None:
     """Explain why the requests of an Ingress's own simulated users match no rule."""
     hosts = {rule.get("host", "") for rule in ingress.obj["spec"].get("rules") or ()}
     for call in (each.call for each in view.failure_series.get("", ()) if each.is_lasting):
@@ -117,7 +117,7 @@ def _unrouted(request: str, ingresses: list[Obj]) -> Answer | None:
     return answer(UNROUTED, fails(text, subject, "spec.rules", mismatch=mismatch), because=subject)
 
 
-def forwarded_path(view: View, service: Thing) -> Clause | None:
+def forwarded_path(view: View, service: Subject) -> Clause | None:
     """Return the clause for an Ingress that passes on a path that the server lacks, if all its requests to it fail."""
     for edge in view.recent_traffic.edges:
         kind, _, key = edge.via.partition("/")

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from core.analysis.references.inputs import template_of
 from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
+from core.analysis.why.availability import NOT_RECONCILED, unavailability_of
 from core.analysis.why.containers import reported
-from core.analysis.why.kin import made_by
+from core.analysis.why.formatting import quoted
 from core.analysis.why.mismatches import with_field
-from core.analysis.why.silence import NOBODY_ACTS, silence_of
-from core.analysis.why.spoken import quoted
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.ownership import controlled_by
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import rejected_creation
@@ -20,32 +20,32 @@ from core.lib.kube.objects import condition, is_true, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import marked, tr, trc, trn
 
-UNENDED = Symptom(marked("Why has it not finished?"), marked("{subject} has not finished"))
-UNBEGUN = Symptom(marked("Why has it not started?"), marked("{subject} has not started"))
+NOT_FINISHED = Symptom(marked("Why has it not finished?"), marked("{subject} has not finished"))
+NOT_STARTED = Symptom(marked("Why has it not started?"), marked("{subject} has not started"))
 FAILED = Symptom(marked("Why did it fail?"), marked("{subject} has failed"))
 CONTROLLER = "controller/job"
 
 
-def why(view: View, job: Thing) -> Answer | None:
+def why(view: View, job: Subject) -> Answer | None:
     """Explain a Job according to its conditions."""
     if is_true(job.obj, "Complete"):
         return None
-    job_pods = JobPods(job.obj, list(made_by(view, "pods", job.obj)))
+    job_pods = JobPods(job.obj, list(controlled_by(view, "pods", job.obj)))
     if is_finished(job.obj):
-        return given_up(view, job, job_pods)
+        return failed_job(view, job, job_pods)
     if job.obj["spec"].get("suspend"):
         resumed = Next(tr("its Pods are created once you resume it"), None, job.address)
-        return answer(UNBEGUN, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
-    if silence := silence_of(view, "controller-manager"):
+        return answer(NOT_STARTED, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
+    if unavailability := unavailability_of(view, "controller-manager"):
         return answer(
-            UNENDED,
-            fails(tr(NOBODY_ACTS, silence=silence), silence.subject),
-            because=silence.subject,
+            NOT_FINISHED,
+            fails(tr(NOT_RECONCILED, silence=unavailability), unavailability.subject),
+            because=unavailability.subject,
         )
-    return at_work(view, job, job_pods)
+    return active_job(view, job, job_pods)
 
 
-def given_up(view: View, job: Thing, job_pods: JobPods) -> Answer:
+def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain which limit ended a Job, and continue at its last failed Pod."""
     told = condition(job.obj, "Failed") or {}
     text = quoted(told.get("message", ""))
@@ -64,17 +64,17 @@ def given_up(view: View, job: Thing, job_pods: JobPods) -> Answer:
     containers = [] if failed else list(reported(template.pod))
     clauses += (holds(each.command_sentence, job.address, "spec.template") for each in containers)
     if told.get("reason") == "DeadlineExceeded" and (seconds := job.obj["spec"].get("activeDeadlineSeconds")):
-        late = fails(tr("It did not finish within its deadline of {seconds} s", seconds=seconds), *clauses[0].proof)
+        late = fails(tr("It did not finish within its deadline of {seconds} s", seconds=seconds), *clauses[0].evidence)
         advice = tr("Recreate the Job with a longer deadline, or with a command that ends sooner.")
         clauses[0] = with_field(view, late, job.field_at("spec", "activeDeadlineSeconds"), str(seconds), "", advice)
     elif containers and template.pod["spec"].get("restartPolicy") == "OnFailure":
         advice = tr("Check the command. To keep the failed Pods and their logs, set restartPolicy to Never.")
         last = containers[-1]
         clauses[-1] = with_field(view, clauses[-1], template.field(last.command_path), last.command, "", advice)
-    return answer(FAILED, *clauses, then=cleaning(view, job), because=because)
+    return answer(FAILED, *clauses, then=ttl_deletion(view, job), because=because)
 
 
-def cleaning(view: View, job: Thing) -> Iterator[Next]:
+def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:
     """Yield the deletion of a Job that has a TTL."""
     ttl = job.obj["spec"].get("ttlSecondsAfterFinished")
     if ttl is not None:
@@ -82,12 +82,12 @@ def cleaning(view: View, job: Thing) -> Iterator[Next]:
         yield Next(tr("the Job and its Pods are deleted"), left, "controller/ttl-after-finished")
 
 
-def at_work(view: View, job: Thing, job_pods: JobPods) -> Answer:
+def active_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
     """Explain a Job whose Pods are running, pending or in back-off."""
     steps, clauses = list(deadline(view, job)), list(failures(job, job_pods))
     if not job_pods.active and (message := rejected_creation(view, job.obj)):
         rejected, service = rejection(view, job, message, "status")
-        return answer(UNENDED, *clauses, *rejected, then=steps, because=service)
+        return answer(NOT_FINISHED, *clauses, *rejected, then=steps, because=service)
     if not job_pods.active:
         left = job_pods.backoff(view.now)
         steps.append(Next(tr("the Job controller creates the next Pod"), max(0.0, left), CONTROLLER))
@@ -95,17 +95,19 @@ def at_work(view: View, job: Thing, job_pods: JobPods) -> Answer:
             waits(tr("The Job controller is creating its next Pod"), CONTROLLER, trc("a proof", "its recent activity"))
         ]
         failed = [pod for pod in job_pods.pods if job_pods.has_failed(pod)]
-        return answer(UNENDED, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else "")
+        return answer(
+            NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else ""
+        )
     waiting = next((pod for pod in job_pods.active if not is_ready(pod)), None)
     if waiting is not None:
-        return answer(UNENDED, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
+        return answer(NOT_FINISHED, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
     pod = job_pods.active[0]
     text = trn("{count} of its Pods is still running", "{count} of its Pods are still running", len(job_pods.active))
     clauses.append(waits(text, address_of("pods", key_of(pod)), "status.phase"))
-    return answer(UNENDED, *clauses, then=steps)
+    return answer(NOT_FINISHED, *clauses, then=steps)
 
 
-def failures(job: Thing, job_pods: JobPods) -> Iterator[Clause]:
+def failures(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
     """Yield how much of the backoffLimit is used."""
     if job_pods.failed:
         limit = job.obj["spec"].get("backoffLimit", 6)
@@ -118,7 +120,7 @@ def failures(job: Thing, job_pods: JobPods) -> Iterator[Clause]:
         yield fails(text, job.address, "status.failed")
 
 
-def deadline(view: View, job: Thing) -> Iterator[Next]:
+def deadline(view: View, job: Subject) -> Iterator[Next]:
     """Yield the Job's deadline."""
     left = deadline_in(job.obj, job.obj.get("status") or {}, view.now)
     if left is not None:

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from functools import cache
 
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.formatting import short_list
 from core.analysis.why.saturation import Server
-from core.analysis.why.spoken import some
 from core.analysis.why.view import View
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_ready, node_of
@@ -67,14 +67,14 @@ def uneven(view: View, connections: ByClient, pods: list[Obj], server: Server | 
         total,
         own=count,
         pod=server.name,
-        clients=some([*map(_name, clients)]),
+        clients=short_list([*map(_name, clients)]),
     )
     yield fails(text, f"pod/{clients[0]}", trc("a proof", "its requests"))
     text = tr(
         "A Service balances connections, not requests, so other Pods relieve {pod} only if clients open new connections",
         pod=server.name,
     )
-    yield fails(text, *server.proof)
+    yield fails(text, *server.evidence)
 
 
 def _send_most(view: View, clients: list[str], pod: str) -> bool:

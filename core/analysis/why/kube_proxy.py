@@ -2,7 +2,7 @@
 
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.symptoms import SILENT
+from core.analysis.why.symptoms import NOT_RESPONDING
 from core.analysis.why.view import View
 from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.language import tr
@@ -22,4 +22,4 @@ def failing_pod(view: View, target: str, state: Clause) -> Answer | None:
     then = Next(
         tr("it runs again once its Pod works; check the DaemonSet kube-proxy in kube-system"), None, f"node/{node}"
     )
-    return answer(SILENT, state, *clauses, then=then)
+    return answer(NOT_RESPONDING, state, *clauses, then=then)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Next
-from core.analysis.why.silence import silence_of
+from core.analysis.why.availability import unavailability_of
 from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.actions import Action, Wait
 from core.kubernetes.kubelet.pod.allocation import as_allocated
@@ -15,11 +15,11 @@ from core.lib.kube.pods import is_finished, node_of
 from core.lib.kube.resources import home_of
 
 
-def look_of(view: View, pod: Obj) -> SyncContext | None:
+def sync_context_of(view: View, pod: Obj) -> SyncContext | None:
     """None for a pod that has no node or is over, while its kubelet is not heard, for who is silent promises nothing, and of
     the past."""
     node, namespace, objects = node_of(pod), pod["metadata"]["namespace"], view.objects
-    if view.is_past or not node or is_finished(pod) or silence_of(view, f"kubelet/{node}"):
+    if view.is_past or not node or is_finished(pod) or unavailability_of(view, f"kubelet/{node}"):
         return None
     disk = view.disk(node)
     return sync_context(
@@ -44,7 +44,7 @@ def wait_for(sync: SyncContext | None, container: str) -> Wait | None:
     return next((wait for wait in waits_of(sync) if wait.container == container), None)
 
 
-def then(sync: SyncContext | None, wait: Wait | None, text: str) -> Iterator[Next]:
+def after_wait(sync: SyncContext | None, wait: Wait | None, text: str) -> Iterator[Next]:
     """`text` happens when a wait is over; nothing when nobody knows when that is."""
     if sync is not None and wait is not None and wait.until is not None:
         yield Next(text, max(0.0, wait.until - sync.now), f"component/kubelet/{sync.node}")

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from core.analysis.readmodel.cluster_view import Past
 from core.analysis.why.answer import Clause, Verdict, clause
-from core.analysis.why.silence import panel_of
-from core.analysis.why.spoken import ago
+from core.analysis.why.availability import panel_of
+from core.analysis.why.formatting import ago
 from core.analysis.why.view import View
 from core.journal.events import Intervened
 from core.journal.fault_verbs import FAULT_VERBS, HEALS

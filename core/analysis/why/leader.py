@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, holds
+from core.analysis.why.formatting import ago
 from core.analysis.why.last_fault import last_fault
-from core.analysis.why.spoken import ago
 from core.analysis.why.static_pods import node_holding
-from core.analysis.why.subjects import MEMBER, Thing
+from core.analysis.why.subjects import MEMBER, Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import Past, View
 from core.journal.events import Elected
@@ -17,7 +17,7 @@ LEADS = Symptom(marked("Why is it the leader?"), marked("{subject} is the leader
 REMEMBERED = 10  # newest elections that are looked at
 
 
-def why(view: View, member: Thing) -> Answer | None:
+def why(view: View, member: Subject) -> Answer | None:
     """The election, who led before, and what became of that one. Nothing about the first leader there was."""
     etcd = view.status["etcd"]
     if member.address != f"{MEMBER}/{etcd['leader']}":

@@ -1,7 +1,7 @@
 """The scheduler and the controller manager run, but do no work, after they have lost their Leases."""
 
 from core.analysis.why.answer import Clause, fails
-from core.analysis.why.spoken import ago
+from core.analysis.why.formatting import ago
 from core.analysis.why.view import View
 from core.journal.events import LeaseLost
 from core.kubernetes.client.leaderelection import LEASE_SECONDS, NAMESPACE

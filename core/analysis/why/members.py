@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.availability import panel_of
 from core.analysis.why.last_fault import last_action, last_fault
-from core.analysis.why.silence import panel_of
 from core.analysis.why.static_pods import causes, node_holding
 from core.analysis.why.view import View
 from core.journal.terms import term

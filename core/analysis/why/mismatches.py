@@ -7,7 +7,7 @@ from core.analysis.references.inputs import PODS, template_of
 from core.analysis.references.model import Address, Field, Kind, Path, Reference
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, Mismatch, fails
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.analysis.why.subjects import address_of
 from core.analysis.why.view import View
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
@@ -46,7 +46,10 @@ def with_reference(view: View, clause: Clause, reference: Reference | None, advi
     """Add to a clause what a broken reference has found instead, and its field."""
     if reference is None:
         return clause
-    missing, found = reference.missing, some(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX)
+    missing, found = (
+        reference.missing,
+        short_list(list(dict.fromkeys(filter(None, _found(view, reference)))), FOUND_MAX),
+    )
     cited = tuple(dict.fromkeys(each.address for each in (missing, *reference.found) if each))
     is_new = found and not re.search(rf" {re.escape(found)}[ ,.]", clause.text)
     label = marked("Taints: {values}.") if reference.kind == Kind.TOLERATION else marked("Found instead: {values}.")

@@ -3,10 +3,10 @@
 from collections import Counter
 
 from core.analysis.why.answer import Answer, Next, answer, fails, waits
-from core.analysis.why.silence import silence_of
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing, address_of
-from core.analysis.why.symptoms import STILL_THERE
+from core.analysis.why.availability import unavailability_of
+from core.analysis.why.formatting import short_list
+from core.analysis.why.subjects import Subject, address_of
+from core.analysis.why.symptoms import NOT_DELETED
 from core.analysis.why.view import View
 from core.kubernetes.controllers.cluster.namespace import EVENTS, PODS
 from core.lib.kube.apiservices import stale_versions
@@ -17,13 +17,15 @@ from core.lib.language import tr, trc, trn
 CONTROLLER = "controller/namespace"
 
 
-def why(view: View, namespace: Thing) -> Answer | None:
+def why(view: View, namespace: Subject) -> Answer | None:
     """What is left in it, pods first: while one is there, nothing else is touched."""
     if not is_deleting(namespace.obj):
         return None
-    if silence := silence_of(view, "controller-manager"):
-        nobody = fails(tr("Its contents are not being deleted: {silence}", silence=silence), silence.subject)
-        return answer(STILL_THERE, nobody, because=silence.subject)
+    if unavailability := unavailability_of(view, "controller-manager"):
+        unavailable = fails(
+            tr("Its contents are not being deleted: {silence}", silence=unavailability), unavailability.subject
+        )
+        return answer(NOT_DELETED, unavailable, because=unavailability.subject)
     name = namespace.key.name
     left = [
         (row.name, obj)
@@ -37,19 +39,19 @@ def why(view: View, namespace: Thing) -> Answer | None:
             "The APIService {name} is not available, so the namespace controller cannot tell that the namespace is empty",
             name=f"{stale[0][1]}.{stale[0][0]}",
         )
-        return answer(STILL_THERE, fails(text, namespace.address, "status.conditions"))
+        return answer(NOT_DELETED, fails(text, namespace.address, "status.conditions"))
     if not left:
         return answer(
-            STILL_THERE,
+            NOT_DELETED,
             waits(tr("It is empty and about to be removed"), CONTROLLER, trc("a proof", "its recent activity")),
             then=later,
         )
     kinds = Counter(view.registry.by_name[resource].singular for resource, _ in left)
-    what = some([trn("{count} {kind}", "{count} {kind}s", number, kind=kind) for kind, number in kinds.items()])
+    what = short_list([trn("{count} {kind}", "{count} {kind}s", number, kind=kind) for kind, number in kinds.items()])
     text = tr("A namespace is removed only when it is empty, and this one still contains {what}", what=what)
     resource, held = next((row for row in left if row[0] == PODS or finalizers_of(row[1])), left[0])
     return answer(
-        STILL_THERE,
+        NOT_DELETED,
         waits(text, namespace.address, "status.conditions"),
         then=later,
         because=address_of(resource, key_of(held)),

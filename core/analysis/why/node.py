@@ -6,11 +6,11 @@ from dataclasses import replace
 
 from core.analysis.why import impairments
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
+from core.analysis.why.availability import OUTSIDE, FailurePoint, Unavailability, unavailability_of
+from core.analysis.why.formatting import ago
 from core.analysis.why.last_fault import last_fault
-from core.analysis.why.silence import OUTSIDE, Barrier, Silence, silence_of
-from core.analysis.why.spoken import ago
-from core.analysis.why.subjects import Thing
-from core.analysis.why.symptoms import NOT_READY, SILENT, UNHEARD_OF, Symptom
+from core.analysis.why.subjects import Subject
+from core.analysis.why.symptoms import NOT_READY, NOT_RESPONDING, STALE_STATUS, Symptom
 from core.analysis.why.units import failing_unit, refused_kubelet
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import without_lease
@@ -28,7 +28,7 @@ from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 
 NO_MACHINE = Symptom(marked("Why does it have no machine?"), marked("{subject} has no machine"))
-PRESSED = Symptom(marked("Why is it under pressure?"), marked("{subject} is under pressure"))
+UNDER_PRESSURE = Symptom(marked("Why is it under pressure?"), marked("{subject} is under pressure"))
 CORDONED = Symptom(marked("Why are no new Pods scheduled here?"), marked("{subject} is cordoned"))
 CONTROLLER = "controller/node"
 OVERDUE = 15.0  # seconds after the grace period; the node controller checks every five
@@ -40,28 +40,30 @@ SHORT = {
 }
 
 
-def why(view: View, node: Thing) -> Answer | None:
+def why(view: View, node: Subject) -> Answer | None:
     """The first thing that is wrong with it."""
     name = node.key.name
-    silence = silence_of(view, f"kubelet/{name}")
+    unavailability = unavailability_of(view, f"kubelet/{name}")
     if f"node/{name}" not in view.parts:
         text = tr(
             "{subject} is only a Node object: no machine has this name, so no kubelet reports its status",
             subject=node.first,
         )
         return answer(NO_MACHINE, fails(text, node.address, "metadata.name"))
-    if silence is not None and silence.barrier in OUTSIDE - {Barrier.WIRE}:
+    if unavailability is not None and unavailability.failure_point in OUTSIDE - {FailurePoint.WIRE}:
         last = tr("The last status stored for {object} is {status}", status=status_of(node.obj), object=node.it)
-        return answer(UNHEARD_OF, waits(last, node.address, "status.conditions"), because=silence.subject)
-    if silence is not None:
-        return silent(view, node, silence)
-    symptom = SILENT if readiness(node.obj) == "True" else NOT_READY
+        return answer(STALE_STATUS, waits(last, node.address, "status.conditions"), because=unavailability.subject)
+    if unavailability is not None:
+        return not_reporting(view, node, unavailability)
+    symptom = NOT_RESPONDING if readiness(node.obj) == "True" else NOT_READY
     return (
-        refused_kubelet(view, name, symptom) or impaired(view, node) or with_eviction(view, node, troubled(view, node))
+        refused_kubelet(view, name, symptom)
+        or impaired(view, node)
+        or with_eviction(view, node, reported_conditions(view, node))
     )
 
 
-def impaired(view: View, node: Thing) -> Answer | None:
+def impaired(view: View, node: Subject) -> Answer | None:
     """Its heartbeats are overdue, and an injected fault affects its link to the API server."""
     faults, beat = impairments.of_api_link(view, node.key.name), heartbeat(view, node.key.name)
     if not faults or beat is None or beat < GRACE / 2:
@@ -69,33 +71,33 @@ def impaired(view: View, node: Thing) -> Answer | None:
     text = tr("The API server received the kubelet's last heartbeat {ago}", ago=ago(beat))
     late = fails(text, f"object/{LEASES}/{NODE_LEASES}/{node.key.name}", "spec.renewTime")
     if readiness(node.obj) == "True":
-        return answer(SILENT, late, *faults)
-    return answer(NOT_READY, late, *faults, *noticed(view, node), then=moving(view, node))
+        return answer(NOT_RESPONDING, late, *faults)
+    return answer(NOT_READY, late, *faults, *marked_not_ready(view, node), then=next_eviction(view, node))
 
 
-def silent(view: View, node: Thing, silence: Silence) -> Answer:
+def not_reporting(view: View, node: Subject, unavailability: Unavailability) -> Answer:
     """Its kubelet is not heard: first nobody notices, then its pods are moved."""
-    failing = failing_unit(view, silence.target)
-    clauses = [fails(silence.sentence, silence.subject, trc("a proof", "its state"))]
-    clauses += failing.clauses if failing else last_fault(view, silence.target)
-    is_noticed, manager = readiness(node.obj) != "True", silence_of(view, "controller-manager")
+    failing = failing_unit(view, unavailability.target)
+    clauses = [fails(unavailability.sentence, unavailability.subject, trc("a proof", "its state"))]
+    clauses += failing.clauses if failing else last_fault(view, unavailability.target)
+    is_noticed, manager = readiness(node.obj) != "True", unavailability_of(view, "controller-manager")
     if manager is not None:
         if is_noticed:
             idle = tr("Its Pods are not being evicted: that takes a controller, and {silence}", silence=manager)
         else:
             idle = tr("The node controller cannot detect this: {silence}", silence=manager)
         clauses.append(fails(idle, manager.subject))
-        return answer(NOT_READY if is_noticed else SILENT, *clauses)
+        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses)
     if leaderless := without_lease(view, "controller-manager"):
-        return answer(NOT_READY if is_noticed else SILENT, *clauses, *leaderless.clauses)
+        return answer(NOT_READY if is_noticed else NOT_RESPONDING, *clauses, *leaderless.clauses)
     if is_noticed:
-        return answer(NOT_READY, *clauses, *noticed(view, node), then=moving(view, node))
+        return answer(NOT_READY, *clauses, *marked_not_ready(view, node), then=next_eviction(view, node))
     beat, lease = heartbeat(view, node.key.name), f"object/{LEASES}/{NODE_LEASES}/{node.key.name}"
     if beat is None:  # then only the controller knows since when it waits
-        return answer(SILENT, *clauses, waits(tr("The node controller has not detected this yet"), CONTROLLER))
+        return answer(NOT_RESPONDING, *clauses, waits(tr("The node controller has not detected this yet"), CONTROLLER))
     if grace_used(view, node, beat) > GRACE + OVERDUE:
         overdue = tr("The node controller should have detected this by now, but has not updated the Node")
-        return answer(SILENT, *clauses, waits(overdue, CONTROLLER))
+        return answer(NOT_RESPONDING, *clauses, waits(overdue, CONTROLLER))
     patient = tr(
         "The node controller has not detected this yet: it waits {grace:g} s for a heartbeat, and the last "
         "one arrived {ago}",
@@ -107,17 +109,17 @@ def silent(view: View, node: Thing, silence: Silence) -> Answer:
         max(0.0, GRACE - grace_used(view, node, beat)),
         CONTROLLER,
     )
-    return answer(SILENT, *clauses, waits(patient, lease, "spec.renewTime"), then=declared)
+    return answer(NOT_RESPONDING, *clauses, waits(patient, lease, "spec.renewTime"), then=declared)
 
 
-def grace_used(view: View, node: Thing, lease_age: float) -> float:
+def grace_used(view: View, node: Subject, lease_age: float) -> float:
     """Return the age of the grace period. A status update and a new leader of the controller manager also restart it."""
     leader = view.objects.get(LEASES, LEADER_NAMESPACE, ControllerManagerLease.lease_name) or {}
     stamps = (condition(node.obj, "Ready") or {}).get("lastHeartbeatTime"), leader.get("spec", {}).get("acquireTime")
     return min([lease_age, *(age for age in map(view.age, stamps) if age is not None)])
 
 
-def noticed(view: View, node: Thing) -> Iterator[Clause]:
+def marked_not_ready(view: View, node: Subject) -> Iterator[Clause]:
     """The node controller has spoken, and some pods may be on their way."""
     said = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
     yield holds(said, node.address, "status.conditions[Ready]")
@@ -130,9 +132,9 @@ def noticed(view: View, node: Thing) -> Iterator[Clause]:
         yield waits(gone, node.address, trc("a proof", "its Pods"))
 
 
-def moving(view: View, node: Thing) -> Iterator[Next]:
+def next_eviction(view: View, node: Subject) -> Iterator[Next]:
     """When the next of its pods has tolerated it for long enough."""
-    left = leave_in(pods_on(view, node), no_execute(node.obj), view.now)
+    left = seconds_to_eviction(pods_on(view, node), no_execute(node.obj), view.now)
     if left is not None:
         yield Next(
             tr("the next Pod is evicted from the node"),
@@ -147,14 +149,14 @@ def moving(view: View, node: Thing) -> Iterator[Next]:
         )
 
 
-def with_eviction(view: View, node: Thing, found: Answer | None) -> Answer | None:
+def with_eviction(view: View, node: Subject, found: Answer | None) -> Answer | None:
     """Add the eviction timer, which also runs when the kubelet itself reports that the node is not ready."""
-    if found is None or found.next or silence_of(view, "controller-manager"):
+    if found is None or found.next or unavailability_of(view, "controller-manager"):
         return found
-    return replace(found, next=tuple(step for step in moving(view, node) if step.after is not None))
+    return replace(found, next=tuple(step for step in next_eviction(view, node) if step.after is not None))
 
 
-def troubled(view: View, node: Thing) -> Answer | None:
+def reported_conditions(view: View, node: Subject) -> Answer | None:
     """What its kubelet says itself."""
     ready, complaints = condition(node.obj, "Ready"), [kind for kind in pressures(node.obj) if kind in SHORT]
     if ready is None:
@@ -172,7 +174,7 @@ def troubled(view: View, node: Thing) -> Answer | None:
         lasts = (DEFAULT_SETTINGS if view.is_past else view.disk(node.key.name).settings).pressure_transition
         ends = tr("the condition and its taint are cleared {span} after the pressure ends", span=span(lasts))
         where = node.address, f"status.conditions[{complaints[0]}]"
-        return answer(PRESSED, fails(text, *where), then=Next(ends, None, node.address))
+        return answer(UNDER_PRESSURE, fails(text, *where), then=Next(ends, None, node.address))
     if (node.obj.get("spec") or {}).get("unschedulable"):
         text, ends = (
             tr("It is cordoned, which marks it as unschedulable"),
@@ -189,7 +191,7 @@ def heartbeat(view: View, name: str) -> float | None:
     return view.age(lease.get("spec", {}).get("renewTime")) if lease else None
 
 
-def leave_in(pods: Iterable[Obj], taints: Sequence[Obj], now: float) -> float | None:
+def seconds_to_eviction(pods: Iterable[Obj], taints: Sequence[Obj], now: float) -> float | None:
     """Seconds until the taint eviction controller asks the first pod to go, by its own reckoning."""
     stays = [
         seconds_until_eviction(pod, list(taints), now) for pod in pods if not is_deleting(pod) and not is_finished(pod)
@@ -197,6 +199,6 @@ def leave_in(pods: Iterable[Obj], taints: Sequence[Obj], now: float) -> float | 
     return min((stay for stay in stays if stay is not None), default=None) if taints else None
 
 
-def pods_on(view: View, node: Thing) -> list[Obj]:
+def pods_on(view: View, node: Subject) -> list[Obj]:
     """All that are bound to it."""
     return [pod for pod in view.objects.all("pods") if node_of(pod) == node.key.name]

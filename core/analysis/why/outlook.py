@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from core.analysis.why.answer import Chain, Next, Verdict, worst
-from core.analysis.why.asking import answer_of, ask
-from core.analysis.why.silence import Silence, panel_of, silence_of
-from core.analysis.why.spoken import sentence, some
-from core.analysis.why.subjects import UnknownSubject, thing_at
+from core.analysis.why.availability import Unavailability, panel_of, unavailability_of
+from core.analysis.why.chains import answer_of, ask
+from core.analysis.why.formatting import sentence, short_list
+from core.analysis.why.subjects import UnknownSubject, subject_at
 from core.analysis.why.view import Part, View
 from core.lib.kube.nodes import readiness
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
@@ -44,39 +44,39 @@ class Outlook:
 def of_subject(view: View, address: str, unless_caused_by: Collection[str] = ()) -> Outlook | None:
     """Return the symptom and its root cause. None if all is well, or if the explanation names one of those panels."""
     try:
-        thing = thing_at(view, address, is_named=True)
+        subject = subject_at(view, address, is_named=True)
     except UnknownSubject:
         return None
-    answer = answer_of(view, thing)
+    answer = answer_of(view, subject)
     chain = ask(view, address) if answer else None
     if not answer or not chain or worst(chain.clauses) == Verdict.HOLDS:
         return None
-    if any(clause.proof.subject in unless_caused_by for clause in chain.clauses):
+    if any(clause.evidence.subject in unless_caused_by for clause in chain.clauses):
         return None
-    name = f"{thing.obj['kind']} {thing.name}" if thing.obj else thing.first
+    name = f"{subject.obj['kind']} {subject.name}" if subject.obj else subject.first
     steps = chain.next if answer.because else answer.next  # these name the subject, where the chain says "it"
-    return Outlook(address, f"{answer.symptom.said_of(name)}.", _root_cause(chain), next(iter(steps), None))
+    return Outlook(address, f"{answer.symptom.statement_about(name)}.", _root_cause(chain), next(iter(steps), None))
 
 
 def of_component(view: View, part: Part) -> Outlook | None:
     """Describe a component that does not run and has no standby, and what stops working without it."""
-    silence = silence_of(view, part.target)
-    outlook = of_subject(view, panel_of(part.target)) if silence else None
-    if not silence or not outlook or part.kind not in EFFECTS:
+    unavailability = unavailability_of(view, part.target)
+    outlook = of_subject(view, panel_of(part.target)) if unavailability else None
+    if not unavailability or not outlook or part.kind not in EFFECTS:
         return outlook
-    return replace(outlook, headline=_without_age(silence), detail=tr(EFFECTS[part.kind]))
+    return replace(outlook, headline=_without_age(unavailability), detail=tr(EFFECTS[part.kind]))
 
 
-def _without_age(silence: Silence) -> str:
+def _without_age(unavailability: Unavailability) -> str:
     """A screen reader announces every change of the headline."""
-    return sentence(str(replace(silence, age=None)))
+    return sentence(str(replace(unavailability, age=None)))
 
 
 def _root_cause(chain: Chain) -> str:
     """The last failing clause about the present. If several etcd members fail, each is a part of the cause."""
-    present = [clause for clause in chain.clauses if clause.proof.at is None]
+    present = [clause for clause in chain.clauses if clause.evidence.at is None]
     failing = [clause for clause in present if clause.verdict == Verdict.FAILS] or present
-    members = [clause for clause in failing if clause.proof.subject.startswith("member/")]
+    members = [clause for clause in failing if clause.evidence.subject.startswith("member/")]
     return " ".join(clause.text for clause in members or failing[-1:])
 
 
@@ -108,18 +108,18 @@ def of_nodes(view: View, names: Collection[str]) -> Outlook | None:
 
 def _node_cause(view: View, nodes: list[Obj]) -> str:
     names = [key_of(node).name for node in nodes]
-    if len(names) == 1 and (silence := silence_of(view, f"kubelet/{names[0]}")):
-        return _without_age(silence)
+    if len(names) == 1 and (unavailability := unavailability_of(view, f"kubelet/{names[0]}")):
+        return _without_age(unavailability)
     zone = labels_of(nodes[0]).get(ZONE)
     in_zone = {key_of(node).name for node in view.objects.all("nodes") if labels_of(node).get(ZONE) == zone}
     if zone and in_zone == set(names):
-        return tr("Zone {zone} is unreachable: {nodes}.", zone=zone, nodes=some(names))
-    return tr("The nodes {nodes} are unreachable.", nodes=some(names))
+        return tr("Zone {zone} is unreachable: {nodes}.", zone=zone, nodes=short_list(names))
+    return tr("The nodes {nodes} are unreachable.", nodes=short_list(names))
 
 
 def _node_state(view: View, nodes: list[Obj]) -> str:
     if ready := [key_of(node).name for node in nodes if readiness(node) == "True"]:
-        return tr("Kubernetes still reports {nodes} as Ready.", nodes=some(ready))
+        return tr("Kubernetes still reports {nodes} as Ready.", nodes=short_list(ready))
     names = {key_of(node).name for node in nodes}
     evicted = [pod for pod in view.objects.all("pods") if node_of(pod) in names and is_deleting(pod)]
     if not evicted:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from core.analysis.why import impairments
 from core.analysis.why.answer import Answer, Clause, answer, fails, holds
 from core.analysis.why.last_fault import last_fault
-from core.analysis.why.subjects import PACKET, Thing
+from core.analysis.why.subjects import PACKET, Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.terms import term
@@ -19,7 +19,7 @@ from core.linux.network.topology import Walk, WalkResult
 UNANSWERED = Symptom(marked("Why was there no response?"), marked("{subject} got no response"))
 
 
-def why(view: View, packet: Thing) -> Answer | None:
+def why(view: View, packet: Subject) -> Answer | None:
     """The last place it passed, the wire that is cut, and whoever should have answered."""
     walk = packet.walk
     if walk is None or walk.verdict == WalkResult.ANSWERED:
@@ -88,7 +88,7 @@ def partitioned(view: View, links: Iterable[frozenset[str]]) -> tuple[Clause, ..
     return ()
 
 
-def receiver(packet: Thing, walk: Walk) -> str:
+def receiver(packet: Subject, walk: Walk) -> str:
     """Who got it, or else to whom it was sent: the address of a packet is `packet/FROM,TO,PORT,NUMBER`."""
     if walk.receiver and walk.receiver not in (GATEWAY, *(server.name for server in SERVERS.values())):
         return f"{'pod' if '/' in walk.receiver else 'node'}/{walk.receiver}"

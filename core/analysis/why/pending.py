@@ -6,12 +6,12 @@ from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.why import preemption
 from core.analysis.why.answer import Answer, Next, answer, fails, holds, waits
+from core.analysis.why.availability import panel_of, unavailability_of
 from core.analysis.why.claim import unreachable_volumes
+from core.analysis.why.formatting import ago, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
-from core.analysis.why.reasons import TAINTED, explained
-from core.analysis.why.silence import panel_of, silence_of
-from core.analysis.why.spoken import ago, some
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.scheduler_reasons import TAINTED, explained
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import in_status
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import without_lease
@@ -29,18 +29,23 @@ CONSTRAINTS = Kind.REQUEST, Kind.NODE_AFFINITY, Kind.POD_AFFINITY, Kind.TOLERATI
 PENDING = in_status("Pending")
 
 
-def why(view: View, pod: Thing) -> Answer | None:
+def why(view: View, pod: Subject) -> Answer | None:
     """Explain the first obstacle to scheduling."""
     if node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj):
         return None
-    return untried(view, pod) or unscheduled(view, pod) or unready_claim(view, pod) or decided(view, pod)
+    return (
+        not_considered(view, pod)
+        or without_scheduler(view, pod)
+        or unready_claim(view, pod)
+        or unschedulable(view, pod)
+    )
 
 
-def untried(view: View, pod: Thing) -> Answer | None:
+def not_considered(view: View, pod: Subject) -> Answer | None:
     """Explain a Pod that has scheduling gates, or that names another scheduler."""
     spec, ours = pod.obj["spec"], Scheduler.scheduler_name
     if gates := spec.get("schedulingGates"):
-        names = some([gate["name"] for gate in gates])
+        names = short_list([gate["name"] for gate in gates])
         gated = waits(
             tr("{subject} is blocked by scheduling gates: {gates}", subject=pod.first, gates=names),
             pod.address,
@@ -65,18 +70,19 @@ def untried(view: View, pod: Thing) -> Answer | None:
     return None
 
 
-def unscheduled(view: View, pod: Thing) -> Answer | None:
+def without_scheduler(view: View, pod: Subject) -> Answer | None:
     """Explain a Pod that waits because the scheduler is unavailable."""
-    silence = silence_of(view, "scheduler")
-    if silence is None:
+    unavailability = unavailability_of(view, "scheduler")
+    if unavailability is None:
         return answer(PENDING, because=SCHEDULER) if without_lease(view, "scheduler") else None
-    nobody = fails(
-        tr("No node is being chosen for {object}: {silence}", object=pod.it, silence=silence), silence.subject
+    unavailable = fails(
+        tr("No node is being chosen for {object}: {silence}", object=pod.it, silence=unavailability),
+        unavailability.subject,
     )
-    return answer(PENDING, nobody, because=silence.subject)
+    return answer(PENDING, unavailable, because=unavailability.subject)
 
 
-def unready_claim(view: View, pod: Thing) -> Answer | None:
+def unready_claim(view: View, pod: Subject) -> Answer | None:
     """Explain a claim that is missing or unbound, unless it only waits for the scheduler's choice."""
     for reference in references_of(view, Kind.CLAIM, sources=[pod.source]):
         name, key = reference.desired, Key(pod.key.namespace, reference.desired)
@@ -114,7 +120,7 @@ def unready_claim(view: View, pod: Thing) -> Answer | None:
     return None
 
 
-def decided(view: View, pod: Thing) -> Answer:
+def unschedulable(view: View, pod: Subject) -> Answer:
     """Explain the reasons in the PodScheduled condition, starting with the one that rules out the most nodes."""
     message = (condition(pod.obj, "PodScheduled") or {}).get("message", "")
     if not message:
@@ -138,7 +144,7 @@ def decided(view: View, pod: Thing) -> Answer:
                 "status.conditions",
             )
         )
-    because = clauses[0].proof.subject if clauses[0].proof.what == TAINTED else ""
+    because = clauses[0].evidence.subject if clauses[0].evidence.what == TAINTED else ""
     clauses += preemption.clauses(view, pod.obj)
     past = next(iter(view.journal(Decided, most=1, pod=str(pod.key))), None)
     if past is None:
@@ -164,7 +170,7 @@ def decided(view: View, pod: Thing) -> Answer:
     return answer(PENDING, *clauses, then=next_try(view, pod, past.age), because=because)
 
 
-def next_try(view: View, pod: Thing, age: float | None) -> Iterator[Next]:
+def next_try(view: View, pod: Subject, age: float | None) -> Iterator[Next]:
     """Yield the next scheduling attempt. `age` is the number of seconds since the last one."""
     rests = view.journal(BackedOff, most=1, pod=str(pod.key))
     left = rests[0].event.until - view.now if rests else 0.0

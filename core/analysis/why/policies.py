@@ -2,7 +2,7 @@
 
 from core.analysis.references.model import Field
 from core.analysis.why.answer import Clause, Mismatch, fails
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of
@@ -81,13 +81,13 @@ def _pods_text(selector: Obj) -> str:
 
 
 def _rule_text(rule: Obj, entries: list[Obj]) -> str:
-    peers = some([_entry_text(each) for each in entries]) or tr("any address")
+    peers = short_list([_entry_text(each) for each in entries]) or tr("any address")
     ranges = (
         ("-".join(str(each[key]) for key in ("port", "endPort") if key in each), each)
         for each in rule.get("ports") or ()
     )
     ports = [f"{numbers or '*'}/{each.get('protocol', 'TCP')}" for numbers, each in ranges]
-    return tr("{peers} on port {ports}", peers=peers, ports=some(ports)) if ports else peers
+    return tr("{peers} on port {ports}", peers=peers, ports=short_list(ports)) if ports else peers
 
 
 def _entry_text(entry: Obj) -> str:

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 
 from core.analysis.references.model import Kind, Path
 from core.analysis.why.answer import Clause, fails, holds
-from core.analysis.why.containers import Reported, command_text
+from core.analysis.why.containers import ContainerReport, command_text
 from core.analysis.why.exits import FILE
+from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import ADVICE, broken_references, reference_clause, with_field
-from core.analysis.why.spoken import quoted, some
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.unknown_image import port_assumption
 from core.analysis.why.view import View
 from core.kubernetes.kubelet import prober
@@ -34,7 +34,13 @@ SHORT = {
 
 
 def clauses(
-    view: View, pod: Thing, container: Reported, record: Container | None, kind: str, message: str, sentence: str
+    view: View,
+    pod: Subject,
+    container: ContainerReport,
+    record: Container | None,
+    kind: str,
+    message: str,
+    sentence: str,
 ) -> Iterator[Clause]:
     """Yield what a probe checks, its error, and the field that decides. `sentence` is `FAILING` or `KILLED`."""
     probe = container.spec.get(f"{kind}Probe") or {}
@@ -73,7 +79,7 @@ def clauses(
             yield from last_line(view, view.disk(node_of(pod.obj)), record)
 
 
-def _shares_file(container: Reported, action: Obj) -> bool:
+def _shares_file(container: ContainerReport, action: Obj) -> bool:
     """Return whether a probe's arguments and the container's command name the same file."""
     own = FILE.findall(" ".join([*(container.spec.get("command") or ()), *(container.spec.get("args") or ())]))
     return not (set(own) - {"/dev/null"}).isdisjoint(FILE.findall(" ".join((action.get("command") or ())[1:])))
@@ -88,7 +94,7 @@ def _action_text(handler: str, action: Obj) -> str:
 
 
 def _closed_port(
-    view: View, pod: Thing, container: Reported, path: Path, action: Obj, sockets: list[tuple[str, int]] | None
+    view: View, pod: Subject, container: ContainerReport, path: Path, action: Obj, sockets: list[tuple[str, int]] | None
 ) -> Iterator[Clause]:
     port, addresses = prober.port_of(container.spec, action), (ANY_ADDRESS, pod.obj["status"].get("podIP"))
     if isinstance(port, str):
@@ -98,7 +104,7 @@ def _closed_port(
     if sockets is None or any(address in addresses and each in (port, ANY_PORT) for address, each in sockets):
         return
     places = sorted({str(each) if address in addresses else f"{address}:{each}" for address, each in sockets})
-    if ports := view.secrets.masked(pod.obj, some(places)):
+    if ports := view.secrets.masked(pod.obj, short_list(places)):
         text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=port, ports=ports)
         is_local = any(each == port for _, each in sockets)
         advice = tr("Make the server listen on 0.0.0.0.") if is_local else tr(ADVICE[Kind.PROBE])

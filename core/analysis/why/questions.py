@@ -1,6 +1,6 @@
 """Everything that can be asked: a row a question, in the order in which they are put.
 
-Of a thing the first question that has an answer is answered. `docs/internals/extending.md` shows how to add one.
+Of a subject the first question that has an answer is answered. `docs/internals/extending.md` shows how to add one.
 """
 
 from collections.abc import Callable, Iterator
@@ -11,6 +11,7 @@ from core.analysis.why import (
     balancer,
     claim,
     cronjob,
+    deletion,
     dns,
     drain,
     endpoints,
@@ -26,20 +27,19 @@ from core.analysis.why import (
     refused,
     restarting,
     rollout,
-    silent,
     slow_service,
+    stale_status,
     target_port,
     throttled,
-    undeleted,
-    unheard,
     unknown_image,
     unready,
+    unresponsive,
     webhooks,
     write,
 )
 from core.analysis.why.answer import Answer
 from core.analysis.why.calls import question as calls
-from core.analysis.why.subjects import APISERVER, ETCD, MEMBER, PACKET, Thing
+from core.analysis.why.subjects import APISERVER, ETCD, MEMBER, PACKET, Subject
 from core.analysis.why.view import View
 from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
@@ -50,20 +50,20 @@ PROCESSES = (APISERVER, "scheduler", "controllers", "component")
 class Question(NamedTuple):
     """
     name    as people call the trouble
-    about   the kinds of things that it is about, as `Thing.kind` has them; none: all objects
+    about   the kinds of subjects that it is about, as `Subject.kind` has them; none: all objects
     why     None when it is not so with this one
     """
 
     name: str
     about: tuple[str, ...]
-    why: Callable[[View, Thing], Answer | None]
+    why: Callable[[View, Subject], Answer | None]
 
 
 QUESTIONS = (
     Question("pod pending", ("pods",), pending.why),
-    Question("pod status stale", ("pods",), unheard.why),
+    Question("pod status stale", ("pods",), stale_status.why),
     Question("namespace stuck", ("namespaces",), namespace.why),
-    Question("object not deleted", (), undeleted.why),
+    Question("object not deleted", (), deletion.why),
     Question("image not pulled", ("pods",), image.why),
     Question("system server overloaded", ("pods", "services", APISERVER), floods.why),
     Question("container restarting", ("pods",), calls.with_calls(dns.with_lookups(restarting.why))),
@@ -86,13 +86,15 @@ QUESTIONS = (
     Question("unknown image", ("pods", "jobs.batch"), unknown_image.why),
     Question("throttled below the limit", ("pods", "services"), throttled.why),
     Question("writes blocked", (ETCD,), write.why),
-    Question("component not responding", (*PROCESSES, MEMBER), silent.why),
+    Question("component not responding", (*PROCESSES, MEMBER), unresponsive.why),
     Question("request rejected", (APISERVER,), refused.why),
     Question("leader changed", (MEMBER,), leader.why),
     Question("packet unanswered", (PACKET,), packet.why),
 )
 
 
-def about(thing: Thing) -> Iterator[Question]:
-    """The questions about a thing."""
-    return (question for question in QUESTIONS if thing.kind in question.about or (thing.obj and not question.about))
+def about(subject: Subject) -> Iterator[Question]:
+    """The questions about a subject."""
+    return (
+        question for question in QUESTIONS if subject.kind in question.about or (subject.obj and not question.about)
+    )

@@ -1,9 +1,9 @@
 """Request rejected: the API server rejected the latest request from an external client."""
 
 from core.analysis.why.answer import Answer, Next, answer, fails
+from core.analysis.why.availability import APISERVER, panel_of
 from core.analysis.why.requests import each_once
-from core.analysis.why.silence import APISERVER, panel_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import failing_webhook
@@ -27,7 +27,7 @@ REFUSALS = {
 }
 
 
-def why(view: View, thing: Thing) -> Answer | None:
+def why(view: View, subject: Subject) -> Answer | None:
     """Which stage refused, and in which words."""
     requests = each_once(view.journal(RequestAnswered, most=LOOKED_AT))
     last = next((request for request in requests if request.event.client), None)

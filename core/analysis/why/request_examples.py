@@ -6,7 +6,7 @@ from http import HTTPStatus
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.ingress import forwarded_path
 from core.analysis.why.request_paths import service_ports
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.journal.events import Example, Outcome, RequestSampled, Span
 from core.journal.traffic import SLOW_MILLIS
@@ -21,14 +21,14 @@ AGE_MAX = 45.0  # seconds
 WALL_AGE_MAX = 6.0  # seconds of wall time, because a fast clock keeps fewer examples
 
 
-def failed_lookup(view: View, service: Thing) -> Iterator[Clause]:
+def failed_lookup(view: View, service: Subject) -> Iterator[Clause]:
     """Name a host that the Service could not resolve. Such a call makes no connection, so it is not counted."""
     request = _newest(view, service, Example.FAILED)
     if request and (call := _failed_call(request)) and call.outcome == "unresolved":
         yield _call_clause(view, service, request, call)
 
 
-def own_behavior(view: View, service: Thing, *, is_failing: bool) -> Iterator[Clause]:
+def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[Clause]:
     """Say what the application did, for when nothing in the cluster explains it."""
     request = _newest(view, service, Example.FAILED) if is_failing else _slow_example(view, service)
     if request is None:
@@ -65,13 +65,13 @@ def masked_spans(view: View, request: RequestSampled, spans: tuple[Span, ...]) -
     return spans
 
 
-def _slow_example(view: View, service: Thing) -> RequestSampled | None:
+def _slow_example(view: View, service: Subject) -> RequestSampled | None:
     """The typical example can be older than the slowdown."""
     examples = (_newest(view, service, example) for example in (Example.TYPICAL, Example.SLOWEST))
     return next((each for each in examples if each and each.spans[0].duration / 1000 >= SLOW_MILLIS / 2), None)
 
 
-def _newest(view: View, service: Thing, example: Example) -> RequestSampled | None:
+def _newest(view: View, service: Subject, example: Example) -> RequestSampled | None:
     found = view.journal(RequestSampled, most=1, service=str(service.key), example=example.value)
     age_max = max(AGE_MAX, WALL_AGE_MAX * view.status["clock"]["speed"])
     return next((past.event for past in found if past.age <= age_max and past.event.spans), None)
@@ -81,7 +81,7 @@ def _failed_call(request: RequestSampled) -> Span | None:
     return next((span for span in reversed(request.spans) if span.depth == 1 and span.has_failed), None)
 
 
-def _call_clause(view: View, service: Thing, request: RequestSampled, call: Span) -> Clause:
+def _call_clause(view: View, service: Subject, request: RequestSampled, call: Span) -> Clause:
     target = call.target or masked_spans(view, request, (call,))[0].request
     values = {"name": service.key.name, "target": target, "result": result_text(call)}
     return fails(tr("A call from {name} to {target} failed: {result}", **values), *_proof(request), message=target)

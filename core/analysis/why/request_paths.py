@@ -5,8 +5,8 @@ from itertools import islice
 
 from core.analysis.why import impairments, packet
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.formatting import short_list
 from core.analysis.why.policies import blocked, peer_of
-from core.analysis.why.spoken import some
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount, Outcome
 from core.kubernetes.controllers.network.endpointutil import selector_of
@@ -110,7 +110,7 @@ def missing_port(view: View, service: Obj) -> Iterator[Clause]:
             "The Service {name} has no port {old} anymore, so requests to that port reach no Pod; its ports: {ports}",
             name=key.name,
             old=min(lost),
-            ports=some(sorted(ports)),
+            ports=short_list(sorted(ports)),
         )
         yield fails(text, f"service/{key}", "spec.ports")
 

@@ -6,13 +6,13 @@ from itertools import islice
 
 from core.analysis.why import exits, probes, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
-from core.analysis.why.containers import Reported, reported
-from core.analysis.why.kubelets import look_of, then, wait_for
+from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.formatting import ago, capitalized, quoted
+from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import with_field
 from core.analysis.why.saturation import probe_clauses
-from core.analysis.why.spoken import ago, capitalized, quoted
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom, in_status
 from core.analysis.why.unknown_image import assumptions
 from core.analysis.why.view import View
@@ -52,7 +52,7 @@ RECOVERY_SECONDS = 30  # by which a container must outlast its previous run to c
 SIGNALED = 128  # higher exit codes come from a signal
 
 
-def why(view: View, pod: Thing) -> Answer | None:
+def why(view: View, pod: Subject) -> Answer | None:
     """Explain a failed Pod, or else the first container that is failing or was restarted recently."""
     if is_finished(pod.obj) and (failed := _failure(view, pod)):
         later = tr("this Pod will not run again; its controller, if it has one, creates a replacement")
@@ -70,22 +70,24 @@ def why(view: View, pod: Thing) -> Answer | None:
         clauses = [each._replace(verdict=Verdict.HOLDS) for each in clauses]
     elif container.restarts and not is_finished(pod.obj):
         symptom = symptom._replace(statement=marked("{subject} keeps restarting"))
-    return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(look_of(view, pod.obj), pod, container))
+    return answer(
+        symptom, *clauses, *assumptions(pod.obj), then=upcoming(sync_context_of(view, pod.obj), pod, container)
+    )
 
 
-def is_in_crash_loop(view: View, container: Reported) -> bool:
+def is_in_crash_loop(view: View, container: ContainerReport) -> bool:
     """Return whether a running container has exited repeatedly, and has not outlasted its previous run yet."""
     is_repeated = container.restarts >= LOOP_RESTARTS and container.last_end.get("reason") != "Unknown"
     return bool(container.started_at) and is_repeated and not _has_recovered(view, container)
 
 
-def _has_recovered(view: View, container: Reported) -> bool:
+def _has_recovered(view: View, container: ContainerReport) -> bool:
     started, finished = (view.age(container.last_end.get(key)) or 0.0 for key in ("startedAt", "finishedAt"))
     previous = started - finished if 0 < started - finished < RESET_AFTER else 0.0
     return (view.age(container.started_at) or 0.0) > previous + RECOVERY_SECONDS
 
 
-def _has_exit(view: View, pod: Obj, container: Reported) -> bool:
+def _has_exit(view: View, pod: Obj, container: ContainerReport) -> bool:
     """Return whether a container's last exit needs an explanation."""
     if not container.last_end or container.waiting.get("reason", "").startswith("CreateContainer"):
         return False
@@ -94,12 +96,12 @@ def _has_exit(view: View, pod: Obj, container: Reported) -> bool:
     return bool(container.waiting) or (view.age(container.last_end.get("finishedAt")) or 0.0) <= RESET_AFTER
 
 
-def _always_restarts(pod: Obj, container: Reported) -> bool:
+def _always_restarts(pod: Obj, container: ContainerReport) -> bool:
     policy = container.spec.get("restartPolicy") or pod["spec"].get("restartPolicy", "Always")
     return policy == "Always" and not is_finished(pod) and container.spec in serving_containers(pod["spec"])
 
 
-def _exit_clauses(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
+def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
     """If the kubelet has stopped the container, its exit code and log only show the shutdown."""
     record, code = _last_record(view, pod, container), container.last_end.get("exitCode", 0)
     end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
@@ -122,7 +124,7 @@ def _exit_clauses(view: View, pod: Thing, container: Reported) -> Iterator[Claus
         yield exits.completed(view, pod, container)
 
 
-def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clause:
+def ended(view: View, pod: Subject, container: ContainerReport, verdict: Verdict) -> Clause:
     """Return how and when a container's process ended."""
     end, name = container.last_end, container.name
     code, reason = end.get("exitCode", 0), end.get("reason", "")
@@ -159,7 +161,7 @@ def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clau
     )
 
 
-def _with_start_field(view: View, pod: Thing, container: Reported, failure: Clause) -> Clause:
+def _with_start_field(view: View, pod: Subject, container: ContainerReport, failure: Clause) -> Clause:
     if "exec: " in failure.message:
         key = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
         advice = tr("Name a program that the image has, and put each argument into its own list item.")
@@ -176,14 +178,16 @@ def cause(message: str) -> str:
     return message.removesuffix(": unknown").rpartition("container init: ")[2]
 
 
-def _last_record(view: View, pod: Thing, container: Reported) -> Container | None:
+def _last_record(view: View, pod: Subject, container: ContainerReport) -> Container | None:
     if view.is_past:
         return None
     id = container.last_end.get("containerID", "").rpartition("/")[2]
     return view.disk(pod.obj["spec"]["nodeName"]).containers.get(id)
 
 
-def _killed(view: View, pod: Thing, container: Reported, record: Container | None, end: float) -> Iterator[Clause]:
+def _killed(
+    view: View, pod: Subject, container: ContainerReport, record: Container | None, end: float
+) -> Iterator[Clause]:
     """Yield the hook or probe for which the kubelet stopped a container."""
     if record and (error := prober.hook_result(record, prober.POST_START)):
         error = " ".join(error.rpartition(" - error: ")[2].split())
@@ -210,7 +214,7 @@ def _killed(view: View, pod: Thing, container: Reported, record: Container | Non
 
 
 def _failed_probes(
-    view: View, pod: Thing, container: Reported, record: Container | None, end: float
+    view: View, pod: Subject, container: ContainerReport, record: Container | None, end: float
 ) -> Iterator[tuple[str, str, float]]:
     """Yield the kind, message and time of a fatal probe failure. Without the node's record, Events have them."""
     if record and record.task:
@@ -225,7 +229,7 @@ def _failed_probes(
             yield kind, next(filter(None, messages), ""), min(happened_at(event), end)
 
 
-def _events(view: View, pod: Thing) -> list[Obj]:
+def _events(view: View, pod: Subject) -> list[Obj]:
     return newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name)
 
 
@@ -242,7 +246,7 @@ def _killing_probe(event: Obj, events: list[Obj], name: str) -> str:
     return ""
 
 
-def _failure(view: View, pod: Thing) -> Clause | None:
+def _failure(view: View, pod: Subject) -> Clause | None:
     """Return why the kubelet ended a Pod. If its containers exited with 0, only an Event shows an eviction."""
     status = pod.obj["status"]
     if reason := status.get("reason"):
@@ -254,7 +258,7 @@ def _failure(view: View, pod: Thing) -> Clause | None:
     return None
 
 
-def upcoming(sync: SyncContext | None, pod: Thing, container: Reported) -> Iterator[Next]:
+def upcoming(sync: SyncContext | None, pod: Subject, container: ContainerReport) -> Iterator[Next]:
     """Yield the next restart, or why there is none."""
     if sync is None or not (container.waiting or container.ended):
         return
@@ -274,4 +278,4 @@ def upcoming(sync: SyncContext | None, pod: Thing, container: Reported) -> Itera
         name=container.name,
         span=span(MAX_BACKOFF),
     )
-    yield from then(sync, wait_for(sync, container.name), again)
+    yield from after_wait(sync, wait_for(sync, container.name), again)

@@ -37,7 +37,7 @@ class Server(NamedTuple):
         return self.usage.pod.partition("/")[2]
 
     @property
-    def proof(self) -> tuple[str, str]:
+    def evidence(self) -> tuple[str, str]:
         """The panel that shows these figures."""
         return f"pod/{self.usage.pod}", trc("a proof", "its usage")
 
@@ -104,15 +104,15 @@ def queue_clauses(server: Server) -> Iterator[Clause]:
         text = tr(
             "The queue of {pod} is full, so it refuses {percent} % of its requests", pod=name, percent=usage.refused
         )
-        yield fails(text, *server.proof)
+        yield fails(text, *server.evidence)
     elif server.is_overloaded:
         text = tr("Requests wait {time} in the queue of {pod}", pod=name, time=latency_text(usage.wait))
-        yield fails(text, *server.proof)
+        yield fails(text, *server.evidence)
     if server.is_overloaded and usage.arrivals > BUSY * usage.capacity:
         text = tr(
             "That Pod gets {rate} requests a second, and can serve {most}", rate=usage.arrivals, most=usage.capacity
         )
-        yield fails(text, *server.proof)
+        yield fails(text, *server.evidence)
     if server.lacks_workers:
         text = trn(
             "{pod} has CPU to spare, but only {count} worker, which a request holds until it ends",
@@ -120,7 +120,7 @@ def queue_clauses(server: Server) -> Iterator[Clause]:
             usage.workers,
             pod=name,
         )
-        yield fails(text, *server.proof)
+        yield fails(text, *server.evidence)
 
 
 def cpu_clauses(server: Server) -> Iterator[Clause]:
@@ -134,7 +134,7 @@ def cpu_clauses(server: Server) -> Iterator[Clause]:
         yield from _contention(server)
     elif usage.throttled >= THROTTLED or (usage.cpu_limit and usage.arrivals):
         text = tr("{pod} is throttled at its CPU limit", pod=server.name)
-        yield fails(f"{text} ({usage.cpu_limit}m)" if usage.cpu_limit else text, *server.proof)
+        yield fails(f"{text} ({usage.cpu_limit}m)" if usage.cpu_limit else text, *server.evidence)
         if server.is_throttled_below_limit:
             yield from burst_clauses(server, Verdict.FAILS)
 
@@ -148,13 +148,13 @@ def burst_clauses(server: Server, verdict: Verdict) -> Iterator[Clause]:
         cpu=usage.cpu,
         percent=usage.throttled,
     )
-    yield clause(verdict, text, *server.proof)
+    yield clause(verdict, text, *server.evidence)
     text = tr(
         "Its CPU limit of {limit}m allows {quota} ms of CPU time in each period of 100 ms, and further work has to wait",
         limit=usage.cpu_limit,
         quota=f"{usage.cpu_limit / 10:g}",
     )
-    yield clause(verdict, text, *server.proof)
+    yield clause(verdict, text, *server.evidence)
 
 
 def _contention(server: Server) -> Iterator[Clause]:
@@ -165,7 +165,7 @@ def _contention(server: Server) -> Iterator[Clause]:
         pod=server.name,
         request=usage.cpu_request,
     )
-    yield fails(text, f"node/{node.node}", server.proof[1])
+    yield fails(text, f"node/{node.node}", server.evidence[1])
     neighbor = Server(max(node.pods, key=lambda row: row.cpu), node)
     if neighbor.usage.workload != usage.workload:
         text = tr(
@@ -174,7 +174,7 @@ def _contention(server: Server) -> Iterator[Clause]:
             cpu=neighbor.usage.cpu,
             node=node.node,
         )
-        yield fails(text, *neighbor.proof)
+        yield fails(text, *neighbor.evidence)
 
 
 def probe_clauses(view: View, pod: Obj, age: float = 0.0) -> Iterator[Clause]:
@@ -190,7 +190,7 @@ def probe_clauses(view: View, pod: Obj, age: float = 0.0) -> Iterator[Clause]:
                 "The Pod was overloaded: probes share the queue with requests, where the wait was {time}",
                 time=latency_text(server.usage.wait),
             )
-            yield fails(text, *server.proof, view.now - past.age)
+            yield fails(text, *server.evidence, view.now - past.age)
             yield from cpu_clauses(server)
             return
 

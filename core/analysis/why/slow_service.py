@@ -8,7 +8,7 @@ from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls.question import at_service, unknown_host
 from core.analysis.why.saturation import Server
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import EdgeCount
@@ -25,7 +25,7 @@ RETRY_SHARE = 0.2
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 
 
-def why(view: View, service: Thing) -> Answer | None:
+def why(view: View, service: Subject) -> Answer | None:
     """Look at the path to its Pods, then at their capacity, and then at the Services that they call."""
     incoming = [edge for edge in view.recent_traffic.edges if edge.target == f"Service/{service.key}"]
     if not any(map(is_troubled, incoming)):
@@ -49,7 +49,7 @@ def why(view: View, service: Thing) -> Answer | None:
         causes += request_examples.own_behavior(view, service, is_failing=symptom is FAILING)
     if not causes and not further:
         further += _unready(pods)
-    because = further[0].proof.subject if further else ""
+    because = further[0].evidence.subject if further else ""
     found = answer(symptom, _figures(view, service, total), *causes, *further, because=because)
     is_waiting = not further and server is not None and server.lacks_workers
     return dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) else found
@@ -59,33 +59,33 @@ def _percent(part: int, edge: EdgeCount) -> int:
     return ceil(100 * part / max(edge.requests, 1))
 
 
-def _figures(view: View, service: Thing, total: EdgeCount) -> Clause:
+def _figures(view: View, service: Subject, total: EdgeCount) -> Clause:
     name, time = service.key.name, latency_text(total.millis)
-    proof = service.address, trc("a proof", "its requests")
+    evidence = service.address, trc("a proof", "its requests")
     if not total.failed:
-        return holds(tr("Requests to {name} take {time} on average", name=name, time=time), *proof)
+        return holds(tr("Requests to {name} take {time} on average", name=name, time=time), *evidence)
     percent = view.recent_traffic.failed_percent(str(service.key))
-    return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *proof)
+    return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *evidence)
 
 
-def _overload(view: View, service: Thing, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
+def _overload(view: View, service: Subject, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
     if server is not None:
         yield from saturation.queue_clauses(server)
         yield from added_load(view, service, server, total, saturation.cpu_clauses(server))
 
 
 def added_load(
-    view: View, service: Thing, server: Server, total: EdgeCount, limits: Iterable[Clause] = ()
+    view: View, service: Subject, server: Server, total: EdgeCount, limits: Iterable[Clause] = ()
 ) -> Iterator[Clause]:
     """Yield the injected load, the retries and `limits`. Retries come last if the first attempts alone would fit."""
     if server.is_overloaded and (rate := request_paths.injected_rate(view, service.address)):
         text = tr("Injected load adds {rate} requests a second to {name}", rate=rate, name=service.key.name)
         yield holds(text, service.address, trc("a proof", "its faults"))
-    percent, proof = _percent(total.retries, total), (service.address, trc("a proof", "its requests"))
+    percent, evidence = _percent(total.retries, total), (service.address, trc("a proof", "its requests"))
     has_retries = server.is_overloaded and percent >= 100 * RETRY_SHARE
     is_storm = has_retries and server.usage.arrivals * (1 - percent / 100) < server.usage.capacity
     if has_retries and not is_storm:
-        yield fails(tr("Retries add to the load: they are {percent} % of the requests", percent=percent), *proof)
+        yield fails(tr("Retries add to the load: they are {percent} % of the requests", percent=percent), *evidence)
     yield from limits
     if is_storm:
         text = tr(
@@ -93,11 +93,11 @@ def added_load(
             name=service.key.name,
             percent=percent,
         )
-        yield fails(text, *proof)
+        yield fails(text, *evidence)
 
 
 def _further_cause(
-    view: View, service: Thing, pods: list[Obj], server: Server | None, total: EdgeCount
+    view: View, service: Subject, pods: list[Obj], server: Server | None, total: EdgeCount
 ) -> list[Clause]:
     """Return clauses of which the first is about the object to examine next."""
     if found := list(request_paths.dead_endpoints(view, str(service.key), pods)):
@@ -120,7 +120,7 @@ def _is_overloaded(view: View, target: str) -> bool:
     return server is not None and server.is_overloaded
 
 
-def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: EdgeCount) -> list[Clause]:
+def _dependency(view: View, service: Subject, suspects: list[EdgeCount], total: EdgeCount) -> list[Clause]:
     """A call can be optional, so choose the one that fails about as often as the Service, and then the slowest."""
     suspects = [each for each in suspects if not _is_tolerated(each, total)]
     if not suspects:
@@ -128,12 +128,12 @@ def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: Ed
     edge = min(suspects, key=lambda each: (_mismatch(each, total), -each.requests * each.millis))
     key = edge.target.partition("/")[2]
     names = {"name": service.key.name, "other": key.partition("/")[2]}
-    proof = f"service/{key}", trc("a proof", "its requests")
+    evidence = f"service/{key}", trc("a proof", "its requests")
     if is_failing(edge):
-        return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *proof)]
+        return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *evidence)]
     text = tr("{name} waits {time} for each call to {other}", time=latency_text(edge.millis), **names)
     faults = () if is_troubled(edge) else request_paths.obstacles(view, key, [], edge)
-    return [(fails if total.failed else holds)(text, *proof), *faults]
+    return [(fails if total.failed else holds)(text, *evidence), *faults]
 
 
 def _is_tolerated(call: EdgeCount, total: EdgeCount) -> bool:
@@ -160,7 +160,7 @@ def autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
             yield fails(text, address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]")
 
 
-def autoscaler_check(view: View, service: Thing) -> Iterator[Next]:
+def autoscaler_check(view: View, service: Subject) -> Iterator[Next]:
     """Yield the next decision of the autoscaler behind a Service, if it has one."""
     if any(_autoscalers(view, workload_of(pod)) for pod in request_paths.pods_of(view, service.obj)[:1]):
         yield next_check(view)

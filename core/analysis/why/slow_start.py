@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, Verdict, clause
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.kubernetes.runtime.records import Container
 from core.lib.language import tr, trc
 from core.lib.language.durations import span
@@ -14,7 +14,7 @@ LIMIT, REQUEST = "resources.limits.cpu", "resources.requests.cpu"
 """The proofs, by which an incident finds the change that slowed the start."""
 
 
-def clauses(pod: Thing, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
+def clauses(pod: Subject, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
     """Say how long a container's start takes and why, if it was still starting at the time `at`."""
     if record is None or record.task is None or (startup := record.task.startup) is None:
         return

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from core.analysis.why.answer import Clause, Next, fails
+from core.analysis.why.availability import name_of, panel_of
 from core.analysis.why.last_fault import last_fault
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.silence import name_of, panel_of
 from core.analysis.why.view import View
 from core.journal.terms import term
 from core.kubernetes.runtime import Disk

@@ -6,8 +6,8 @@ Users can name one as in kubectl: `deployment/web`, `pvc/shop/data`, `etcd`. The
 from dataclasses import dataclass, field
 
 from core.analysis.references.model import Address, Field
-from core.analysis.why.silence import name_of, panel_of
-from core.analysis.why.spoken import capitalized
+from core.analysis.why.availability import name_of, panel_of
+from core.analysis.why.formatting import capitalized
 from core.analysis.why.view import Part, View
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.resources import REGISTRY, Resource, home_of
@@ -37,7 +37,7 @@ class UnknownSubject(LookupError):
 
 
 @dataclass(frozen=True, slots=True)
-class Thing:
+class Subject:
     """What a question is asked about.
 
     address   of its panel
@@ -96,7 +96,7 @@ def address_of(resource: str, key: Key) -> str:
     return f"{word}/{key}" if word else f"{OBJECT}/{resource}/{key}"
 
 
-def thing_at(view: View, address: str, *, is_named: bool = False, walk: Walk | None = None) -> Thing:
+def subject_at(view: View, address: str, *, is_named: bool = False, walk: Walk | None = None) -> Subject:
     """Raises UnknownSubject."""
     word, _, rest = address.partition("/")
     if word == OBJECT:
@@ -108,16 +108,16 @@ def thing_at(view: View, address: str, *, is_named: bool = False, walk: Walk | N
     name = tr("the packet") if walk is not None else _name(view, address)
     if not name:
         raise UnknownSubject(tr("{name} does not exist in this cluster", name=address.rstrip("/")))
-    return Thing(address, word, name if is_named else "", walk=walk)
+    return Subject(address, word, name if is_named else "", walk=walk)
 
 
-def _object(view: View, resource: str, path: str, is_named: bool) -> Thing:
+def _object(view: View, resource: str, path: str, is_named: bool) -> Subject:
     namespace, _, name = path.rpartition("/")
     key = Key(namespace, name)
     obj = view.objects.get(resource, *key) if view.registry.find(resource) else None
     if obj is None:
         raise UnknownSubject(tr("{resource} {key} not found", resource=resource, key=key))
-    return Thing(address_of(resource, key), resource, name if is_named else "", obj)
+    return Subject(address_of(resource, key), resource, name if is_named else "", obj)
 
 
 def _name(view: View, address: str) -> str:

@@ -22,16 +22,16 @@ class Symptom(NamedTuple):
         """The question, for the reader."""
         return tr(self.question, **self.values)
 
-    def said_of(self, subject: str) -> str:
+    def statement_about(self, subject: str) -> str:
         """The statement, for the reader."""
         return tr(self.statement, subject=subject, **self.values)
 
 
 NOT_READY = Symptom(marked("Why is it not ready?"), marked("{subject} is not ready"))
 NOT_WORKING = Symptom(marked("Why is it not working?"), marked("{subject} is not working"))
-SILENT = Symptom(marked("Why is it not responding?"), marked("{subject} is not responding"))
-STILL_THERE = Symptom(marked("Why has it not been deleted yet?"), marked("{subject} has not been deleted yet"))
-UNHEARD_OF = Symptom(marked("Why is its status stale?"), marked("{subject} has a stale status"))
+NOT_RESPONDING = Symptom(marked("Why is it not responding?"), marked("{subject} is not responding"))
+NOT_DELETED = Symptom(marked("Why has it not been deleted yet?"), marked("{subject} has not been deleted yet"))
+STALE_STATUS = Symptom(marked("Why is its status stale?"), marked("{subject} has a stale status"))
 
 
 def in_status(status: str) -> Symptom:

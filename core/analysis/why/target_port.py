@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause
 from core.analysis.why.request_paths import dropping_policy
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of, port_assumption
 from core.analysis.why.view import View
@@ -22,12 +22,12 @@ from core.linux.kernel.interfaces import TCP
 REFUSES = Symptom(marked("Why are connections refused?"), marked("{subject} refuses connections"))
 
 
-def why(view: View, service: Thing) -> Answer | None:
+def why(view: View, service: Subject) -> Answer | None:
     """The open ports of the past are unknown."""
     return closed_port(view, service, () if view.is_past else references_of(view, Kind.TARGET_PORT))
 
 
-def closed_port(view: View, service: Thing, references: Iterable[Reference]) -> Answer | None:
+def closed_port(view: View, service: Subject, references: Iterable[Reference]) -> Answer | None:
     """Explain the first target port that no Pod has open. A UDP port counts only if the Service has no open port."""
     own = [each for each in references if each.source.address == ("services", *service.key) and not each.is_optional]
     open_ports = {each.source for each in own if each.state == State.MET}
@@ -58,7 +58,9 @@ def other_ports(view: View, pod: Obj, port: int) -> str:
     listeners = [each for each in listeners_of(view, pod) if each.protocol == TCP]
     if any(each.accepts(port) for each in listeners):
         return ""
-    return view.secrets.masked(pod, some([str(each or "*") for each in sorted({each.port for each in listeners})]))
+    return view.secrets.masked(
+        pod, short_list([str(each or "*") for each in sorted({each.port for each in listeners})])
+    )
 
 
 def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | None:
@@ -70,7 +72,7 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         reference = reference._replace(found=(reference.found[0]._replace(value=assumed.strip("*, ")),))
     elif not reference.is_problem:
         return None
-    found = some(list(dict.fromkeys(each.value for each in reference.found if each.value)))
+    found = short_list(list(dict.fromkeys(each.value for each in reference.found if each.value)))
     wanted = reference.desired if reference.desired.isdigit() or not number else f"{reference.desired} ({number})"
     values = {
         "name": reference.source.name,
@@ -93,4 +95,4 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
     elif protocol != "TCP":
         advice = tr("Check the protocol of the Service's port.")
     clause = reference_clause(view, reference, text, advice)
-    return clause._replace(proof=clause.proof._replace(what="spec.ports"))
+    return clause._replace(evidence=clause.evidence._replace(what="spec.ports"))

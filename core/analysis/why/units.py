@@ -1,9 +1,9 @@
 """Why a kubelet or containerd does not work although no fault was injected: the files on its node."""
 
 from core.analysis.why.answer import Answer, Next, answer, fails
+from core.analysis.why.availability import panel_of
 from core.analysis.why.log_lines import quoted_line
-from core.analysis.why.silence import panel_of
-from core.analysis.why.symptoms import SILENT, Symptom
+from core.analysis.why.symptoms import NOT_RESPONDING, Symptom
 from core.analysis.why.view import View
 from core.kubernetes.runtime.systemd.journal import SYSTEMD, UnitJournal
 from core.kubernetes.runtime.systemd.records import ACTIVATING, CONTAINERD, FAILED, KUBELET, UnitStates
@@ -30,7 +30,7 @@ def failing_unit(view: View, target: str) -> Answer | None:
     ]
     if lines:
         clauses.append(quoted_line(lines[-1], panel_of(target)))
-    return answer(SILENT, *clauses, then=_repair(node, unit))
+    return answer(NOT_RESPONDING, *clauses, then=_repair(node, unit))
 
 
 def refused_kubelet(view: View, node: str, symptom: Symptom) -> Answer | None:

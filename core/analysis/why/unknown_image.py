@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from core.analysis.why.answer import Answer, Clause, answer, holds
 from core.analysis.why.containers import reported
-from core.analysis.why.kin import made_by
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.ownership import controlled_by
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.runtime.tasks import START_ERROR
@@ -18,9 +18,9 @@ from core.linux.kernel.state import Listener
 STAND_IN = Symptom(marked("What does it run?"), marked("{subject} runs a stand-in"))
 
 
-def why(view: View, thing: Thing) -> Answer | None:
+def why(view: View, subject: Subject) -> Answer | None:
     """Nothing waits or fails in a Pod or a Job, but its success proves little."""
-    pods = [thing.obj] if thing.kind == "pods" else made_by(view, "pods", thing.obj)
+    pods = [subject.obj] if subject.kind == "pods" else controlled_by(view, "pods", subject.obj)
     clauses = next(filter(None, (tuple(assumptions(pod)) for pod in pods)), ())
     return answer(STAND_IN, *clauses) if clauses else None
 

@@ -3,12 +3,12 @@
 from core.analysis.references.model import Kind
 from core.analysis.why import exits, impairments, probes, saturation, slow_start
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, waits
-from core.analysis.why.containers import Reported, reported
-from core.analysis.why.kubelets import look_of, then, waits_of
+from core.analysis.why.containers import ContainerReport, reported
+from core.analysis.why.formatting import quoted, short_list
+from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
-from core.analysis.why.spoken import quoted, some
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
 from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
@@ -30,26 +30,26 @@ PLAN = marked("its kubelet’s plan")
 INIT_SECONDS = 30  # after which an init container gets advice
 
 
-def why(view: View, pod: Thing) -> Answer | None:
+def why(view: View, pod: Subject) -> Answer | None:
     """Explain a failing probe, a missing volume, an init container, a readiness gate, or the kubelet's current step."""
     if not node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj) or is_ready(pod.obj):
         return None
-    word, sync = summary(pod.obj).word, look_of(view, pod.obj)
+    word, sync = summary(pod.obj).word, sync_context_of(view, pod.obj)
     symptom = NOT_READY if word == RUNNING else in_status(word)
     if found := partly_finished(pod, symptom):
         return found
     if sync is None:
-        return remembered(view, pod, symptom)
+        return latest_warning(view, pod, symptom)
     return (
-        probed(view, pod, sync, symptom)
-        or stored(view, pod, sync, symptom)
+        failing_probe(view, pod, sync, symptom)
+        or unavailable_volume(view, pod, sync, symptom)
         or initializing(view, pod, sync, symptom)
         or gated(pod, symptom)
-        or made(view, pod, sync, symptom)
+        or kubelet_progress(view, pod, sync, symptom)
     )
 
 
-def partly_finished(pod: Thing, symptom: Symptom) -> Answer | None:
+def partly_finished(pod: Subject, symptom: Symptom) -> Answer | None:
     """Explain a Pod in which one container has succeeded and will not restart, while others still run."""
     policy = pod.obj["spec"].get("restartPolicy", "Always")
     statuses = (pod.obj.get("status") or {}).get("containerStatuses") or ()
@@ -61,12 +61,12 @@ def partly_finished(pod: Thing, symptom: Symptom) -> Answer | None:
     text = tr(
         "Container {name} has exited, but the Pod keeps running because of {others}",
         name=finished[0],
-        others=some(running),
+        others=short_list(running),
     )
     return answer(symptom, waits(text, pod.address, "status.containerStatuses"))
 
 
-def remembered(view: View, pod: Thing, symptom: Symptom) -> Answer | None:
+def latest_warning(view: View, pod: Subject, symptom: Symptom) -> Answer | None:
     """Quote the latest warning, because a view of the past lacks the kubelet's plan."""
     events = newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name)
     last = next((event for event in events if event.get("type") == "Warning" and event.get("message")), None)
@@ -78,7 +78,7 @@ def remembered(view: View, pod: Thing, symptom: Symptom) -> Answer | None:
     return answer(symptom, _with_setting(view, pod, warning))
 
 
-def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
+def failing_probe(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """Explain a running container whose startup or readiness probe has not succeeded."""
     for info in sync.containers:
         for kind, verdict in health(sync, info).verdicts:
@@ -103,7 +103,7 @@ def probed(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answe
     return None
 
 
-def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo) -> tuple[Clause, ...]:
+def unanswered(pod: Subject, sync: SyncContext, info: ContainerInfo) -> tuple[Clause, ...]:
     """Return why a process does not respond on its open port."""
     record, shown = info.record, (f"container/{pod.key}/{info.name}", trc("a proof", "its process"))
     if record is None or record.started_at is None or record.task is None:
@@ -114,7 +114,7 @@ def unanswered(pod: Thing, sync: SyncContext, info: ContainerInfo) -> tuple[Clau
     return (fails(tr("Its process is running but has stopped responding"), *shown),) if record.task.refusal else ()
 
 
-def stored(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
+def unavailable_volume(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """Explain a volume that is not attached, or that cannot be mounted."""
     if sync.sandbox is not None:
         return None
@@ -141,7 +141,7 @@ def stored(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answe
     return None
 
 
-def initializing(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer | None:
+def initializing(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) -> Answer | None:
     """Explain an init container that is still running."""
     serving = serving_containers(pod.obj["spec"])
     container = next((each for each in reported(pod.obj) if each.started_at and each.spec not in serving), None)
@@ -156,12 +156,12 @@ def initializing(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) ->
     return answer(symptom, waits(text, pod.address, "status.initContainerStatuses"), command, *lines)
 
 
-def _container(pod: Thing, name: str) -> Reported:
+def _container(pod: Subject, name: str) -> ContainerReport:
     """Return the container with this name, or else the first."""
     return min(reported(pod.obj), key=lambda each: each.name != name)
 
 
-def _with_setting(view: View, pod: Thing, failure: Clause, name: str = "") -> Clause:
+def _with_setting(view: View, pod: Subject, failure: Clause, name: str = "") -> Clause:
     """Add the field that the kubelet's message is about. `name` is that of the container, if it is known."""
     container, message = _container(pod, name), failure.message
     if "runAsNonRoot" in message or "non-root policy" in message:
@@ -177,17 +177,17 @@ def _with_setting(view: View, pod: Thing, failure: Clause, name: str = "") -> Cl
     return exits.with_small_limit(view, pod, container, failure)
 
 
-def gated(pod: Thing, symptom: Symptom) -> Answer | None:
+def gated(pod: Subject, symptom: Symptom) -> Answer | None:
     """Name the readiness gates that are not True."""
     gates = [gate["conditionType"] for gate in pod.obj["spec"].get("readinessGates") or ()]
     closed = [gate for gate in gates if not is_true(pod.obj, gate)]
     if not closed or not is_true(pod.obj, "ContainersReady"):
         return None
-    text = tr("Its containers are ready, but these readiness gates are not True yet: {gates}", gates=some(closed))
+    text = tr("Its containers are ready, but these readiness gates are not True yet: {gates}", gates=short_list(closed))
     return answer(symptom, waits(text, pod.address, "spec.readinessGates"))
 
 
-def made(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
+def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Symptom) -> Answer:
     """Explain what the kubelet waits for, or what it cannot create."""
     if error := sandbox_error(sync):
         text = tr("The container runtime cannot create the Pod's sandbox: {reason}", reason=quoted(error))
@@ -199,7 +199,7 @@ def made(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
         message = view.secrets.masked_output(pod.obj, message) if "SubPath" in message else message
         reason = quoted(message) if message else retold(refused.why)
         text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
-        again = tuple(then(sync, refused, tr("the kubelet retries")))
+        again = tuple(after_wait(sync, refused, tr("the kubelet retries")))
         failure = fails(text, pod.address, "status.containerStatuses", message=message)
         return answer(symptom, _with_setting(view, pod, failure, refused.container), then=again)
     if not pending:
@@ -218,5 +218,5 @@ def made(view: View, pod: Thing, sync: SyncContext, symptom: Symptom) -> Answer:
     return answer(
         symptom,
         waits(text, pod.address, tr(PLAN)),
-        then=then(sync, pending[0], tr("the kubelet continues with the next step")),
+        then=after_wait(sync, pending[0], tr("the kubelet continues with the next step")),
     )

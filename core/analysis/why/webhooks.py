@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from core.analysis.why import impairments, leases
 from core.analysis.why.answer import Answer, Clause, answer, fails
+from core.analysis.why.availability import outage
 from core.analysis.why.request_paths import pods_of
-from core.analysis.why.silence import outage
-from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import View
 from core.kubernetes.client.leaderelection import NAMESPACE
@@ -26,7 +26,7 @@ RENEWAL = {"operations": "UPDATE", "apiGroups": "coordination.k8s.io", "resource
 BLOCKS = Symptom(marked("Why are writes rejected?"), marked("{subject} blocks writes"))
 
 
-def why(view: View, configuration: Thing) -> Answer | None:
+def why(view: View, configuration: Subject) -> Answer | None:
     """Name the first webhook that fails closed and has no running server."""
     for webhook in configuration.obj.get("webhooks") or ():
         if webhook.get("failurePolicy") != "Ignore" and (because := _missing_server(view, webhook)):

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.availability import APISERVER, FailurePoint, outage, panel_of
 from core.analysis.why.members import absent, impairments
 from core.analysis.why.requests import each_once
-from core.analysis.why.silence import APISERVER, Barrier, outage, panel_of
-from core.analysis.why.subjects import ETCD, Thing
+from core.analysis.why.subjects import ETCD, Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.journal.events import RequestAnswered
@@ -20,17 +20,17 @@ SLOW = Symptom(marked("Why are writes slow?"), marked("{subject} is slow to comm
 LOOKED_AT = 20  # requests
 
 
-def why(view: View, thing: Thing) -> Answer | None:
+def why(view: View, subject: Subject) -> Answer | None:
     """Which members are missing, whose doing that is, and who waits."""
-    silence, etcd = outage(view), view.status["etcd"]
+    unavailability, etcd = outage(view), view.status["etcd"]
     slowdown = etcd.get("slowdown")
-    if silence is None:
+    if unavailability is None:
         if etcd.get("held"):
             return held(view)
         if etcd["leader"] is None:
             return electing(view)
         return slow(view, slowdown) if slowdown else None
-    if silence.barrier == Barrier.APISERVER:
+    if unavailability.failure_point == FailurePoint.APISERVER:
         return None  # `silent` says it of the process itself
     if slowdown:
         return too_slow(view)
@@ -45,7 +45,7 @@ def why(view: View, thing: Thing) -> Answer | None:
         NO_QUORUM,
         fails(needed, f"{ETCD}/", trc("a proof", "its members")),
         *missing,
-        *hanging(view),
+        *waiting_write(view),
         then=Next(
             tr(
                 "writes and consistent reads resume once a quorum of members can reach each other and has elected a leader"
@@ -59,14 +59,14 @@ def why(view: View, thing: Thing) -> Answer | None:
 def electing(view: View) -> Answer:
     """Enough members are there, and none leads yet."""
     text = tr("Enough members can reach each other, and they are electing a leader")
-    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *hanging(view))
+    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *waiting_write(view))
 
 
 def held(view: View) -> Answer:
     """A user holds the Raft messages."""
     text = tr("Raft messages are held, so no entry reaches a quorum by itself")
     then = Next(tr("a write is committed when you deliver its messages or release them all"), None, f"{ETCD}/")
-    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *hanging(view), then=then)
+    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *waiting_write(view), then=then)
 
 
 def slow(view: View, slowdown: Mapping[str, Any]) -> Answer:
@@ -81,7 +81,7 @@ def slow(view: View, slowdown: Mapping[str, Any]) -> Answer:
     else:
         text = tr("A quorum must store each write, and messages between {members} can be lost or late", members=members)
     causes = impairments(view, among=slowdown["members"])
-    return answer(SLOW, waits(text, f"{ETCD}/", trc("a proof", "its members")), *causes, *hanging(view))
+    return answer(SLOW, waits(text, f"{ETCD}/", trc("a proof", "its members")), *causes, *waiting_write(view))
 
 
 def too_slow(view: View) -> Answer:
@@ -92,10 +92,10 @@ def too_slow(view: View) -> Answer:
     missing = [clause for row in view.status["etcd"]["members"] for clause in absent(view, row)]
     then = Next(tr("writes resume once the links and disks of a quorum are fast enough"), None, f"{ETCD}/")
     first = fails(text, f"{ETCD}/", trc("a proof", "its members"))
-    return answer(NO_QUORUM, first, *missing, *impairments(view), *hanging(view), then=then)
+    return answer(NO_QUORUM, first, *missing, *impairments(view), *waiting_write(view), then=then)
 
 
-def hanging(view: View) -> Iterator[Clause]:
+def waiting_write(view: View) -> Iterator[Clause]:
     """The newest request that waits for the store."""
     for request in each_once(view.journal(RequestAnswered, most=LOOKED_AT)):
         event = request.event

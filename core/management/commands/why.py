@@ -12,9 +12,9 @@ from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.story import Story, story_fields, story_of
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.why import subjects
+from core.analysis.why.formatting import ago
 from core.analysis.why.mismatches import field_text
-from core.analysis.why.plain import as_text
-from core.analysis.why.spoken import ago
+from core.analysis.why.text_output import as_text
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, outside_drill
 from core.management.commands._fixes import fix_fields, fix_lines, search_with_progress
 from core.web.dashboard.incident_reports import incident_fields
@@ -81,12 +81,12 @@ def _as_json(view: ClusterView, incident: Incident) -> dict[str, Any]:
 def _other_subjects(view: ClusterView, found: list[Incident]) -> Iterator[str]:
     """Explain what waits or fails outside the incidents, without repeating a step."""
     explained = [] if view.hidden else [explanation_of(view, incident.problems[0]) for incident in found]
-    printed = {(each.text, each.proof.subject) for chain in explained for each in chain.clauses}
+    printed = {(each.text, each.evidence.subject) for chain in explained for each in chain.clauses}
     for subject, chain in problems(view):
         if view.hidden or not any(incident.affects(subject) for incident in found):
-            clauses = tuple(each for each in chain.clauses if (each.text, each.proof.subject) not in printed)
+            clauses = tuple(each for each in chain.clauses if (each.text, each.evidence.subject) not in printed)
             upcoming = tuple(each for each in chain.next if not any(each in other.next for other in explained))
-            printed.update((each.text, each.proof.subject) for each in clauses)
+            printed.update((each.text, each.evidence.subject) for each in clauses)
             text = as_text(subject.rstrip("/"), replace(chain, clauses=clauses, next=upcoming if clauses else ()))
             yield text if clauses else f"{text} See above."
 

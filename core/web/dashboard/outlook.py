@@ -10,8 +10,8 @@ from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Verdict
+from core.analysis.why.formatting import capitalized
 from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
-from core.analysis.why.spoken import capitalized
 from core.lib.impairments import IMPAIRMENTS, PARTITION
 from core.lib.language import tr
 from core.linux.network.objects import POLICIES

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from core.analysis.incidents import detection
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.analysis.why.silence import panel_of
+from core.analysis.why.availability import panel_of
 from core.analysis.why.subjects import address_of
 from core.lib.apimachinery.labelselectors import label_selector
 from core.lib.kube.errors import BadRequest

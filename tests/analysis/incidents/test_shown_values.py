@@ -10,7 +10,7 @@ from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.story import story_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES
-from core.analysis.why.plain import as_text
+from core.analysis.why.text_output import as_text
 from core.lib.language import speaking
 from core.web.dashboard.incident_reports import incident_fields
 from core.web.dashboard.inspect.explaining import troubles

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 import core.analysis.why
-from core.analysis.why.asking import DEPTH_MAX, ask
-from core.analysis.why.plain import as_text
+from core.analysis.why.chains import DEPTH_MAX, ask
+from core.analysis.why.deletion import FINALIZERS
 from core.analysis.why.questions import QUESTIONS
 from core.analysis.why.rollout import LOOPS as KEPT_UP
 from core.analysis.why.subjects import UnknownSubject, named
-from core.analysis.why.undeleted import FINALIZERS
+from core.analysis.why.text_output import as_text
 from core.kubernetes.scheduler.messages import fit_error, reasons_of
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.objects import Obj

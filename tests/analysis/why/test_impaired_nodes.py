@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.lib.kube.objects import is_true
 from core.simulator.faults import act
 from tests.support.web.dashboard.demo import moment_of

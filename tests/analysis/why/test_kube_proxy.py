@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.analysis.why.log_lines import last_line
 from tests.support.analysis.why.asked import told
 from tests.support.web.dashboard.demo import moment_of

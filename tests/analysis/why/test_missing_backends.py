@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.analysis.why.asking import answers
-from core.analysis.why.subjects import thing_at
+from core.analysis.why.chains import answers
+from core.analysis.why.subjects import subject_at
 from tests.support.analysis.why.asked import asked
 from tests.support.linux.kernel.load.shop import scale, set_env, shop
 from tests.support.traffic.clusters import view_of
@@ -26,8 +26,8 @@ def test_ingress_names_its_missing_backend(name, reason):
         asked(view, address)[0]
         == f"Why does a route have no backend? [fails] spec.defaultBackend in Ingress shop: {reason}."
     )
-    ((_, answer),) = answers(view, thing_at(view, address))
-    assert answer.symptom.said_of("shop") == "shop has a route without a backend"
+    ((_, answer),) = answers(view, subject_at(view, address))
+    assert answer.symptom.statement_about("shop") == "shop has a route without a backend"
 
 
 def test_service_names_the_workload_without_replicas():

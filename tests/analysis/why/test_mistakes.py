@@ -6,7 +6,7 @@ import pytest
 import yaml
 from django.core.management import call_command
 
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.analysis.why.subjects import named
 from core.lib.kube.resources import REGISTRY
 from tests.support.analysis.why.asked import asked

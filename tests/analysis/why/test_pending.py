@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.journal.events import BackedOff, Decided, Intervened
 from core.lib.kube.objects import Obj
 from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from core.analysis.why.asking import answer_of
-from core.analysis.why.subjects import thing_at
+from core.analysis.why.chains import answer_of
+from core.analysis.why.subjects import subject_at
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import unique_name
 from tests.support.analysis.why.asked import asked
@@ -284,5 +284,5 @@ def test_namespace_goes_when_the_last_thing_in_it_does() -> None:
 
 def test_claim_that_is_attached_elsewhere_is_named_as_a_cause() -> None:
     view = scene(*ELSEWHERE, node("worker-1", "Unknown", unique_name(DISK)), attached("worker-1"))
-    symptom = answer_of(view, thing_at(view, CLAIM)).symptom
-    assert symptom.said_of("data") == "data is not available to the Pod that needs it"
+    symptom = answer_of(view, subject_at(view, CLAIM)).symptom
+    assert symptom.statement_about("data") == "data is not available to the Pod that needs it"

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from core.analysis.why.asking import answer_of
-from core.analysis.why.subjects import thing_at
+from core.analysis.why.chains import answer_of
+from core.analysis.why.subjects import subject_at
 from core.journal.events import Reconciled
 from core.lib.kube.objects import Obj
 from tests.support.analysis.why.asked import asked
@@ -259,4 +259,4 @@ def test_autoscaler_says_what_keeps_it(hpa: Obj, around: dict[str, Any], says: s
 
 def test_unfinished_rollout_is_named_as_a_cause() -> None:
     view = scene(workload(updatedReplicas=1), SET, POD)
-    assert answer_of(view, thing_at(view, WEB)).symptom.said_of("web") == "web has not finished rolling out"
+    assert answer_of(view, subject_at(view, WEB)).symptom.statement_about("web") == "web has not finished rolling out"

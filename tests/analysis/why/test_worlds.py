@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from core.analysis.why.asking import ask
-from core.analysis.why.silence import panel_of
+from core.analysis.why.availability import panel_of
+from core.analysis.why.chains import ask
 from core.analysis.why.subjects import UnknownSubject, address_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.resources import REGISTRY

@@ -8,7 +8,7 @@ import pytest
 
 from core.analysis.incidents.impact.first_detection import actor_name
 from core.analysis.incidents.impact.summary import ASPECTS, noticed
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.lib.language import speaking
 from core.terminal.kubectl.examples import examples
 from core.terminal.kubectl.manifest.checking import check

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from core.analysis.readmodel import packets
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.lib.kube.objects import is_true
 from core.linux.network.topology import WalkResult
 from tests.support.linux.network.connections import SERVE, do, pod, receivers, seconds, sh, task_of, world

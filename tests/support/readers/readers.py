@@ -20,7 +20,7 @@ from django.urls import URLPattern, reverse
 from core.analysis.incidents.explanations import explain
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.analysis.why.silence import panel_of
+from core.analysis.why.availability import panel_of
 from core.analysis.why.subjects import UnknownSubject, address_of
 from core.journal.events import ComponentChanged, Intervened, QuorumChanged
 from core.journal.reading import newest

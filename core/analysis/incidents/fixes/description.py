@@ -8,7 +8,7 @@ from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
 from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Verb
 from core.analysis.incidents.fixes.verification import Outcome, Result
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.lib.kube.manifests import configuration_of
 from core.lib.kube.objects import Key
 from core.lib.kube.secret_values import MASK
@@ -51,7 +51,7 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], result: Resul
     """Return a successful try as a fix."""
     text = result_text(result)
     if callers := callers_of(calls):
-        text += " " + tr("The calls from {callers} succeeded.", callers=some(callers))
+        text += " " + tr("The calls from {callers} succeeded.", callers=short_list(callers))
     commands, note = tuple(map(command_of, operations)), ""
     if any(edit.resource == "secrets" for edit in edits):
         commands, note = (), tr("The commands would show the values of a Secret. Apply this fix in the dashboard.")

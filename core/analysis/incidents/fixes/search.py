@@ -26,7 +26,7 @@ from core.analysis.incidents.fixes.restores import restoring_edits
 from core.analysis.incidents.fixes.verification import AHEAD, STEP, Outcome, Result, Verifier, view_of
 from core.analysis.incidents.repairs import stops_workload
 from core.analysis.incidents.undo import reverted, verify_undo
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import speaking, tr
@@ -211,7 +211,9 @@ class _Search:
             self.gave_up = len(self.attempts) >= TRIES_MAX or process_time() > self.deadline
             if self.gave_up:
                 return None
-            text = tr("Change {object}", object=some(list(map(name_of, edits)))) if edits else tr("Replace the Pods")
+            text = (
+                tr("Change {object}", object=short_list(list(map(name_of, edits)))) if edits else tr("Replace the Pods")
+            )
             yield Progress(len(self.attempts) + 1, text)
             self.attempts.append(attempt := self._run_copy(edits, restarted))
         return attempt if attempt.result.outcome == Outcome.ENDS else None

@@ -4,9 +4,9 @@ from core.analysis.references.model import Field
 from core.analysis.why import dns
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.calls.lookups import unanswered
+from core.analysis.why.formatting import short_list
 from core.analysis.why.policies import caller_name
 from core.analysis.why.request_paths import policy_clause, service_ports
-from core.analysis.why.spoken import some
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import other_ports
 from core.analysis.why.view import View
@@ -30,7 +30,7 @@ def explain(view: View, call: FailedCall, caller: Obj) -> Answer | None:
     server = view.objects.get("pods", *call.pod.partition("/")[::2])
     values = {"caller": caller_name(caller), "port": view.secrets.masked(caller, call.port)}
     if service and not call.pod and f"{call.port}/TCP" not in service_ports(service):
-        ports = some(sorted(service_ports(service)))
+        ports = short_list(sorted(service_ports(service)))
         text = tr(
             "The Service {name} has no port {port}/TCP, which {caller} calls. Its spec.ports has {ports}",
             name=key_of(service).name,

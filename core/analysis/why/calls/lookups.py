@@ -9,7 +9,7 @@ from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.endpoints import has_endpoint
 from core.analysis.why.mismatches import editable_field, field_text
 from core.analysis.why.policies import caller_name
-from core.analysis.why.subjects import thing_at
+from core.analysis.why.subjects import subject_at
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import is_headless
@@ -91,7 +91,7 @@ def _existing_service(view: View, caller: Obj, service: Obj) -> Answer | None:
         advice = tr("Use the full name of an existing Service: NAME.NAMESPACE.svc.cluster.local.")
         mismatch = Mismatch(Field.of("services", service, ("spec", "externalName"), alias), alias, "", advice=advice)
         return answer(UNRESOLVED, fails(text, subject, "spec.externalName", mismatch=mismatch))
-    if is_headless(service) and not has_endpoint(view, thing_at(view, subject)):
+    if is_headless(service) and not has_endpoint(view, subject_at(view, subject)):
         text = tr("{caller} calls the headless Service {name}, which has DNS records only for ready Pods", **names)
         return answer(UNRESOLVED, fails(text, subject, "spec.clusterIP"), because=subject)
     return None

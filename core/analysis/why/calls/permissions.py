@@ -6,9 +6,9 @@ from typing import NamedTuple
 from core.analysis.references.calls import permission_text
 from core.analysis.references.model import Field, Path
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import editable_field
 from core.analysis.why.policies import caller_name
-from core.analysis.why.spoken import some
 from core.analysis.why.subjects import address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
@@ -128,7 +128,7 @@ def _near_misses(bindings: list[Binding], call: FailedCall, account: Key) -> Ite
         if not each.has_caller:
             is_near = key.namespace or any(set(account) & set(one.split("/")) for one in each.accounts)
             if is_near and each.has_permission and each.is_in_scope:
-                subjects = some(each.accounts)
+                subjects = short_list(each.accounts)
                 yield (
                     each.field(("subjects",), subjects),
                     tr(
@@ -152,7 +152,7 @@ def _near_misses(bindings: list[Binding], call: FailedCall, account: Key) -> Ite
             )
         else:
             rules = sorted(each.rules, key=lambda rule: not any(map(call.target.startswith, rule.resources)))
-            text = some([_rule_text(rule.source) for rule in rules]) or "[]"
+            text = short_list([_rule_text(rule.source) for rule in rules]) or "[]"
             yield (
                 Field(*role_key(role, key.namespace), ("rules",), text),
                 tr("Its {role} allows only {rules}", rules=text, **names),
@@ -167,7 +167,7 @@ def _unbound_text(bindings: list[Binding]) -> str:
     return tr(
         "The RoleBinding {name} is for {subjects}, and its role {role} also lacks this permission",
         name=key_of(local[0].obj).name,
-        subjects=some(local[0].accounts),
+        subjects=short_list(local[0].accounts),
         role=local[0].obj["roleRef"]["name"],
     )
 

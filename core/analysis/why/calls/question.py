@@ -12,7 +12,7 @@ from core.analysis.why.answer import Answer, Clause, Verdict, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.containers import reported
 from core.analysis.why.request_paths import pods_named, pods_of
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import is_headless
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -33,11 +33,11 @@ NSLOOKUP_ERROR = re.compile(r"can't (?:find|resolve) '?([a-z0-9-]+)")
 SERIES_MAX = 12  # of one client that are examined
 
 
-def why(view: View, thing: Thing) -> Answer | None:
+def why(view: View, subject: Subject) -> Answer | None:
     """Explain the lasting failure of the calls from a Pod or a workload, or to a Service."""
-    if thing.kind == "services":
-        return _first(view, (each.call for each in _series_to(view, thing) if each.is_lasting))
-    pods = [thing.obj] if thing.kind == "pods" else pods_named(view, f"{thing.obj.get('kind')}/{thing.key}")
+    if subject.kind == "services":
+        return _first(view, (each.call for each in _series_to(view, subject) if each.is_lasting))
+    pods = [subject.obj] if subject.kind == "pods" else pods_named(view, f"{subject.obj.get('kind')}/{subject.key}")
     return next((found for pod in pods for _, found in lasting_failures(view, pod)), None)
 
 
@@ -53,9 +53,9 @@ def with_calls(why: dns.Why) -> dns.Why:
     """Continue the explanation of a Pod that exits or is not ready with the call that failed."""
 
     @wraps(why)
-    def continued(view: View, pod: Thing) -> Answer | None:
+    def continued(view: View, pod: Subject) -> Answer | None:
         found = why(view, pod)
-        if found is None or found.because or any(each.proof.what == dns.PROOF for each in found.clauses):
+        if found is None or found.because or any(each.evidence.what == dns.PROOF for each in found.clauses):
             return found
         containers = list(reported(pod.obj))
         if any(each.last_end.get("reason") == OOM_KILLED for each in containers):
@@ -70,17 +70,17 @@ def with_calls(why: dns.Why) -> dns.Why:
     return continued
 
 
-def _without_internet(pod: Thing, found: Answer) -> Answer:
+def _without_internet(pod: Subject, found: Answer) -> Answer:
     """The command may be right, so withdraw the advice to correct it."""
     text = tr("It looks up a name outside the cluster, but the simulated cluster has no internet access")
     clauses = (
-        each._replace(mismatch=None) if each.proof.what == "command" and each.verdict == Verdict.HOLDS else each
+        each._replace(mismatch=None) if each.evidence.what == "command" and each.verdict == Verdict.HOLDS else each
         for each in found.clauses
     )
     return replace(found, clauses=(*clauses, holds(text, pod.address, "spec")))
 
 
-def at_service(view: View, service: Thing, pods: list[Obj]) -> tuple[Clause, ...]:
+def at_service(view: View, service: Subject, pods: list[Obj]) -> tuple[Clause, ...]:
     """Return why calls to a Service fail, or else the logins of its Pods."""
     own = (each for pod in pods for each in _series_of(view, pod) if each.call.cause in logins.REASONS)
     found = _first(view, (each.call for each in (*_series_to(view, service), *own) if each.is_ongoing))
@@ -112,7 +112,7 @@ def _series_of(view: View, pod: Obj, *, with_exec: bool = False) -> list[Failure
     return [each for each in series if with_exec or not each.call.is_exec][:SERIES_MAX]
 
 
-def _series_to(view: View, service: Thing) -> list[FailureSeries]:
+def _series_to(view: View, service: Subject) -> list[FailureSeries]:
     key = str(service.key)
     return sorted(
         each for series in view.failure_series.values() for each in series if service_of(view, each.call) == key
@@ -135,7 +135,7 @@ def _is_optional(view: View, call: FailedCall, pod: Obj) -> bool:
     return (is_checked and is_ready(pod)) or any(path.pod == call.client for path in view.recent_traffic.paths)
 
 
-def _direct_queries(view: View, pod: Thing, found: Answer) -> Iterator[FailedCall]:
+def _direct_queries(view: View, pod: Subject, found: Answer) -> Iterator[FailedCall]:
     """The journal does not count the queries of nslookup, so take the name from the log and the command."""
     labels = NSLOOKUP_ERROR.findall(" ".join(each.message for each in found.clauses))
     for label in () if view.hidden else labels[:1]:

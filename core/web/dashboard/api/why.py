@@ -45,7 +45,7 @@ def told(view: ClusterView, address: str, dashboard_url: str) -> dict[str, Any]:
             {
                 "text": clause.text,
                 "verdict": clause.verdict,
-                "proof": clause.proof._asdict(),
+                "proof": clause.evidence._asdict(),
                 "link": dashboard_url + reason.link,
             }
             for clause, reason in zip(chain.clauses, reasons, strict=True)

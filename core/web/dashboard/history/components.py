@@ -6,7 +6,7 @@ from typing import Any
 
 from core.analysis.readmodel.hidden_components import as_shown
 from core.analysis.readmodel.history import ROOT, path_of
-from core.analysis.why.silence import panel_of
+from core.analysis.why.availability import panel_of
 from core.analysis.why.subjects import address_of
 from core.journal.effects import key_of
 from core.journal.events import ComponentChanged, Effect, Intervened, QuorumChanged, RoleChanged

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from core.analysis.incidents.explanations import explain, problems
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.answer import Chain, Proof
+from core.analysis.why.answer import Chain, Evidence
 from core.analysis.why.subjects import UnknownSubject
 from core.lib.language import tr
 from core.web.dashboard.inspect.panel import Panel, Reason, Reasons, Why
@@ -37,21 +37,21 @@ def linked(view: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ..
     """Its clauses and what comes next, each with its link. A link names its thing only where that is another than before:
     the first is `here`."""
     started = view.cluster.started
-    before = [here, *(one.proof.subject for one in chain.clauses)]
+    before = [here, *(one.evidence.subject for one in chain.clauses)]
     clauses = (
-        Reason(one.text, one.verdict, label(one.proof, last), link(one.proof, started), one.proof.what)
+        Reason(one.text, one.verdict, label(one.evidence, last), link(one.evidence, started), one.evidence.what)
         for one, last in zip(chain.clauses, before, strict=False)
     )
-    steps = ((step.said, Proof(step.subject)) for step in chain.next)
+    steps = ((step.said, Evidence(step.subject)) for step in chain.next)
     return tuple(clauses), tuple(Reason(text, "next", label(proof), link(proof, started)) for text, proof in steps)
 
 
-def link(proof: Proof, started: float) -> str:
+def link(proof: Evidence, started: float) -> str:
     """Return the dashboard link to the panel of a proof, at the proof's time if it has one."""
     return f"#{proof.subject}" if proof.at is None else time_link(proof.at, started, proof.subject)
 
 
-def label(proof: Proof, before: str = "") -> str:
+def label(proof: Evidence, before: str = "") -> str:
     """`worker-1 · status.allocatable`; `before`: the thing that was named last."""
     if proof.what and proof.subject == before:
         return proof.what

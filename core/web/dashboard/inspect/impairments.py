@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
-from core.analysis.why.spoken import capitalized
+from core.analysis.why.formatting import capitalized
 from core.lib.impairments import APISERVER, ETCD, IMPAIRMENTS, NODES, Impairment, Peer
 from core.lib.impairments.impairment import MEMBER, NODE, POD, SERVICE
 from core.lib.language import marked, retold, tr

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from core.analysis.why.spoken import capitalized
+from core.analysis.why.formatting import capitalized
 from core.journal.fault_verbs import CHANGES, FAULT_VERBS, HEALS
 from core.lib.impairments import BY_VERB
 from core.lib.language import marked, tr

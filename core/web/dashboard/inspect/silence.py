@@ -1,12 +1,29 @@
-"""The panels' text for an unreachable component. `core/analysis/why/silence.py` finds the reason."""
+"""The panels' text for an unreachable component. `core/analysis/why/availability.py` finds the reason."""
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.silence import APISERVER, OUTSIDE, Barrier, Silence, acting, outage, silence_of, unheard_nodes
+from core.analysis.why.availability import (
+    APISERVER,
+    OUTSIDE,
+    FailurePoint,
+    Unavailability,
+    active_instance,
+    outage,
+    unavailability_of,
+    unreachable_nodes,
+)
 from core.lib.language import tr
 from core.web.dashboard.inspect.panel import Why, wrong
 
 __all__ = [
-    "APISERVER", "Barrier", "Silence", "acting", "outage", "silence_of", "stale", "unheard_nodes", "why_deaf",
+    "APISERVER",
+    "FailurePoint",
+    "Unavailability",
+    "active_instance",
+    "outage",
+    "stale",
+    "unavailability_of",
+    "unreachable_nodes",
+    "why_deaf",
 ]  # fmt: skip
 """All that panels ask about silence, wherever it is found out."""
 
@@ -17,9 +34,9 @@ def stale(view: ClusterView) -> tuple[str, ...]:
     return (tr("This is the last stored state, because {silence}.", silence=found),) if found else ()
 
 
-def why_deaf(silence: Silence | None) -> Why | None:
+def why_deaf(silence: Unavailability | None) -> Why | None:
     """The sentence on top for a component that runs, but that nobody hears; None for one that is heard or does not run."""
-    if silence is None or silence.barrier not in OUTSIDE:
+    if silence is None or silence.failure_point not in OUTSIDE:
         return None
     return wrong(
         tr(

@@ -23,7 +23,7 @@ from core.simulator.engine.roles import role_of
 from core.web.dashboard.inspect.drifting import Drift, drift_of
 from core.web.dashboard.inspect.panel import Act, Why, wrong
 from core.web.dashboard.inspect.replicas import ALONE, replicas
-from core.web.dashboard.inspect.silence import Silence, silence_of
+from core.web.dashboard.inspect.silence import Unavailability, unavailability_of
 from core.web.dashboard.templatetags.formatting import span
 
 SHOWN = 16  # watchers in the list of all
@@ -68,7 +68,7 @@ class Watcher:
     heard: int
     behind: int | None
     woken: Woken | None = None
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     lists_in: float = 0.0
     drift: Drift | None = None
 
@@ -101,7 +101,7 @@ class Watchers:
 def watchers(view: ClusterView) -> Watchers:
     """Clients first, then the control plane; of what is on nodes first who hears of nothing."""
     parts = [part for part in view.parts.values() if is_watching(view, part)]
-    parts.sort(key=lambda part: (bool(part.node), silence_of(view, part.target) is None))
+    parts.sort(key=lambda part: (bool(part.node), unavailability_of(view, part.target) is None))
     clients = [of_client(watch, view) for watch in view.watching().clients]
     shown = (*clients, *of_components(view, parts[: max(0, SHOWN - len(clients))]))[:SHOWN]
     return Watchers(shown, len(clients) + len(parts) - len(shown))
@@ -134,7 +134,7 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
     for part in parts:
         role = role_of(part.node)
         informers = watches_of(part.kind, part.node)
-        silence = silence_of(view, part.target)
+        silence = unavailability_of(view, part.target)
         newest = told.get(part.target, 0)
         heard, is_known = max(watching.seen.get(role, 0), newest), True
         if silence is not None and silence.age is not None:
@@ -154,7 +154,7 @@ def of_components(view: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]
         )
 
 
-def listed(view: ClusterView, part: Part, role: str, silence: Silence | None) -> int:
+def listed(view: ClusterView, part: Part, role: str, silence: Unavailability | None) -> int:
     """When it listed last: by the clock, or when it started; who hears of nothing has not listed since."""
     quiet = (silence.age if silence else 0.0) or 0.0
     lists = (past.event.revision for past in view.journal(Relisted, most=TOLD, role=role) if past.age >= quiet)

@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.formatting import ago
 from core.analysis.why.request_examples import masked_spans
-from core.analysis.why.spoken import ago
 from core.journal.events import Example, RequestSampled, Span
 from core.journal.traffic_text import latency_text, result_text
 from core.lib.language import marked, tr

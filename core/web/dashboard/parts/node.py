@@ -5,8 +5,8 @@ from dataclasses import replace
 from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.kubelets import look_of
-from core.analysis.why.node import leave_in
+from core.analysis.why.kubelets import sync_context_of
+from core.analysis.why.node import seconds_to_eviction
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.pods import is_finished, is_ready
@@ -94,14 +94,14 @@ def _steps(pod: Obj) -> Gauge:
 
 
 def _probes(view: ClusterView, pod: Obj) -> Iterator[Gauge]:
-    for strip in probes(look_of(view, pod)):
+    for strip in probes(sync_context_of(view, pod)):
         checks = strip.stretches[-CHECKS:]
         styles = ["used" if check.tone == "ok" else "failed" for check in checks]
         yield Gauge(strip.name, cells(styles, CHECKS), note=checks[-1].say if checks else strip.said)
 
 
 def _timers(view: ClusterView, pod: Obj, taints: list[Obj]) -> Iterator[Gauge]:
-    if (seconds := leave_in([pod], taints, view.now)) is not None:
+    if (seconds := seconds_to_eviction([pod], taints, view.now)) is not None:
         yield _countdown(tr("toleration ends in {time}", time="{time}"), seconds, view.now)
     if is_ready(pod) or (step := upcoming(view, pod)) is None:
         return

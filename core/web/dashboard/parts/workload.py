@@ -20,7 +20,7 @@ from core.web.dashboard.application.status import Statuses, pod_name
 from core.web.dashboard.inspect.autoscaler import facts as autoscalers
 from core.web.dashboard.inspect.autoscaler.words import is_met, reckoned
 from core.web.dashboard.inspect.pod.brief import Brief, brief
-from core.web.dashboard.inspect.silence import unheard_nodes
+from core.web.dashboard.inspect.silence import unreachable_nodes
 from core.web.dashboard.inspect.workload import facts as workloads
 from core.web.dashboard.parts.load import PERIOD, charts_of, gauges_of
 from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, cells, percent, stacked
@@ -91,7 +91,7 @@ def _revisions(view: ClusterView, obj: Obj) -> dict[str, list[Obj]]:
 
 
 def _pod_cards(view: ClusterView, pods: Sequence[Obj], servers: Mapping[str, Server], *, has_queue: bool) -> list[Card]:
-    unheard, cards = unheard_nodes(view), []
+    unheard, cards = unreachable_nodes(view), []
     for pod in pods:
         row = brief(pod, unheard)
         server = servers.get(row.key)

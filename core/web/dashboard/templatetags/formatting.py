@@ -9,15 +9,15 @@ from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.text import Truncator
 
-from core.analysis.why import spoken
+from core.analysis.why import formatting
 from core.lib.language import durations, tr, trc
 
 register = template.Library()
 VALUE_MAX = 80  # characters
 
 span = register.filter(durations.span)
-ago = register.filter(spoken.ago)
-capitalized = spoken.capitalized
+ago = register.filter(formatting.ago)
+capitalized = formatting.capitalized
 
 
 @register.filter

@@ -5,7 +5,7 @@ import base64
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.journal.events import RequestAnswered
 from core.kubernetes.apiserver.admission.webhooks.invocation import TOO_MANY, WEBHOOKS_MAX
 from core.lib.kube.requests import ADMIN, DRY_RUN, Request

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.simulator.faults import NothingToDo, act
 from tests.support.analysis.why.asked import told
 from tests.support.linux.programs.control_plane.coredns import (

@@ -2,7 +2,7 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Chain, worst
-from core.analysis.why.asking import ask
+from core.analysis.why.chains import ask
 from core.lib.language import speaking
 from core.linux.network.topology import Walk
 from tests.support.lib.language.english import is_english
@@ -19,13 +19,13 @@ def told(chain: Chain | None) -> str:
 def assert_is_the_same_in_german(chain: Chain, german: Chain | None) -> None:
     """So every case of these tests is one of the translation, too."""
     assert german is not None
-    assert [(one.verdict, one.proof.subject) for one in german.clauses] == [
-        (one.verdict, one.proof.subject) for one in chain.clauses
+    assert [(one.verdict, one.evidence.subject) for one in german.clauses] == [
+        (one.verdict, one.evidence.subject) for one in chain.clauses
     ]
     assert [(step.after, step.subject) for step in german.next] == [(step.after, step.subject) for step in chain.next]
     texts = [
         german.question,
-        *(f"{one.text} {one.proof.what}" for one in german.clauses),
+        *(f"{one.text} {one.evidence.what}" for one in german.clauses),
         *(step.said for step in german.next),
     ]
     assert not (english := list(filter(is_english, texts))), english

@@ -10,7 +10,7 @@ from pathlib import Path
 import requests
 from playwright.sync_api import Locator, Position, expect
 
-from core.analysis.why.silence import panel_of
+from core.analysis.why.availability import panel_of
 from core.lib.impairments import BY_VERB
 from core.simulator.faults import VERBS
 from core.teaching.labs.loading.loader import read_lab

@@ -11,7 +11,7 @@ from core.web.dashboard.inspect.apiserver.facts import ApiServer
 from core.web.dashboard.inspect.apiserver.panel import apiserver
 from core.web.dashboard.inspect.request.facts import Request, each_once, newest, stages
 from core.web.dashboard.inspect.request.words import label, took
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.web.dashboard.scene import past, scene
 
 CLOCK = {"speed": 1.0, "paused": False}
@@ -32,7 +32,7 @@ WHYS = {
         False,
     ),
     "stopped": (
-        ApiServer("stopped", Silence(Barrier.APISERVER, "the API server", "stopped", 4)),
+        ApiServer("stopped", Unavailability(FailurePoint.APISERVER, "the API server", "stopped", 4)),
         (
             "Why do all requests fail? The API server has been stopped for 4 s. Running containers keep running, "
             "but no component can read or change the cluster state."
@@ -40,7 +40,9 @@ WHYS = {
         True,
     ),
     "without a quorum": (
-        ApiServer("running", Silence(Barrier.STORE, "the etcd group", "without a quorum", 4), has_leader=False),
+        ApiServer(
+            "running", Unavailability(FailurePoint.STORE, "the etcd group", "without a quorum", 4), has_leader=False
+        ),
         (
             "The etcd group has been without a quorum for 4 s, so the API server cannot store anything. A write "
             "waits 7 s and then fails with “etcdserver: request timed out”."

@@ -12,7 +12,7 @@ from core.kubernetes.runtime.records import Config
 from core.web.dashboard.inspect.container import facts, words
 from core.web.dashboard.inspect.container.facts import Container, Layer, Namespace
 from core.web.dashboard.inspect.container.panel import container
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scene import NOW, scene
@@ -51,7 +51,7 @@ def test_container_says_what_it_is_and_does(found: Container, says: str) -> None
 
 
 def test_what_a_disk_says_of_a_machine_that_is_off_is_said_to_be_that() -> None:
-    off = Silence(Barrier.MACHINE, "the machine worker-1", "stopped", 9)
+    off = Unavailability(FailurePoint.MACHINE, "the machine worker-1", "stopped", 9)
     why = words.why(replace(RUNNING, silence=off))
     assert why == (
         (

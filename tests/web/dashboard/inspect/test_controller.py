@@ -11,10 +11,10 @@ from core.web.dashboard.inspect.controller import facts, words
 from core.web.dashboard.inspect.controller.facts import LOOPS, Controller, Deed, Manager, Run, purpose, runs
 from core.web.dashboard.inspect.controller.panel import controller, controllers
 from core.web.dashboard.inspect.failing import Failure
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.web.dashboard.scene import NOW, past, scene
 
-STOPPED = Silence(Barrier.PROCESS, "the controller manager", "stopped", 60)
+STOPPED = Unavailability(FailurePoint.PROCESS, "the controller manager", "stopped", 60)
 FAILURE = Failure("controller-manager", "", "replicaset", "", 0, "KeyError", 7, 95, 33)
 
 
@@ -91,7 +91,7 @@ MANAGERS = {
         True,
     ),
     "unheard": (
-        Manager("controller-manager", "running", Silence(Barrier.APISERVER, "the API server", "paused", 3)),
+        Manager("controller-manager", "running", Unavailability(FailurePoint.APISERVER, "the API server", "paused", 3)),
         "The process is running, but the API server has been paused for 3 s.",
         True,
     ),

@@ -15,14 +15,14 @@ from core.web.dashboard.inspect.node.conditions import Turns, turns
 from core.web.dashboard.inspect.node.facts import Condition, Node
 from core.web.dashboard.inspect.node.panel import acts, node
 from core.web.dashboard.inspect.node.plans import Plans, plans
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from core.web.dashboard.inspect.widgets.bars import bar
 from tests.support.builders import make_node, make_pod
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.web.dashboard.scene import NOW, scene, stamp
 
 MACHINE = Part("node/worker-1", "node", "worker-1", "running", 600)
-OFF = Silence(Barrier.MACHINE, "the machine worker-1", "stopped", 12)
+OFF = Unavailability(FailurePoint.MACHINE, "the machine worker-1", "stopped", 12)
 
 READY = Node(
     "worker-1", MACHINE, "True", "Ready", beat=3, conditions=(Condition("Ready", "True", "KubeletReady", "", 600),)

@@ -7,7 +7,7 @@ from core.web.dashboard.inspect.failing import Failure
 from core.web.dashboard.inspect.scheduler import facts, words
 from core.web.dashboard.inspect.scheduler.facts import Scheduler
 from core.web.dashboard.inspect.scheduler.panel import scheduler
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.scene import NOW, past, scene
 
@@ -37,7 +37,7 @@ WHYS = {
         True,
     ),
     "stopped": (
-        Scheduler("stopped", Silence(Barrier.PROCESS, "the scheduler", "stopped", 4)),
+        Scheduler("stopped", Unavailability(FailurePoint.PROCESS, "the scheduler", "stopped", 4)),
         ("Why do new Pods stay Pending? The scheduler has been stopped for 4 s, so they are not assigned to nodes."),
         True,
     ),
@@ -47,7 +47,7 @@ WHYS = {
         True,
     ),
     "unheard": (
-        Scheduler("running", Silence(Barrier.STORE, "the etcd group", "without a quorum", 4)),
+        Scheduler("running", Unavailability(FailurePoint.STORE, "the etcd group", "without a quorum", 4)),
         "The process is running, but the etcd group has been without a quorum for 4 s.",
         True,
     ),

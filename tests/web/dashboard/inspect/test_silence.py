@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from core.journal.events import QuorumChanged
-from core.web.dashboard.inspect.silence import Barrier, Silence, outage, silence_of, stale, why_deaf
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability, outage, stale, unavailability_of, why_deaf
 from tests.support.web.dashboard.scene import member, past, scene
 
 CUT = ("node/worker-1", "apiserver")
@@ -36,23 +36,23 @@ SILENT = {
 
 @pytest.mark.parametrize(("states", "more", "says"), SILENT.values(), ids=SILENT)
 def test_kubelet_is_not_heard(states: dict[str, str], more: dict[str, Any], says: str) -> None:
-    assert str(silence_of(scene(states=states, **more), "kubelet/worker-1")).startswith(says)
+    assert str(unavailability_of(scene(states=states, **more), "kubelet/worker-1")).startswith(says)
 
 
 def test_who_is_at_work_is_heard() -> None:
-    assert silence_of(scene(), "kubelet/worker-1") is None
-    assert silence_of(scene(), "scheduler") is None
+    assert unavailability_of(scene(), "kubelet/worker-1") is None
+    assert unavailability_of(scene(), "scheduler") is None
     assert why_deaf(None) is None
 
 
 def test_wire_between_two_nodes_keeps_nobody_from_being_heard() -> None:
     moment = scene(machines=("worker-1", "worker-2"), cuts=[("node/worker-1", "node/worker-2")])
-    assert silence_of(moment, "kubelet/worker-1") is None
+    assert unavailability_of(moment, "kubelet/worker-1") is None
 
 
 def test_component_of_the_control_plane_has_no_node() -> None:
-    found = silence_of(scene(states={"controller-manager": "stopped"}), "controller-manager")
-    assert found == Silence(Barrier.PROCESS, "the controller manager", "stopped", 60, "controller-manager")
+    found = unavailability_of(scene(states={"controller-manager": "stopped"}), "controller-manager")
+    assert found == Unavailability(FailurePoint.PROCESS, "the controller manager", "stopped", 60, "controller-manager")
     assert found.sentence == "The controller manager has been stopped for 1 min"
 
 
@@ -63,7 +63,7 @@ def test_who_runs_but_reaches_nobody_is_deaf_and_who_does_not_run_is_not() -> No
         "Why does it have no effect? The process is running, but the API server has been paused for 1 min. It "
         "receives no watch events, and its updates are not stored."
     ) in deaf.text
-    assert why_deaf(silence_of(scene(states={"scheduler": "stopped"}), "scheduler")) is None
+    assert why_deaf(unavailability_of(scene(states={"scheduler": "stopped"}), "scheduler")) is None
 
 
 def test_objects_are_said_to_be_old_while_nothing_can_be_stored() -> None:

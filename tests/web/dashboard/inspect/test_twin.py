@@ -5,7 +5,7 @@ import pytest
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import ComponentChanged, Intervened
 from core.web.dashboard.inspect.pod.brief import brief
-from core.web.dashboard.inspect.silence import unheard_nodes
+from core.web.dashboard.inspect.silence import unreachable_nodes
 from core.web.dashboard.inspect.text_view import log, tables
 from tests.support.builders import make_node, make_pod
 from tests.support.volumes import make_claim
@@ -28,7 +28,7 @@ def test_nodes_are_machines_and_objects() -> None:
 def test_pods_that_nobody_hears_of_are_as_they_were_when_last_heard() -> None:
     pods = make_pod("a").on("worker-1").phase("Running").obj(), make_pod("b").on("worker-2").phase("Running").obj()
     moment = scene(*pods, machines=("worker-1", "worker-2"), cuts=[("node/worker-1", "apiserver")])
-    unheard = unheard_nodes(moment)
+    unheard = unreachable_nodes(moment)
     assert [(brief(pod, unheard).said, brief(pod, unheard).tone) for pod in pods] == [
         ("Running (last reported)", "gone"),
         ("Running", "ok"),

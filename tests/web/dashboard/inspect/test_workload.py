@@ -8,7 +8,7 @@ import pytest
 from core.analysis.readmodel.cluster_view import NothingThere
 from core.lib.kube.objects import Obj
 from core.web.dashboard.inspect.object.panel import thing
-from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from core.web.dashboard.inspect.workload import facts, words
 from core.web.dashboard.inspect.workload.facts import Workload
 from core.web.dashboard.inspect.workload.panel import workloads
@@ -18,7 +18,7 @@ from tests.support.web.dashboard.scene import scene, stamp
 WEB = Workload("deployments.apps", "Deployment", "default/web", want=3, have=3, ready=3, updated=3)
 JOB = replace(WEB, resource="jobs.batch", kind="Job")
 NIGHTLY = Workload("cronjobs.batch", "CronJob", "default/nightly", schedule="0 3 * * *")
-NO_MANAGER = Silence(Barrier.PROCESS, "the controller manager", "stopped", 60)
+NO_MANAGER = Unavailability(FailurePoint.PROCESS, "the controller manager", "stopped", 60)
 
 WELL = {
     "as wanted": (

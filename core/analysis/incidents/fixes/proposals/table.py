@@ -12,7 +12,7 @@ from core.analysis.references.calls import recent_failures
 from core.analysis.references.inputs import PODS, Inputs
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
-from core.analysis.why.subjects import UnknownSubject, thing_at
+from core.analysis.why.subjects import UnknownSubject, subject_at
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.objects import Obj
 
@@ -80,8 +80,8 @@ def _scope(inputs: Inputs, subjects: Iterable[str], references: Iterable[Referen
     added = set()
     for subject in subjects:
         with suppress(UnknownSubject):
-            if (thing := thing_at(inputs.view, subject)).obj:
-                added.add(owner_of(inputs, Field.of(thing.kind, thing.obj).address))
+            if (examined := subject_at(inputs.view, subject)).obj:
+                added.add(owner_of(inputs, Field.of(examined.kind, examined.obj).address))
     edges = {
         (owner_of(inputs, each.source.address), owner_of(inputs, found.address))
         for each in references

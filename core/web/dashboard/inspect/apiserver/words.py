@@ -4,12 +4,12 @@ from core.kubernetes.apiserver.processing.batcher import LEADER_TIMEOUT
 from core.lib.language import tr
 from core.web.dashboard.inspect.apiserver.facts import ApiServer
 from core.web.dashboard.inspect.panel import Why, well, wrong
-from core.web.dashboard.inspect.silence import Barrier
+from core.web.dashboard.inspect.silence import FailurePoint
 
 
 def why(server: ApiServer) -> Why:
     """The sentence on top."""
-    if server.outage and server.outage.barrier == Barrier.APISERVER:
+    if server.outage and server.outage.failure_point == FailurePoint.APISERVER:
         return wrong(
             tr(
                 "Why do all requests fail? {silence}. Running containers keep running, but no component can read or "

@@ -1,6 +1,6 @@
 """Why the scheduler chose that node, and whether it would choose another."""
 
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.journal.events import Decided
 from core.kubernetes.scheduler.schedule_one import FEASIBLE_MIN
 from core.lib.language import marked, tr, trn
@@ -45,7 +45,7 @@ def decided(decision: Decided, drawn: Board) -> Why:
     if tied:
         return well(tr("Why {node}? {answer}", node=decision.winner, answer=tied))
     best, next_best = sorted((column.total or 0 for column in drawn.columns), reverse=True)[:2]
-    by = some([line.short for line in drawn.lines if line.differs])
+    by = short_list([line.short for line in drawn.lines if line.differs])
     return well(
         tr(
             "Why {node}? It has the highest score, {best}; the next best node has {second}. The scores differ "
@@ -64,7 +64,9 @@ def tie(decision: Decided, drawn: Board) -> str:
         return ""
     best = max(column.total or 0 for column in drawn.columns)
     equals = sorted(column.node for column in drawn.columns if column.total == best)
-    names = some(equals) if len(equals) == decision.equals else trn("{count} node", "{count} nodes", decision.equals)
+    names = (
+        short_list(equals) if len(equals) == decision.equals else trn("{count} node", "{count} nodes", decision.equals)
+    )
     return tr(
         "{nodes} are tied with a score of {best}. This simulator breaks ties round-robin, as early "
         "Kubernetes versions did. The current kube-scheduler picks one at random.",

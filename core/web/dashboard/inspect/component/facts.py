@@ -8,7 +8,7 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Portals, Rules
 from core.models import State
 from core.web.dashboard.inspect.failing import Failure, failures_of
-from core.web.dashboard.inspect.silence import Silence, silence_of
+from core.web.dashboard.inspect.silence import Unavailability, unavailability_of
 from core.web.dashboard.inspect.watching import Watcher, watcher
 
 CALLS_SHOWN = 12
@@ -45,7 +45,7 @@ class Component:
     """
 
     part: Part
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     failures: tuple[Failure, ...] = ()
     calls: tuple[Past[RuntimeCalled], ...] | None = None
     store: Store | None = None
@@ -60,7 +60,7 @@ def read(view: ClusterView, target: str) -> Component:
     is_runtime, is_proxy, asks = part.kind == "runtime", part.kind == "kube-proxy", part.kind in ("runtime", "kubelet")
     return Component(
         part,
-        silence_of(view, target),
+        unavailability_of(view, target),
         failures_of(view, part.kind, part.node) if not is_runtime else (),
         tuple(view.journal(RuntimeCalled, most=CALLS_SHOWN, node=part.node)) if asks else None,
         store(view.disk(part.node), view.now) if is_runtime else None,

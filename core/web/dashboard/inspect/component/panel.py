@@ -7,7 +7,7 @@ from core.lib.language import tr
 from core.models import ProxyMode
 from core.web.dashboard.inspect.component import facts, words
 from core.web.dashboard.inspect.panel import Act, Panel, lifecycle
-from core.web.dashboard.inspect.silence import Barrier
+from core.web.dashboard.inspect.silence import FailurePoint
 from core.web.dashboard.inspect.watching import acts as watch_acts
 from core.web.dashboard.templatetags.formatting import ago
 
@@ -32,7 +32,9 @@ def component(view: ClusterView, target: str) -> Panel:
             (tr("state changed"), ago(age)),
             *counts(found),
         ),
-        acts=() if silence and silence.barrier == Barrier.MACHINE else acts(part) + watch_acts(found.watcher),
+        acts=()
+        if silence and silence.failure_point == FailurePoint.MACHINE
+        else acts(part) + watch_acts(found.watcher),
         commands=about.commands,
         facts=found,
     )

@@ -9,7 +9,7 @@ from core.models import ProxyMode
 from core.web.dashboard.inspect.component.facts import Component
 from core.web.dashboard.inspect.failing import why_failed
 from core.web.dashboard.inspect.panel import Why, at_work, wrong
-from core.web.dashboard.inspect.silence import Barrier, why_deaf
+from core.web.dashboard.inspect.silence import FailurePoint, why_deaf
 from core.web.dashboard.inspect.watching import why_drifting
 from core.web.dashboard.templatetags.formatting import span
 
@@ -89,7 +89,7 @@ ABOUT = {
 def why(component: Component) -> Why:
     """The sentence on top."""
     part, silence, about = component.part, component.silence, ABOUT[component.part.kind]
-    if silence and silence.barrier == Barrier.MACHINE:
+    if silence and silence.failure_point == FailurePoint.MACHINE:
         return wrong(
             tr(
                 "Why is it not responding? Its machine, {node}, has been {state} for {span}.",
@@ -98,7 +98,7 @@ def why(component: Component) -> Why:
                 span=span(silence.age or 0),
             )
         )
-    if silence and silence.barrier == Barrier.PROCESS:
+    if silence and silence.failure_point == FailurePoint.PROCESS:
         gone = PROXY_GONE if part.mode == ProxyMode.USERSPACE else about.gone
         return wrong(
             tr(
@@ -115,7 +115,7 @@ def why(component: Component) -> Why:
 def notes(component: Component) -> Iterator[str]:
     """What must be known to read the panel rightly."""
     part, silence = component.part, component.silence
-    if part.kind == "kubelet" and silence and silence.barrier == Barrier.WIRE:
+    if part.kind == "kubelet" and silence and silence.failure_point == FailurePoint.WIRE:
         yield tr(RESTS)
     if part.mode == ProxyMode.USERSPACE:
         yield tr(USERSPACE, node=part.node)
@@ -124,6 +124,6 @@ def notes(component: Component) -> Iterator[str]:
 def state(component: Component) -> tuple[str, float | None]:
     """Its state, and for how many seconds; what runs on a machine that does not run does not run either."""
     silence = component.silence
-    if silence and silence.barrier == Barrier.MACHINE:
+    if silence and silence.failure_point == FailurePoint.MACHINE:
         return tr("machine {state}", state=term(silence.state)), silence.age
     return term(component.part.state), component.part.age

@@ -9,7 +9,7 @@ from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.logs import last_lines
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
-from core.web.dashboard.inspect.silence import Barrier, Silence, silence_of
+from core.web.dashboard.inspect.silence import FailurePoint, Unavailability, unavailability_of
 from core.web.dashboard.inspect.veil import Veiled
 
 LINES_SHOWN = 12  # of the log
@@ -51,7 +51,7 @@ class Container:
     attempt: int
     image: str
     command: str
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     age: float = 0.0
     ended: tuple[int, str] | None = None
     usage: tuple[float, int] = (0.0, 0)
@@ -87,8 +87,8 @@ def read(view: ClusterView, namespace: str, pod_name: str, name: str) -> Contain
         )
     made = found.made
     age, ended = past(made, view.now)
-    silence = silence_of(view, f"kubelet/{node}")
-    is_off = silence is not None and silence.barrier == Barrier.MACHINE
+    silence = unavailability_of(view, f"kubelet/{node}")
+    is_off = silence is not None and silence.failure_point == FailurePoint.MACHINE
     return Container(
         name=name,
         pod=key,

@@ -13,7 +13,7 @@ from core.lib.language import tr
 from core.web.dashboard.inspect.controller.queue import Queue, noted, queue_of
 from core.web.dashboard.inspect.failing import Failure, failures_of
 from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
-from core.web.dashboard.inspect.silence import Silence, acting, silence_of
+from core.web.dashboard.inspect.silence import Unavailability, active_instance, unavailability_of
 from core.web.dashboard.inspect.watching import Watcher, Woken, watcher, woken
 
 MANAGERS = {
@@ -51,7 +51,7 @@ class Controller:
 
     name: str
     manager: str = "controller-manager"
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     failures: tuple[Failure, ...] = ()
     runs: tuple[Run, ...] = ()
     queue: Queue | None = None
@@ -74,7 +74,7 @@ class Manager:
 
     name: str
     state: str
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     failures: tuple[Failure, ...] = ()
     loops: tuple[Loop, ...] = ()
     replicas: Replicas = ALONE
@@ -89,7 +89,7 @@ def read(view: ClusterView, name: str) -> Controller:
     deeds = deeds_of(view, home, LOOKED_AT, loop=name)
     failures, queue = failures_of(view, home, loop=name), queue_of(noted(view, home), name)
     cause = woken(view, deeds[0].event.cause) if deeds else None
-    return Controller(name, home, silence_of(view, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
+    return Controller(name, home, unavailability_of(view, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
 
 
 def manager(view: ClusterView, name: str) -> Manager:
@@ -98,8 +98,8 @@ def manager(view: ClusterView, name: str) -> Manager:
         raise NothingThere(
             tr("unknown controller manager {name!r}; choose from: {known}", name=name, known=", ".join(MANAGERS))
         )
-    silence, failures = silence_of(view, name), failures_of(view, name)
-    state, all_ = acting(view, view.part(name)).state, replicas(view, name)
+    silence, failures = unavailability_of(view, name), failures_of(view, name)
+    state, all_ = active_instance(view, view.part(name)).state, replicas(view, name)
     return Manager(name, state, silence, failures, loops(view, name), all_, watcher(view, all_.leader or name))
 
 

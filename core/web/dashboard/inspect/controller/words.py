@@ -3,14 +3,14 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.analysis.why.spoken import quoted
+from core.analysis.why.formatting import quoted
 from core.journal.events import Compared
 from core.lib.language import marked, retold, tr, trc, trn
 from core.web.dashboard.inspect.controller.facts import Controller, Deed, Manager, Run, purpose
 from core.web.dashboard.inspect.controller.queue import Queue
 from core.web.dashboard.inspect.failing import why_failed
 from core.web.dashboard.inspect.panel import Why, at_work, well, wrong
-from core.web.dashboard.inspect.silence import Barrier, why_deaf
+from core.web.dashboard.inspect.silence import FailurePoint, why_deaf
 from core.web.dashboard.inspect.watching import why_drifting
 from core.web.dashboard.inspect.widgets.pips import Pip, pips
 from core.web.dashboard.templatetags.formatting import lasting
@@ -113,7 +113,7 @@ def retrying(controller: Controller) -> Why | None:
 
 def why_manager(manager: Manager, about: About) -> Why:
     """The sentence on top of the whole process's panel."""
-    if manager.silence and manager.silence.barrier == Barrier.PROCESS:
+    if manager.silence and manager.silence.failure_point == FailurePoint.PROCESS:
         return wrong(tr(about.gone, silence=manager.silence.sentence))
     return (
         why_failed(manager.failures)

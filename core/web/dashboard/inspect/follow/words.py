@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import NamedTuple
 
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.journal.consequences import UNSEEN, Activity, Change, Span, Steps
 from core.journal.events import Decided, Reconciled, RequestAnswered, RuntimeCalled, WatchDelivered
 from core.journal.sentences import wrote
@@ -184,7 +184,7 @@ def stored(steps: Steps) -> str:
     if steps.round is None:
         return tr("etcd committed the write: a single member is its own quorum")
     leader, index, followers = steps.round.leader, steps.round.index, steps.round.followers
-    names = some(followers, NAMED_MAX)
+    names = short_list(followers, NAMED_MAX)
     return tr(
         "the leader {leader} appended log entry {index} and {followers} acknowledged it, so a quorum has stored it",
         leader=leader,
@@ -195,7 +195,7 @@ def stored(steps: Steps) -> str:
 
 def told(watch: WatchDelivered) -> str:
     """Whom the watches woke."""
-    names = some((*watch.watchers, *watch.clients), NAMED_MAX)
+    names = short_list((*watch.watchers, *watch.clients), NAMED_MAX)
     if watch.on_nodes:
         return tr("watches notified {names}, and {count} on nodes", names=names, count=watch.on_nodes)
     return tr("watches notified {names}", names=names)

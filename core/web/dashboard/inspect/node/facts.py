@@ -20,7 +20,7 @@ from core.simulator.engine.injection.node_drain import Drain
 from core.web.dashboard.inspect.node.conditions import NO_TURNS, VERSIONS, Turns, turns
 from core.web.dashboard.inspect.node.plans import NO_PLANS, Plans, plans
 from core.web.dashboard.inspect.pod.brief import Brief, brief
-from core.web.dashboard.inspect.silence import APISERVER, Silence, silence_of, unheard_nodes
+from core.web.dashboard.inspect.silence import APISERVER, Unavailability, unavailability_of, unreachable_nodes
 
 NOT_REGISTERED = marked("not registered")
 
@@ -71,7 +71,7 @@ class Node:
     status: str = NOT_REGISTERED
     pressures: tuple[str, ...] = ()
     beat: float | None = None
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     cuts: tuple[str, ...] = ()
     neighbours: tuple[str, ...] = ()
     parts: tuple[Part, ...] = ()
@@ -94,7 +94,11 @@ def read(view: ClusterView, name: str) -> Node:
     if machine is None and obj is None:
         raise NothingThere(tr("node {name} was not found", name=name))
     pods = [pod for pod in view.objects.all("pods") if pod["spec"].get("nodeName") == name]
-    found, unheard, silence = obj or {"metadata": {}}, unheard_nodes(view), silence_of(view, f"kubelet/{name}")
+    found, unheard, silence = (
+        obj or {"metadata": {}},
+        unreachable_nodes(view),
+        unavailability_of(view, f"kubelet/{name}"),
+    )
     disk = view.disk(name) if machine and machine.runs and not view.is_past else None
     use = node_stats(disk, view.volumes(disk), view.now) if disk else None
     return Node(

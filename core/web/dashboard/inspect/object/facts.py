@@ -9,7 +9,7 @@ from core.web.dashboard.inspect.autoscaler.facts import scalers_of
 from core.web.dashboard.inspect.events import Event, events_of
 from core.web.dashboard.inspect.kin import Owner, children, owners
 from core.web.dashboard.inspect.pod.brief import Brief, brief
-from core.web.dashboard.inspect.silence import unheard_nodes
+from core.web.dashboard.inspect.silence import unreachable_nodes
 from core.web.dashboard.inspect.workload import facts as workloads
 from core.web.dashboard.inspect.workload.facts import Workload
 
@@ -43,7 +43,7 @@ def read(view: ClusterView, subject: str) -> Thing:
     name, _, rest = subject.partition("/")
     resource = resource_named(name, view.registry)
     namespace, _, name = rest.rpartition("/") if resource.namespaced else ("", "", rest)
-    obj, unheard = view.find(resource.name, namespace, name), unheard_nodes(view)
+    obj, unheard = view.find(resource.name, namespace, name), unreachable_nodes(view)
     return Thing(
         resource=resource,
         namespace=namespace,

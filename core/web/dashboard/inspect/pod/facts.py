@@ -5,7 +5,7 @@ from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import path_of
-from core.analysis.why.kubelets import look_of
+from core.analysis.why.kubelets import sync_context_of
 from core.kubernetes.kubelet.inspection import projected_paths
 from core.kubernetes.kubelet.pod.actions import Wait
 from core.kubernetes.kubelet.pod.context import SyncContext
@@ -21,7 +21,7 @@ from core.web.dashboard.inspect.kin import Owner, owners
 from core.web.dashboard.inspect.pod.brief import Brief, brief
 from core.web.dashboard.inspect.pod.life import NO_LIFE, VERSIONS, Life, life
 from core.web.dashboard.inspect.pod.probes import probes
-from core.web.dashboard.inspect.silence import Silence, silence_of, unheard_nodes
+from core.web.dashboard.inspect.silence import Unavailability, unavailability_of, unreachable_nodes
 from core.web.dashboard.inspect.widgets.strips import Strip
 
 LINES_SHOWN = 4  # of the log of each container
@@ -94,7 +94,7 @@ class Pod:
     """
 
     brief: Brief
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     age: float | None = None
     steps: tuple[Step, ...] = ()
     containers: tuple[Container, ...] = ()
@@ -111,10 +111,10 @@ def read(view: ClusterView, namespace: str, name: str) -> Pod:
     """Raises NothingThere."""
     obj = view.find("pods", namespace, name)
     view = replace(view, disk=cache(view.disk))
-    sync, events = look_of(view, obj), newest_about(view.objects.all("events", namespace), "Pod", name)
+    sync, events = sync_context_of(view, obj), newest_about(view.objects.all("events", namespace), "Pod", name)
     return Pod(
-        brief=brief(obj, unheard_nodes(view)),
-        silence=silence_of(view, f"kubelet/{node_of(obj)}"),
+        brief=brief(obj, unreachable_nodes(view)),
+        silence=unavailability_of(view, f"kubelet/{node_of(obj)}"),
         age=view.age(obj["metadata"].get("creationTimestamp")),
         steps=tuple(step(view, entry) for kind in STEPS if (entry := condition(obj, kind))),
         containers=containers(view, obj, sync),
@@ -130,7 +130,7 @@ def read(view: ClusterView, namespace: str, name: str) -> Pod:
 
 def upcoming(view: ClusterView, obj: Obj) -> Next | None:
     """The kubelet's plan, made anew."""
-    sync = look_of(view, obj)
+    sync = sync_context_of(view, obj)
     action = next_action(sync) if sync is not None else None
     if isinstance(action, Wait):
         return Next("", action.why, None if action.until is None else action.until - view.now)

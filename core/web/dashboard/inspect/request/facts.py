@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from core.analysis.readmodel.cluster_view import ClusterView, Past
+from core.analysis.why.formatting import quoted
 from core.analysis.why.requests import each_once
-from core.analysis.why.spoken import quoted
 from core.journal.events import Line, RequestAnswered
 from core.kubernetes.apiserver.admission.verdicts import is_policy_line
 from core.kubernetes.apiserver.processing import trace

@@ -11,7 +11,7 @@ from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.kube.objects import Obj, key_of
 from core.web.dashboard.inspect.failing import Failure, failures_of
 from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
-from core.web.dashboard.inspect.silence import Silence, acting, silence_of
+from core.web.dashboard.inspect.silence import Unavailability, active_instance, unavailability_of
 from core.web.dashboard.inspect.watching import Watcher, watcher
 
 SCHEDULER = "scheduler"
@@ -35,7 +35,7 @@ class Scheduler:
     are; `tried` is the last decision about the first one, if there was any."""
 
     state: str
-    silence: Silence | None = None
+    silence: Unavailability | None = None
     failures: tuple[Failure, ...] = ()
     waiting: tuple[str, ...] = ()
     depths: Mapping[str, int] = field(default_factory=dict)
@@ -53,8 +53,8 @@ def read(view: ClusterView) -> Scheduler:
     tried = view.journal(Decided, most=1, pod=waiting[0]) if waiting else ()
     found = queues(view, pods)
     return Scheduler(
-        state=acting(view, view.part(SCHEDULER)).state,
-        silence=silence_of(view, SCHEDULER),
+        state=active_instance(view, view.part(SCHEDULER)).state,
+        silence=unavailability_of(view, SCHEDULER),
         failures=failures_of(view, SCHEDULER),
         waiting=waiting,
         depths=Counter(one.queue for one in found),

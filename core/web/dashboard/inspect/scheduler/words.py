@@ -8,7 +8,7 @@ from core.lib.language import marked, tr, trn
 from core.web.dashboard.inspect.failing import why_failed
 from core.web.dashboard.inspect.panel import Why, well, wrong
 from core.web.dashboard.inspect.scheduler.facts import Scheduler, Waiting
-from core.web.dashboard.inspect.silence import Barrier, why_deaf
+from core.web.dashboard.inspect.silence import FailurePoint, why_deaf
 from core.web.dashboard.inspect.watching import why_drifting
 
 QUEUES = {
@@ -57,7 +57,7 @@ def waits(one: Waiting) -> tuple[str, str, float]:
 
 def why(scheduler: Scheduler) -> Why:
     """The sentence on top."""
-    if scheduler.silence and scheduler.silence.barrier == Barrier.PROCESS:
+    if scheduler.silence and scheduler.silence.failure_point == FailurePoint.PROCESS:
         return wrong(
             tr(
                 "Why do new Pods stay Pending? {silence}, so they are not assigned to nodes.",

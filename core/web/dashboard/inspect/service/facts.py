@@ -11,12 +11,12 @@ from core.lib.kube.wellknown import SERVICE_NAME
 from core.linux.network.dump import parse
 from core.models import ProxyMode
 from core.web.dashboard.inspect.component.facts import rules as rules_on
-from core.web.dashboard.inspect.silence import Barrier, silence_of
+from core.web.dashboard.inspect.silence import FailurePoint, unavailability_of
 from core.web.dashboard.inspect.widgets.chains import Step, steps
 
 SLICES = "endpointslices.discovery.k8s.io"
 RULES_SHOWN = 24
-OUT_OF_DATE = frozenset({Barrier.PROCESS, Barrier.WIRE})
+OUT_OF_DATE = frozenset({FailurePoint.PROCESS, FailurePoint.WIRE})
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,7 +107,9 @@ def deaf_nodes(view: ClusterView) -> tuple[str, ...]:
     """Where a packet may still go by old rules."""
     proxies = [part for part in view.parts.values() if part.kind == "kube-proxy"]
     return tuple(
-        part.node for part in proxies if (silence := silence_of(view, part.target)) and silence.barrier in OUT_OF_DATE
+        part.node
+        for part in proxies
+        if (silence := unavailability_of(view, part.target)) and silence.failure_point in OUT_OF_DATE
     )
 
 

@@ -24,7 +24,7 @@ from core.web.dashboard.inspect.pod.brief import brief
 from core.web.dashboard.inspect.request import facts as requests
 from core.web.dashboard.inspect.request.words import subject, took
 from core.web.dashboard.inspect.service import facts as services
-from core.web.dashboard.inspect.silence import APISERVER, stale, unheard_nodes
+from core.web.dashboard.inspect.silence import APISERVER, stale, unreachable_nodes
 from core.web.dashboard.inspect.volume import facts as volumes
 from core.web.dashboard.inspect.volume import words as volume_words
 from core.web.dashboard.inspect.workers.facts import drivers
@@ -48,7 +48,7 @@ def tables(view: ClusterView, only: frozenset[str] | None = None) -> dict[str, A
     def is_shown(subject: str) -> bool:
         return only is None or subject in only
 
-    status, pods, unheard = view.status, view.objects.all("pods"), unheard_nodes(view)
+    status, pods, unheard = view.status, view.objects.all("pods"), unreachable_nodes(view)
     pods = [pod for pod in pods if is_shown(f"pod/{key_of(pod)}")]
     counted, paths = traffic.of_cluster(view)
     return {

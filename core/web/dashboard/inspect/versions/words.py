@@ -1,7 +1,7 @@
 """Who had a hand in an object."""
 
 from core.analysis.readmodel.history import Version
-from core.analysis.why.spoken import some
+from core.analysis.why.formatting import short_list
 from core.lib.language import marked, tr
 from core.web.dashboard.inspect.follow.words import CLIENT, Author, writer
 from core.web.dashboard.inspect.panel import Why, well
@@ -30,7 +30,7 @@ def why(found: Versions) -> Why:
     """The sentence on top."""
     first, *others = dict.fromkeys(writer(version.actor).name for version, _ in reversed(found.known))
     is_whole = found.known[-1][0].version <= 1
-    return well(tr(WRITTEN[is_whole, bool(others)], first=first, others=some(others)))
+    return well(tr(WRITTEN[is_whole, bool(others)], first=first, others=short_list(others)))
 
 
 def tone(author: Author) -> str:

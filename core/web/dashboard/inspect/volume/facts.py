@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
-from core.analysis.why.claim import holder
+from core.analysis.why.claim import blocking_attachment
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of
 from core.lib.kube.storage import (
     ATTACHMENTS,
@@ -21,7 +21,7 @@ from core.lib.kube.storage import (
 )
 from core.web.dashboard.inspect.events import Event, events_of
 from core.web.dashboard.inspect.pod.brief import Brief, brief
-from core.web.dashboard.inspect.silence import unheard_nodes
+from core.web.dashboard.inspect.silence import unreachable_nodes
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +106,7 @@ def _read(view: ClusterView, claim: Obj | None, volume: Obj | None, users: dict[
     one = claim if claim is not None else volume
     assert one is not None
     key = key_of(claim) if claim is not None else None
-    unheard = unheard_nodes(view)
+    unheard = unreachable_nodes(view)
     pods = list(users.get(key, {}).values()) if key else []
     asked = claim["spec"]["resources"]["requests"]["storage"] if claim is not None else ""
     has = ((claim or {}).get("status") or {}).get("capacity") or (volume["spec"]["capacity"] if volume else {})
@@ -125,7 +125,7 @@ def _read(view: ClusterView, claim: Obj | None, volume: Obj | None, users: dict[
         users=tuple(brief(pod, unheard) for pod in pods),
         places=places(view, volume) if volume is not None else (),
         events=events_of(view, one["kind"], *(key or Key("", key_of(one).name))),
-        is_held=claim is not None and holder(view, claim) is not None,
+        is_held=claim is not None and blocking_attachment(view, claim) is not None,
     )
 
 

@@ -7,7 +7,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.web.dashboard.feed.compact import COMPACT
-from core.web.dashboard.inspect.silence import Silence, silence_of
+from core.web.dashboard.inspect.silence import Unavailability, unavailability_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +32,7 @@ class Workload:
     is_owned: bool = False
     is_suspended: bool = False
     is_seen: bool = True
-    manager: Silence | None = None
+    manager: Unavailability | None = None
 
     @property
     def is_job(self) -> bool:
@@ -53,7 +53,7 @@ def read(view: ClusterView, resource: str, obj: Obj) -> Workload:
         is_owned=bool(numbers["owner"]),
         is_suspended=bool(obj["spec"].get("suspend")),
         is_seen=status.get("observedGeneration", meta.get("generation", 0)) >= meta.get("generation", 0),
-        manager=silence_of(view, "controller-manager"),
+        manager=unavailability_of(view, "controller-manager"),
     )
 
 

@@ -30,7 +30,7 @@ def quoted(message: str) -> str:
     return trc("words of the cluster itself", "{message}", message=message)
 
 
-def some(names: Sequence[str], most: int = NAMED_MAX) -> str:
+def short_list(names: Sequence[str], most: int = NAMED_MAX) -> str:
     """The first few: `a, b, c and 4 more`."""
     named, more = ", ".join(names[:most]), len(names) - most
     return trn("{names} and {count} more", "{names} and {count} more", more, names=named) if more > 0 else named
@@ -38,7 +38,7 @@ def some(names: Sequence[str], most: int = NAMED_MAX) -> str:
 
 def amount(resource: str, number: int) -> str:
     """`64 CPU`, `512Mi of memory`, `2 example.com/gpu`; `number` as nodes count: thousandths of a core, bytes, pieces."""
-    much = bare(resource, number)
+    much = quantity_text(resource, number)
     if resource == "memory":
         return tr("{size} of memory", size=much)
     if is_size(resource):
@@ -46,7 +46,7 @@ def amount(resource: str, number: int) -> str:
     return f"{much} {'CPU' if resource == 'cpu' else resource}"
 
 
-def bare(resource: str, number: int) -> str:
+def quantity_text(resource: str, number: int) -> str:
     """The same where the resource was named already: `3.8`, `512Mi`."""
     if resource == "cpu":
         return decimal(f"{number / 1000:g}")

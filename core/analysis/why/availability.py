@@ -7,7 +7,7 @@ server or etcd is out of order, nobody corrects the report any more, and whoever
 from dataclasses import dataclass
 from enum import StrEnum
 
-from core.analysis.why.spoken import capitalized
+from core.analysis.why.formatting import capitalized
 from core.analysis.why.view import Part, View
 from core.journal.events import QuorumChanged
 from core.journal.terms import term
@@ -29,7 +29,7 @@ NAMES = {
     "runtime": marked("the container runtime on {node}"),
     "node": marked("the node {node}"),
 }
-NOBODY_ACTS = marked("It is not being reconciled: {silence}")
+NOT_RECONCILED = marked("It is not being reconciled: {silence}")
 PANELS = {
     # process of the control plane → the address of its panel, where its name is not that
     "controller-manager": "controllers/",
@@ -37,7 +37,7 @@ PANELS = {
 }
 
 
-class Barrier(StrEnum):
+class FailurePoint(StrEnum):
     """What is out of order, from the component outwards."""
 
     MACHINE = "machine"
@@ -47,16 +47,16 @@ class Barrier(StrEnum):
     STORE = "store"
 
 
-OUTSIDE = frozenset({Barrier.WIRE, Barrier.APISERVER, Barrier.STORE})
+OUTSIDE = frozenset({FailurePoint.WIRE, FailurePoint.APISERVER, FailurePoint.STORE})
 """What leaves the component itself at work, but deaf and dumb."""
 
 
 @dataclass(frozen=True, slots=True)
-class Silence:
+class Unavailability:
     """`name` has been `state` for `age` seconds, and so somebody is not heard. The age is None when nobody remembers it.
     `target` is what a fault would name it; of the group of members there is none."""
 
-    barrier: Barrier
+    failure_point: FailurePoint
     name: str
     state: str
     age: float | None
@@ -81,14 +81,14 @@ class Silence:
         return panel_of(self.target) if self.target else "etcd/"
 
 
-def silence_of(view: View, target: str) -> Silence | None:
+def unavailability_of(view: View, target: str) -> Unavailability | None:
     """The first thing that keeps `target` (`scheduler`, `kubelet/worker-1`) from being heard; None when it is heard, or when
     there is no such component."""
     part = view.parts.get(target)
-    return None if part is None else _nearest(view, acting(view, part)) or outage(view)
+    return None if part is None else _nearest(view, active_instance(view, part)) or outage(view)
 
 
-def acting(view: View, part: Part) -> Part:
+def active_instance(view: View, part: Part) -> Part:
     """The part itself; or, of a process that does not run, the standby that stands in for it.
 
     If no static Pod of its kind runs, it is the one that stopped last.
@@ -100,34 +100,34 @@ def acting(view: View, part: Part) -> Part:
     return next((other for other in peers if other.runs), last_to_stop)
 
 
-def unheard_nodes(view: View) -> frozenset[str]:
+def unreachable_nodes(view: View) -> frozenset[str]:
     """The nodes whose kubelets cannot be heard, for reasons of their own: an outage concerns all, and is told by `stale`."""
     return frozenset(part.node for part in view.parts.values() if part.kind == "kubelet" and _nearest(view, part))
 
 
-def _nearest(view: View, part: Part) -> Silence | None:
+def _nearest(view: View, part: Part) -> Unavailability | None:
     """What is out of order at the component itself, or between it and the API server."""
     machine = view.parts.get(f"node/{part.node}")
     if machine is not None and not machine.runs:
-        return Silence(
-            Barrier.MACHINE, tr("the machine {node}", node=part.node), machine.state, machine.age, machine.target
+        return Unavailability(
+            FailurePoint.MACHINE, tr("the machine {node}", node=part.node), machine.state, machine.age, machine.target
         )
     if not part.runs:
-        return Silence(Barrier.PROCESS, name_of(part), part.state, part.age, part.target)
+        return Unavailability(FailurePoint.PROCESS, name_of(part), part.state, part.age, part.target)
     cut = view.cuts.get(wire_of(part.node))
     wire = tr("the network link between {node} and the API server", node=part.node)
-    return None if cut is None else Silence(Barrier.WIRE, wire, CUT, cut, f"node/{part.node}")
+    return None if cut is None else Unavailability(FailurePoint.WIRE, wire, CUT, cut, f"node/{part.node}")
 
 
-def outage(view: View) -> Silence | None:
+def outage(view: View) -> Unavailability | None:
     """Why nothing that is reported can be kept: no API server runs, or etcd has no quorum."""
     api = view.parts.get(APISERVER)
-    if api is not None and not (api := acting(view, api)).runs:
-        return Silence(Barrier.APISERVER, name_of(api), api.state, api.age, api.target)
+    if api is not None and not (api := active_instance(view, api)).runs:
+        return Unavailability(FailurePoint.APISERVER, name_of(api), api.state, api.age, api.target)
     if view.status["etcd"]["quorum"]:
         return None
     lost = view.journal(QuorumChanged, most=1, has=False)
-    return Silence(Barrier.STORE, tr("the etcd cluster"), NO_QUORUM, lost[0].age if lost else None)
+    return Unavailability(FailurePoint.STORE, tr("the etcd cluster"), NO_QUORUM, lost[0].age if lost else None)
 
 
 def name_of(part: Part) -> str:

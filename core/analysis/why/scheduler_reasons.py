@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterator, Sequence
 
 from core.analysis.references.model import Kind, Reference
 from core.analysis.why.answer import Clause, fails
+from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import with_field, with_reference
-from core.analysis.why.room import lacking
-from core.analysis.why.spoken import some
-from core.analysis.why.subjects import Thing
+from core.analysis.why.node_capacity import insufficient_resource
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.scheduler.plugins import (
     interpodaffinity,
@@ -32,7 +32,7 @@ from core.lib.language import marked, tr, trn
 TAINTED, CONTROL_PLANE = "spec.taints", "node-role.kubernetes.io/control-plane"
 
 
-def explained(view: View, pod: Thing, reason: str, count: int, references: Sequence[Reference]) -> Iterator[Clause]:
+def explained(view: View, pod: Subject, reason: str, count: int, references: Sequence[Reference]) -> Iterator[Clause]:
     """Explain a reason that rules out `count` nodes."""
     explain = next((explain for part, explain in REASONS.items() if part in reason), None)
     if explain is not None:
@@ -49,7 +49,7 @@ def _broken(references: Sequence[Reference], key: str) -> Reference | None:
     return next((each for each in references if each.is_problem and key in each.source.path), None)
 
 
-def tainted(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def tainted(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield each untolerated taint of the nodes that the Pod could otherwise use."""
     found: dict[str, list[str]] = {}
     for node in view.objects.all("nodes"):
@@ -57,14 +57,14 @@ def tainted(view: View, pod: Thing, reason: str, references: Sequence[Reference]
         if taint is not None and is_wanted_node(pod.obj["spec"], node):
             found.setdefault(taint["key"], []).append(key_of(node).name)
     for key, nodes in found.items():
-        text = tr(TAINTS.get(key, OTHER_TAINT), nodes=some(nodes), key=key, object=pod.it)
+        text = tr(TAINTS.get(key, OTHER_TAINT), nodes=short_list(nodes), key=key, object=pod.it)
         reference = (
             None if key in TAINTS or (key == CONTROL_PLANE and len(found) > 1) else _broken(references, "tolerations")
         )
         yield with_reference(view, fails(text, f"node/{nodes[0]}", TAINTED), reference)
 
 
-def unwanted(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def node_affinity(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield the labels that the Pod requires of a node."""
     if (reference := next((each for each in references if each.kind == Kind.NODE_AFFINITY), None)) is None:
         return
@@ -75,7 +75,7 @@ def unwanted(view: View, pod: Thing, reason: str, references: Sequence[Reference
             "{subject} requires a node with {labels}, and only {nodes} matches",
             "{subject} requires a node with {labels}, and only {nodes} match",
             len(fitting),
-            nodes=some(fitting),
+            nodes=short_list(fitting),
             **values,
         )
     else:
@@ -84,15 +84,15 @@ def unwanted(view: View, pod: Thing, reason: str, references: Sequence[Reference
     yield with_reference(view, clause, reference) if reference.is_problem else clause
 
 
-def taken(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def host_port_conflict(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield the host ports that are in use."""
-    ports = some([str(port) for _, _, port in host_ports(pod.obj["spec"])])
+    ports = short_list([str(port) for _, _, port in host_ports(pod.obj["spec"])])
     text = tr("{subject} needs host port {ports}, which another Pod already uses", subject=pod.first, ports=ports)
     advice = tr("Remove hostPort and use a Service, or run at most one such Pod on each node.")
     yield with_reference(view, fails(text, pod.address, "hostPort"), _broken(references, "ports"), advice)
 
 
-def full(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def too_many_pods(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Report nodes that have reached their Pod limit."""
     nodes = view.objects.all("nodes")
     yield fails(
@@ -102,20 +102,20 @@ def full(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -
     )
 
 
-def apart(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def pod_affinity(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield the Pod's affinity or anti-affinity rule, or that of other Pods."""
     reference = _broken(references, "podAntiAffinity" if "anti-affinity" in reason else "podAffinity")
     if reference and interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY not in reason:
         yield with_reference(view, fails(reference.message.removesuffix("."), pod.address, "spec.affinity"), reference)
         return
-    rule = next(words for part, words in APART.items() if part in reason)
+    rule = next(words for part, words in POD_AFFINITY.items() if part in reason)
     yield fails(tr(rule, subject=pod.first), pod.address, "spec.affinity")
 
 
-def uneven(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def topology_spread(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield the topology keys over which the Pod must be spread."""
     rules: list[Obj] = pod.obj["spec"].get("topologySpreadConstraints") or []
-    keys = some([rule["topologyKey"] for rule in rules])
+    keys = short_list([rule["topologyKey"] for rule in rules])
     text = tr("{subject} would violate its topology spread constraint on {keys}", subject=pod.first, keys=keys)
     advice = tr("Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway.")
     if "missing required label" in reason:
@@ -127,7 +127,7 @@ def uneven(view: View, pod: Thing, reason: str, references: Sequence[Reference])
     yield with_field(view, clause, pod.field_at("spec", "topologySpreadConstraints"), keys, "", advice)
 
 
-def far(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def volume_node_conflict(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Report a volume that the remaining nodes cannot reach."""
     yield fails(
         tr("{subject} uses a volume whose node affinity excludes the remaining nodes", subject=pod.first),
@@ -152,7 +152,7 @@ TAINTS = {
 """The meaning of the built-in taints."""
 OTHER_TAINT = marked("The taint {key} keeps {object} off {nodes}: the Pod has no matching toleration")
 
-APART = {
+POD_AFFINITY = {
     interpodaffinity.ERR_REASON_AFFINITY: marked(
         "{subject} has an affinity to Pods that run on none of the remaining nodes"
     ),
@@ -165,14 +165,14 @@ APART = {
 }
 """The sentences for inter-Pod rules that only fail together with another constraint."""
 
-REASONS: dict[str, Callable[[View, Thing, str, Sequence[Reference]], Iterator[Clause]]] = {
-    INSUFFICIENT.format(resource=""): lacking,
-    TOO_MANY_PODS: full,
+REASONS: dict[str, Callable[[View, Subject, str, Sequence[Reference]], Iterator[Clause]]] = {
+    INSUFFICIENT.format(resource=""): insufficient_resource,
+    TOO_MANY_PODS: too_many_pods,
     UNTOLERATED.partition("{")[0]: tainted,
     nodeunschedulable.ERR_REASON_UNSCHEDULABLE: tainted,
-    nodeaffinity.ERR_REASON_POD: unwanted,
-    nodeports.ERR_REASON: taken,
-    podtopologyspread.ERR_REASON_CONSTRAINTS_NOT_MATCH: uneven,
-    NODE_CONFLICT: far,
-    **dict.fromkeys(APART, apart),
+    nodeaffinity.ERR_REASON_POD: node_affinity,
+    nodeports.ERR_REASON: host_port_conflict,
+    podtopologyspread.ERR_REASON_CONSTRAINTS_NOT_MATCH: topology_spread,
+    NODE_CONFLICT: volume_node_conflict,
+    **dict.fromkeys(POD_AFFINITY, pod_affinity),
 }

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from core.analysis.references.model import Reference
 from core.analysis.references.scheduling import FOUND_MAX
 from core.analysis.why.answer import Clause, fails, waits
+from core.analysis.why.formatting import amount, quantity_text
 from core.analysis.why.mismatches import with_field
-from core.analysis.why.spoken import amount, bare
-from core.analysis.why.subjects import Thing
+from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT
 from core.lib.kube.pods import requests_of
@@ -17,7 +17,7 @@ from core.lib.language import tr
 ALLOCATABLE = "status.allocatable"
 
 
-def lacking(view: View, pod: Thing, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
+def insufficient_resource(view: View, pod: Subject, reason: str, references: Sequence[Reference]) -> Iterator[Clause]:
     """Yield the request, the most that a node has free, and whether waiting can help."""
     resource = reason.removeprefix(INSUFFICIENT.format(resource=""))
     requested = requests_of(pod.obj).get(resource, 0)
@@ -37,7 +37,7 @@ def lacking(view: View, pod: Thing, reason: str, references: Sequence[Reference]
         if not any(each.is_problem for each in references):
             yield waits(text, f"node/{node}", ALLOCATABLE)
         return
-    free = bare(resource, most)
+    free = quantity_text(resource, most)
     text = tr("{subject} requests {amount}, but no node has more than {free} free", free=free, **values)
     is_restricted = len(reference.found) < min(len(view.objects.all("nodes")), FOUND_MAX)
     if is_restricted:

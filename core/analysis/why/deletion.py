@@ -1,0 +1,150 @@
+"""Object not deleted: a finalizer or a grace period delays the deletion.
+
+A finalizer is a name in the object that keeps it until whoever put it there takes it off. FINALIZERS says of those that
+belong here what they wait for.
+"""
+
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.availability import unavailability_of
+from core.analysis.why.claim import users
+from core.analysis.why.formatting import short_list
+from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
+from core.analysis.why.subjects import Subject, address_of
+from core.analysis.why.symptoms import NOT_DELETED
+from core.analysis.why.view import View
+from core.kubernetes.cloud.csi import attacher, provisioner
+from core.kubernetes.cloud.service import FINALIZER as LOAD_BALANCER
+from core.kubernetes.controllers.batch.job.tracking import TRACKING
+from core.lib.kube.objects import Obj, finalizers_of, is_deleting, key_of
+from core.lib.kube.pods import node_of
+from core.lib.kube.storage import CLAIM_PROTECTION, VOLUME_PROTECTION, claimed_by
+from core.lib.kube.wellknown import FOREGROUND, KUBERNETES, ORPHAN
+from core.lib.language import marked, tr
+
+WHERE = "metadata.finalizers"
+
+
+class FinalizerOwner(NamedTuple):
+    """Who takes a finalizer off: the process, its loop, and what that waits for; `among` finds who is in the way."""
+
+    process: str
+    loop: str
+    until: str
+    among: Callable[[View, Obj], Iterator[str]] = lambda view, obj: iter(())
+
+
+def using(view: View, claim: Obj) -> Iterator[str]:
+    """The pods on nodes that use a claim."""
+    return (address_of("pods", key_of(pod)) for pod in users(view, claim) if node_of(pod))
+
+
+def bound(view: View, volume: Obj) -> Iterator[str]:
+    """The claim that has a volume."""
+    if claim := claimed_by(volume):
+        yield f"claim/{claim}"
+
+
+def dependents(view: View, owner: Obj) -> Iterator[str]:
+    """What was made for it and has to go first."""
+    uid, namespace = owner["metadata"]["uid"], key_of(owner).namespace
+    for resource in view.registry.by_name.values():
+        if resource.is_stored and not resource.stored_as and resource.name != "events":
+            for obj in view.objects.all(resource.name, namespace if resource.namespaced else ""):
+                owners = obj["metadata"].get("ownerReferences") or ()
+                if any(one["uid"] == uid and one.get("blockOwnerDeletion") for one in owners):
+                    yield address_of(resource.name, key_of(obj))
+
+
+MANAGER, CLOUD = "controller-manager", "cloud-controller-manager"
+FINALIZERS = {
+    CLAIM_PROTECTION: FinalizerOwner(
+        MANAGER, "pvc-protection", marked("the claim is protected while a Pod uses it"), using
+    ),
+    VOLUME_PROTECTION: FinalizerOwner(
+        MANAGER, "pv-protection", marked("the volume is protected while it is bound to a claim"), bound
+    ),
+    FOREGROUND: FinalizerOwner(MANAGER, "garbagecollector", marked("its dependents must be deleted first"), dependents),
+    ORPHAN: FinalizerOwner(
+        MANAGER, "garbagecollector", marked("its dependents must be orphaned first, so that they are kept")
+    ),
+    TRACKING: FinalizerOwner(MANAGER, "job", marked("its Job must count it first")),
+    LOAD_BALANCER: FinalizerOwner(CLOUD, "service", marked("the cloud provider must delete its load balancer first")),
+    provisioner.FINALIZER: FinalizerOwner(
+        CLOUD, "csi-provisioner", marked("the cloud provider must delete its disk first")
+    ),
+    attacher.FINALIZER: FinalizerOwner(CLOUD, "csi-attacher", marked("the cloud provider must detach the disk first")),
+}
+
+
+def why(view: View, subject: Subject) -> Answer | None:
+    """Its containers, or its finalizers."""
+    if not is_deleting(subject.obj) or KUBERNETES in (subject.obj.get("spec") or {}).get("finalizers", ()):
+        return None
+    return terminating(view, subject) or blocked_by_finalizer(view, subject)
+
+
+def terminating(view: View, subject: Subject) -> Answer | None:
+    """A pod whose processes have their time to end."""
+    look = sync_context_of(view, subject.obj) if subject.kind == "pods" else None
+    left = next(iter(waits_of(look)), None)
+    if look is None or left is None:
+        return None
+    grace = subject.obj["metadata"].get("deletionGracePeriodSeconds", look.grace)
+    text = tr("It is terminating: its containers have a grace period of {grace:g} s to shut down", grace=grace)
+    after = tuple(after_wait(look, left, tr("the kubelet kills any remaining containers and removes the Pod")))
+    return answer(NOT_DELETED, waits(text, subject.address, "metadata.deletionGracePeriodSeconds"), then=after)
+
+
+def blocked_by_finalizer(view: View, subject: Subject) -> Answer:
+    """By the first finalizer that it has."""
+    found = finalizers_of(subject.obj)
+    if not found:
+        return answer(
+            NOT_DELETED, waits(tr("Its deletion was requested just now"), subject.address, "metadata.deletionTimestamp")
+        )
+    finalizer_owner = FINALIZERS.get(found[0])
+    if finalizer_owner is None:
+        text = tr(
+            "The finalizer {finalizer} blocks its deletion, and no controller in this cluster removes that finalizer",
+            finalizer=found[0],
+        )
+        later = Next(
+            tr("the object is deleted once you, or the tool that added the finalizer, remove it"), None, subject.address
+        )
+        return answer(NOT_DELETED, fails(text, subject.address, WHERE), then=later)
+    if unavailability := unavailability_of(view, finalizer_owner.process):
+        text = tr(
+            "The {loop} controller must remove its finalizer, but {silence}",
+            loop=finalizer_owner.loop,
+            silence=unavailability,
+        )
+        return answer(NOT_DELETED, fails(text, unavailability.subject), because=unavailability.subject)
+    others = list(finalizer_owner.among(view, subject.obj))
+    clauses: tuple[Clause, ...] = (
+        waits(
+            tr(
+                "The finalizer {finalizer} blocks its deletion: {until}",
+                finalizer=found[0],
+                until=tr(finalizer_owner.until),
+            ),
+            subject.address,
+            WHERE,
+        ),
+    )
+    if others:
+        clauses += (
+            waits(
+                tr("Blocked by: {others}", others=short_list([one.partition("/")[2] for one in others])),
+                others[0],
+                "metadata",
+            ),
+        )
+    later = Next(
+        tr("the {loop} controller removes the finalizer", loop=finalizer_owner.loop),
+        None,
+        f"controller/{finalizer_owner.loop}",
+    )
+    return answer(NOT_DELETED, *clauses, then=later, because=others[0] if others else "")

@@ -1,0 +1,49 @@
+"""Pod status stale: the kubelet is not reporting, so the Pod shows its last known status."""
+
+from core.analysis.why.answer import Answer, Next, answer, waits
+from core.analysis.why.availability import FailurePoint, unavailability_of
+from core.analysis.why.subjects import Subject
+from core.analysis.why.symptoms import NOT_DELETED, STALE_STATUS
+from core.analysis.why.view import View
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_finished, node_of
+from core.lib.kube.podsummary import summary
+from core.lib.language import marked, tr
+
+MEANWHILE = {
+    # what keeps its kubelet from being heard → what its containers do
+    FailurePoint.MACHINE: marked("nothing is running on that node now"),
+    FailurePoint.PROCESS: marked("its containers keep running, but are not probed or restarted"),
+    FailurePoint.WIRE: marked("its containers keep running, but the kubelet cannot reach the API server"),
+    FailurePoint.APISERVER: marked("the kubelet still manages the Pod, but cannot report its status"),
+    FailurePoint.STORE: marked("the kubelet still manages the Pod, but etcd cannot store its reports"),
+}
+AT_THE_NODE = frozenset({FailurePoint.MACHINE, FailurePoint.PROCESS, FailurePoint.WIRE})
+
+
+def why(view: View, pod: Subject) -> Answer | None:
+    """Who is silent, and what the pod does meanwhile."""
+    node = node_of(pod.obj)
+    unavailability = unavailability_of(view, f"kubelet/{node}")
+    if unavailability is None or is_finished(pod.obj):
+        return None
+    because = f"node/{node}" if unavailability.failure_point in AT_THE_NODE else unavailability.subject
+    if is_deleting(pod.obj):
+        unavailable = tr(
+            "Only the kubelet on {node} can confirm that its containers have stopped, and that kubelet is not "
+            "reporting",
+            node=node,
+        )
+        stays = Next(
+            tr("the Pod is removed when its kubelet reports again, or when you force-delete it"), None, because
+        )
+        return answer(
+            NOT_DELETED, waits(unavailable, pod.address, "metadata.deletionTimestamp"), then=stays, because=because
+        )
+    last = tr(
+        "The kubelet last reported {object} as {status}; {meanwhile}",
+        status=summary(pod.obj).word,
+        object=pod.it,
+        meanwhile=tr(MEANWHILE[unavailability.failure_point]),
+    )
+    return answer(STALE_STATUS, waits(last, pod.address, "status"), because=because)
