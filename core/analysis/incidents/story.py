@@ -60,6 +60,7 @@ class Story:
     """An incident in the viewer's language. A text is empty if there is nothing to say.
 
     cause, trigger   who changed what, and the later change that made it take effect
+    summary          the first step that names a field, or else the first step
     mismatches       the fields to look at, each with the value that it needs and the one that was found
     advice           what the user must do or decide
     failed_percent   of the current requests to the first subject; the title has the same figure
@@ -71,6 +72,7 @@ class Story:
     cause: str
     trigger: str = ""
     steps: tuple[StoryStep, ...] = ()
+    summary: str = ""
     mismatches: tuple[Mismatch, ...] = ()
     advice: str = ""
     still_works: str = ""
@@ -108,6 +110,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         cause=cause_text(incident),
         trigger=change_text(incident.trigger) if incident.trigger else "",
         steps=tuple(StoryStep(*each[:3], time) for each, time in zip(clauses, times, strict=True)),
+        summary=max(clauses, key=lambda each: bool(each.mismatch)).text,
         mismatches=tuple(mismatches.values()),
         advice=" ".join(dict.fromkeys(filter(None, advice))),
         still_works=" ".join(still_working(view, incident, mismatches)),

@@ -244,7 +244,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
     return {
         **incident_fields(view, incident, may_read_values=may_work),
         **_beginning(view, incident),
-        **{name: getattr(story, name) for name in ("title", "advice", "still_works", "commands")},
+        **{name: getattr(story, name) for name in ("title", "summary", "advice", "still_works", "commands")},
         "id": incident.id,
         "key": key,
         "trigger_text": story.trigger,
