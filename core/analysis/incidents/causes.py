@@ -11,10 +11,11 @@ from core.analysis.incidents.call_inputs import call_onset
 from core.analysis.incidents.candidates import Candidate, best, joined
 from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.component_inputs import needed_component, of_component
+from core.analysis.incidents.deadlines import created
 from core.analysis.incidents.explanations import Step, steps_of
 from core.analysis.incidents.inputs import Faults, Weight, messages_of, missing
 from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
-from core.analysis.incidents.onsets import IDLE_SECONDS, Onset, Outages, is_healthy, outages
+from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE
 from core.analysis.incidents.triggers import with_other_changes
@@ -25,10 +26,12 @@ from core.analysis.why.request_paths import calls_of, pods_of
 from core.analysis.why.rollout import SETS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject, address_of, subject_at
+from core.analysis.why.target_port import REFUSES, has_closed_port
 from core.journal.traffic import WINDOW, is_troubled
 from core.lib.impairments import ETCD
 from core.lib.kube.objects import condition, is_true, key_of
 from core.lib.kube.pods import containers_of, node_of
+from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.past import Forgotten
 
 STOPPING_ACTIONS = (Action.FAULT, Action.FILE, Action.REMOVE, Action.STOP)
@@ -214,7 +217,10 @@ class CauseFinder:
         onset = call_onset(view, self.log, answer.call) if answer.call else next(filter(None, onsets), None)
         candidate, since = best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None
         candidate = candidate and with_other_changes(view, self.log, root, candidate, since)
-        own = Finding(_workload_address(view, root), candidate, since, has_worked=_has_worked(root, candidate, onset))
+        has_worked = _has_worked(root, candidate, onset)
+        if answer.symptom is REFUSES and candidate and not (onset and onset.has_worked):
+            has_worked = has_worked and not _was_always_closed(self.log, candidate.change)
+        own = Finding(_workload_address(view, root), candidate, since, has_worked=has_worked)
         return self._with_dependencies(own, self._dependencies(root, answer))
 
     def _dependencies(self, subject: Subject, answer: Answer) -> Iterator[str]:
@@ -257,7 +263,20 @@ def _has_worked(subject: Subject, candidate: Candidate | None, onset: Onset | No
         return is_healthy(change.resource, change.replaced)
     if change.action == Action.UPDATE:
         return onset is None or onset.reach < inf
+    if (
+        change.resource == POLICIES
+        and subject.kind == "services"
+        and change.time > created(subject.obj) + QUIET_SECONDS
+    ):
+        return True
     return change.action != Action.CREATE
+
+
+def _was_always_closed(log: ChangeLog, change: Change) -> bool:
+    """Return whether a change is to a Service whose earlier versions all have a closed target port too."""
+    writes = (each for each in log.writes("services", change.namespace) if each.address == change.address)
+    earlier = [each.before for each in writes if each.before]
+    return bool(earlier) and all(has_closed_port(log.view, each) for each in earlier)
 
 
 def _signature(view: ClusterView, problem: Problem) -> str:

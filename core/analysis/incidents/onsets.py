@@ -20,6 +20,7 @@ from core.models.fields import load_json
 QUIET_SECONDS = 15.0  # without slow or failing requests, after which an outage is over
 SUCCESSES_MIN = 5  # in a row; fewer can have missed a failing Pod by chance
 IDLE_SECONDS = 90.0  # after which an outage is over even without those
+CONNECT_SECONDS = 130.0  # that a client can wait before a dropped connection is counted
 ROLLOUT_SECONDS = 600.0  # the default progress deadline
 JITTER_SECONDS = 12.0  # by which the runs of a crash loop differ, mostly because of a probe's period
 VERSIONS_MAX = 600  # of one object; a crash loop writes about 50 an hour
@@ -93,7 +94,7 @@ def _add(found: Outages, entry: RequestsCounted) -> None:
     edges = edges_of(entry)
     for edge in filter(is_troubled, edges):
         outage = found.get(edge.target)
-        if outage is None or _is_over(outage, entry.start):
+        if outage is None or _is_over(outage, entry.start, CONNECT_SECONDS if edge.policy else 0.0):
             outage = Outage(
                 Onset(entry.end, edge.target in found, reach=ROLLOUT_SECONDS),
                 _first_failure(entry, edge.target),
@@ -111,10 +112,10 @@ def _first_failure(entry: RequestsCounted, target: str) -> float:
     return min((count.second for count in failed), default=entry.start)
 
 
-def _is_over(outage: Outage, time: float) -> bool:
+def _is_over(outage: Outage, time: float, waited: float) -> bool:
     """The few requests that a rollout drops are not the start of an outage that follows."""
     if outage.successes < (SUCCESSES_MIN if outage.onset.has_worked else 1):
-        return time - outage.last > IDLE_SECONDS
+        return time - waited - outage.last > IDLE_SECONDS
     is_brief = outage.last - outage.start <= BRIEF_SECONDS
     return time - outage.last > (1.0 if is_brief else QUIET_SECONDS)
 

@@ -79,6 +79,8 @@ def of_service(view: ClusterView, service: Subject, answer: Answer | None) -> It
             yield each._replace(actions=NO_CREATION) if symptom is REFUSES else each
         yield fields(*source_of(view, pod), r"\]\.ports|readinessProbe", Weight.INDIRECT)
     if symptom is REFUSES:
+        for edge in incoming(view, str(service.key)):
+            yield from of_policies(view, [*pods_named(view, edge.source), *pods], edge.policy)
         return
     yield from _path(view, service, pods)
     yield from _calls(view, service, pods, text)

@@ -7,7 +7,7 @@ from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.formatting import short_list
 from core.analysis.why.mismatches import reference_clause
-from core.analysis.why.request_paths import dropping_policy
+from core.analysis.why.request_paths import dropping_policy, pods_of
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of, port_assumption
@@ -45,6 +45,13 @@ def closed_port(view: View, service: Subject, references: Iterable[Reference]) -
                     REFUSES, *dropping_policy(view, str(service.key), [pod]), clause, *port_assumption(view, pod)
                 )
     return None
+
+
+def has_closed_port(view: View, service: Obj) -> bool:
+    """Return whether a version of a Service forwards to a TCP port that is closed in the current Pods."""
+    ports = [each for each in service["spec"].get("ports", ()) if each.get("protocol", "TCP") == "TCP"]
+    targets = ((pod, target_port(port, pod)) for pod in pods_of(view, service)[:1] for port in ports)
+    return any(not number or other_ports(view, pod, number) for pod, number in targets)
 
 
 def _has_machine(view: View, pod: Obj) -> bool:

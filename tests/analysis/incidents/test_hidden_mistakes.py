@@ -5,7 +5,7 @@ from contextlib import closing
 import pytest
 
 from core.analysis.incidents.fixes.client import find_fix_inline
-from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.grouping import Origin, incidents
 from core.analysis.incidents.story import story_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.fix_cases import claim, play, policy, workload
@@ -121,3 +121,24 @@ def test_an_edit_is_not_blamed_for_the_next_mistake():
     )
     assert "continued" in result.reason
     assert result.still_failing == ("Service default/web: target port closed",)
+
+
+def test_the_summary_names_the_field():
+    view = view_of(play(cluster(), script("exit 3"), 100))
+    assert "containers[0].command" in story_of(view, incidents(view)[0]).summary
+
+
+@pytest.mark.parametrize(("port", "pause", "origin"), [(80, 30, Origin.CHANGE), (81, 1, Origin.NEW)])
+def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
+    world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", pause, policy("Ingress"), 70)
+    (incident,) = incidents(view := view_of(typed(world, "wget web", 2)))
+    assert (incident.cause.resource.partition(".")[0], incident.origin) == ("networkpolicies", origin)
+    assert view.now - incident.since > 100
+
+
+@pytest.mark.parametrize(("port", "origin"), [(80, Origin.CHANGE), (81, Origin.NEW)])
+def test_an_idle_service_has_worked_only_if_an_earlier_port_is_open(port, origin):
+    patch = """patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":82}]}}'"""
+    world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", 70, patch, 20)
+    assert [each.origin for each in incidents(view_of(world))] == [origin]
+    assert result_in(world).fix.edits[0].after["spec"]["ports"][0]["targetPort"] == 80
