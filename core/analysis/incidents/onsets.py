@@ -153,12 +153,14 @@ def unhealthy_since(view: ClusterView, resource: str, obj: Obj, changes: Sequenc
 def _healthy_periods(view: ClusterView, resource: str, obj: Obj) -> Iterator[_Period]:
     """Yield those that have ended, newest first, and then the time before the oldest known version."""
     failed_at, failed_generation, is_known = view.now, None, True
-    period = None
+    period, started_at = None, -inf
     for version in _versions(view, resource, obj):
         state, time = version.obj, view.now - version.age
         if state is None:
             break
         generation, is_known = state.get("status", {}).get("observedGeneration", 0), version.version == 1
+        if resource in LOOPS and state["spec"].get("replicas") != 0:  # without replicas, nothing fails yet
+            started_at = time
         if not is_healthy(resource, state):
             yield from filter(None, [period])
             period, failed_at, failed_generation = None, time, state["metadata"].get("generation", 0)
@@ -166,7 +168,7 @@ def _healthy_periods(view: ClusterView, resource: str, obj: Obj) -> Iterator[_Pe
             was_replaced = 0 < generation < failed_generation
             period = (period or _Period(time, failed_at, generation, was_replaced))._replace(start=time)
     yield from filter(None, [period])
-    yield _Period(-inf, max(failed_at, created(obj)), ABSENT if is_known else 0, was_replaced=False)
+    yield _Period(-inf, max(failed_at, started_at, created(obj)), ABSENT if is_known else 0, was_replaced=False)
 
 
 def _versions(view: ClusterView, resource: str, obj: Obj) -> Iterator[Version]:
