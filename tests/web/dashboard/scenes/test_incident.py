@@ -19,7 +19,11 @@ def test_a_report_opens_the_workload_once_and_gives_all_views_its_figures():
     responses = responses_of(clusters.slow_release(), "", "part?name=workload/default/storefront")
     report = json.loads(responses[REPORT])
     responses |= {REPORT: b"{}", "/clusters/test/do/find-fix": b"A result"}
-    with chromium() as browser, recorded_site(responses) as origin, browser.new_page(viewport=SMALL_LAPTOP) as page:
+    with (
+        chromium(level="") as browser,
+        recorded_site(responses) as origin,
+        browser.new_page(viewport=SMALL_LAPTOP) as page,
+    ):
         page.add_init_script(FROZEN_TIME)
         feed = Feed(page)
         page.goto(f"{origin}/clusters/test/")
