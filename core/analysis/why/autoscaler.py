@@ -131,4 +131,14 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             )
     if "did not receive metrics" in message:
         return fails(tr("Its Pods have no metrics yet: they have just started or are not ready"), *shown)
-    return fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)
+    failure = fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)
+    if found.get("reason") == "AmbiguousSelector":
+        advice = tr("Give each autoscaler its own target, or delete one of them.")
+        return with_field(view, failure, scaler.field_at("spec", "scaleTargetRef"), "", message, advice)
+    for index, metric in enumerate(scaler.obj["spec"].get("metrics") or ()):
+        if found.get("reason") == f"FailedGet{metric['type']}Metric" and not metric["type"].endswith("Resource"):
+            advice = tr(
+                "This metric needs a metrics adapter, which the cluster lacks. Remove it, and scale on CPU or memory."
+            )
+            return with_field(view, failure, scaler.field_at("spec", "metrics", index), metric["type"], "", advice)
+    return failure

@@ -41,6 +41,10 @@ def causes(
         yield from _read_only(view, pod, container, record, paths[-1])
     if record and re.search("(?i)permission denied|not permitted", log):
         yield from _denied(view, pod, container, record, paths[-1] if paths else "")
+    if "a string of the shell can hold" in log:
+        text = tr("The simulator stopped the script. On a real cluster, its data could grow up to the memory limit")
+        field, advice = pod.field_at(*container.command_path), tr("Make the script keep less data in memory.")
+        yield with_field(view, fails(text, pod.address, "command"), field, container.command, log, advice)
     if CALL_ERROR.search(log):  # the cause can be at the other end
         return
     for reference in references_of(view, Kind.MOUNT, sources=[pod.source], reads_nodes=False) if paths else ():

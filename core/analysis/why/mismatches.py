@@ -13,6 +13,7 @@ from core.analysis.why.view import View
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Key, Obj, controller_of, key_of
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
 FOUND_MAX = 5
@@ -63,9 +64,26 @@ def with_field(
     view: View, clause: Clause, field: Field, wanted: str, found: str, advice: str, reference: Reference | None = None
 ) -> Clause:
     """Add the field to edit to a clause that already states both values."""
-    field = editable_field(view, field)
+    if template := _claim_template_field(view, field):
+        advice += " " + tr(
+            "To change volumeClaimTemplates, delete the StatefulSet and its unbound claims, and create it again."
+        )
+    field = template or editable_field(view, field)
     text = f"{clause.text} {tr('See {field}.', field=field_text(view, field))}"
     return clause._replace(text=text, mismatch=Mismatch(field, wanted, found, reference, advice))
+
+
+def _claim_template_field(view: View, field: Field) -> Field | None:
+    """Return the origin of a claim's field in a StatefulSet, unless the template has another value by now."""
+    claim = view.objects.get(*field.address) if field.resource == CLAIMS and len(field.path) > 1 else None
+    if claim is None:
+        return None
+    for owner in view.objects.all("statefulsets.apps", field.namespace):
+        for index, template in enumerate(owner["spec"].get("volumeClaimTemplates") or ()):
+            is_origin = field.name.rpartition("-")[0] == f"{template['metadata']['name']}-{key_of(owner).name}"
+            if is_origin and template["spec"].get(field.path[1]) == claim["spec"].get(field.path[1]):
+                return Field.of("statefulsets.apps", owner, ("spec", "volumeClaimTemplates", index, *field.path))
+    return None
 
 
 def _found(view: View, reference: Reference) -> list[str]:

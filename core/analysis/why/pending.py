@@ -17,6 +17,7 @@ from core.analysis.why.view import View
 from core.analysis.why.webhooks import without_lease
 from core.journal.events import BackedOff, Decided
 from core.kubernetes.scheduler.messages import node_count_of, reasons_of
+from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT
 from core.kubernetes.scheduler.queue import UNSCHEDULABLE_MAX
 from core.kubernetes.scheduler.scheduler import Scheduler
 from core.lib.kube.objects import Key, annotations_of, condition, is_deleting
@@ -134,6 +135,10 @@ def unschedulable(view: View, pod: Subject) -> Answer:
         return answer(PENDING, queued)
     reasons = sorted(reasons_of(message).items(), key=lambda row: -row[1])
     references = references_of(view, *CONSTRAINTS, sources=[pod.source])
+    broken = [each for each in references if each.is_problem]
+    if any(each.kind == Kind.NODE_AFFINITY for each in broken):  # the scheduler has not checked the requests
+        paths = (each.source.path for each in broken)
+        reasons += [(INSUFFICIENT.format(resource=path[-1]), 0) for path in paths if "requests" in path]
     found = (one for reason, count in reasons for one in explained(view, pod, reason, count, references))
     clauses = list({one.text: one for one in found}.values())
     if not clauses:

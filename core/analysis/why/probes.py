@@ -59,6 +59,8 @@ def clauses(
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
     if handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
         advice = tr("Look at when the container's command creates or removes the file that the probe checks.")
+        if sentence == KILLED:
+            advice += " " + tr("If the file appears late, raise the probe's initialDelaySeconds.")
         yield failure
         command = holds(container.command_sentence, pod.address, "command")
         yield with_field(view, command, pod.field_at(*container.command_path), container.command, reason, advice)

@@ -56,7 +56,11 @@ def why(view: View, pod: Subject) -> Answer | None:
     """Explain a failed Pod, or else the first container that is failing or was restarted recently."""
     if is_finished(pod.obj) and (failed := _failure(view, pod)):
         later = tr("this Pod will not run again; its controller, if it has one, creates a replacement")
-        return answer(in_status(summary(pod.obj).word), failed, then=Next(later, None, pod.address))
+        return answer(
+            in_status(summary(pod.obj).word),
+            _with_storage_limit(view, pod, failed),
+            then=Next(later, None, pod.address),
+        )
     containers = [each for each in reported(pod.obj) if _has_exit(view, pod.obj, each)]
     failing = [each for each in containers if each.ended or each.waiting or is_in_crash_loop(view, each)]
     if not (
@@ -250,12 +254,28 @@ def _failure(view: View, pod: Subject) -> Clause | None:
     """Return why the kubelet ended a Pod. If its containers exited with 0, only an Event shows an eviction."""
     status = pod.obj["status"]
     if reason := status.get("reason"):
-        return fails(quoted((status.get("message") or reason).rstrip(".")), pod.address, "status.reason")
+        message = (status.get("message") or reason).rstrip(". ")
+        return fails(quoted(message), pod.address, "status.reason", message=message)
     for event in _events(view, pod):
         if event.get("reason") == "Evicted" and about(event).get("uid") == pod.obj["metadata"]["uid"]:
-            text = quoted(event.get("message", "").rstrip(". "))
-            return fails(text, pod.address, tr("the Event {reason}", reason="Evicted"))
+            message = event.get("message", "").rstrip(". ")
+            return fails(quoted(message), pod.address, tr("the Event {reason}", reason="Evicted"), message=message)
     return None
+
+
+def _with_storage_limit(view: View, pod: Subject, failure: Clause) -> Clause:
+    """Add the limit for which the kubelet has evicted a Pod."""
+    advice = tr("The kubelet evicted the Pod. Raise this limit, write less, or write to a PersistentVolume.")
+    for index, volume in enumerate(pod.obj["spec"].get("volumes") or ()):
+        if f'EmptyDir volume "{volume["name"]}"' in failure.message:
+            field = pod.field_at("spec", "volumes", index, "emptyDir", "sizeLimit")
+            return with_field(view, failure, field, "", failure.message, advice)
+    for container in reported(pod.obj):
+        limit = ((container.spec.get("resources") or {}).get("limits") or {}).get("ephemeral-storage")
+        if limit and failure.message.startswith(("Pod ephemeral", f"Container {container.name} exceeded")):
+            field = pod.field_at(*container.path, "resources", "limits", "ephemeral-storage")
+            return with_field(view, failure, field, limit, failure.message, advice)
+    return failure
 
 
 def upcoming(sync: SyncContext | None, pod: Subject, container: ContainerReport) -> Iterator[Next]:

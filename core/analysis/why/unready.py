@@ -7,7 +7,7 @@ from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.kubelets import after_wait, sync_context_of, waits_of
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.mismatches import broken_references, with_field, with_reference
+from core.analysis.why.mismatches import broken_references, reference_clause, with_field, with_reference
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_READY, Symptom, in_status
 from core.analysis.why.view import View
@@ -66,11 +66,11 @@ def partly_finished(pod: Subject, symptom: Symptom) -> Answer | None:
     return answer(symptom, waits(text, pod.address, "status.containerStatuses"))
 
 
-def latest_warning(view: View, pod: Subject, symptom: Symptom) -> Answer | None:
-    """Quote the latest warning, because a view of the past lacks the kubelet's plan."""
+def latest_warning(view: View, pod: Subject, symptom: Symptom, reason: str = "") -> Answer | None:
+    """Quote the latest warning, where the kubelet's plan does not explain a Pod. It must have `reason`, if given."""
     events = newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name)
     last = next((event for event in events if event.get("type") == "Warning" and event.get("message")), None)
-    if last is None:
+    if last is None or reason not in ("", last.get("reason")):
         return None
     message = view.secrets.masked_output(pod.obj, last["message"].rstrip("."))
     text = tr("The kubelet's latest warning: {message}", message=message)
@@ -136,8 +136,8 @@ def unavailable_volume(view: View, pod: Subject, sync: SyncContext, symptom: Sym
         )
         due = next((wait.until for wait in waits_of(sync) if wait.until), sync.now)
         again = Next(tr("the kubelet retries the mount"), max(0.0, due - sync.now), f"component/kubelet/{sync.node}")
-        failure = fails(text, pod.address, "spec.volumes", message=missing)
-        return answer(symptom, _with_setting(view, pod, failure), then=again)
+        failure = _with_setting(view, pod, fails(text, pod.address, "spec.volumes", message=missing))
+        return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)
     return None
 
 
@@ -174,7 +174,20 @@ def _with_setting(view: View, pod: Subject, failure: Clause, name: str = "") -> 
     for reference in broken_references(view, pod.source, Kind.MOUNT if volume else Kind.VARIABLE):
         if (reference.missing.name if reference.missing else reference.desired) in message:
             return with_reference(view, failure, reference._replace(source=volume or reference.source))
-    return exits.with_small_limit(view, pod, container, failure)
+    failure = exits.with_small_limit(view, pod, container, failure)
+    if failure.mismatch or not volume:
+        return failure
+    advice = tr("Correct the volume, or use another type of volume.")
+    if "hostPath type check" in message:
+        advice = tr("Correct the hostPath's path or type. DirectoryOrCreate and FileOrCreate create a missing path.")
+    return with_field(view, failure, volume, "", message, advice)
+
+
+def _other_missing(view: View, pod: Subject, failure: Clause) -> list[Clause]:
+    """The kubelet's message names only the first missing ConfigMap or Secret."""
+    references = broken_references(view, pod.source, Kind.MOUNT, Kind.VARIABLE)
+    missing = {each.missing.address: each for each in references if each.missing}
+    return [reference_clause(view, each) for address, each in missing.items() if address not in failure.cited]
 
 
 def gated(pod: Subject, symptom: Symptom) -> Answer | None:
@@ -201,7 +214,10 @@ def kubelet_progress(view: View, pod: Subject, sync: SyncContext, symptom: Sympt
         text = tr("Container {name} cannot be created: {reason}", name=refused.container, reason=reason)
         again = tuple(after_wait(sync, refused, tr("the kubelet retries")))
         failure = fails(text, pod.address, "status.containerStatuses", message=message)
-        return answer(symptom, _with_setting(view, pod, failure, refused.container), then=again)
+        failure = _with_setting(view, pod, failure, refused.container)
+        return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)
+    if sync.sandbox is None and (unmounted := latest_warning(view, pod, symptom, "FailedMount")):
+        return unmounted
     if not pending:
         return answer(
             symptom,

@@ -8,7 +8,7 @@ from core.analysis.incidents.fixes.client import find_fix_inline
 from core.analysis.incidents.grouping import Origin, incidents
 from core.analysis.incidents.story import story_of
 from core.terminal.workstation.virtual_shell import VirtualShell
-from tests.support.analysis.incidents.fix_cases import claim, play, policy, workload
+from tests.support.analysis.incidents.fix_cases import claim, manifest, play, policy, workload
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -142,3 +142,51 @@ def test_an_idle_service_has_worked_only_if_an_earlier_port_is_open(port, origin
     world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", 70, patch, 20)
     assert [each.origin for each in incidents(view_of(world))] == [origin]
     assert result_in(world).fix.edits[0].after["spec"]["ports"][0]["targetPort"] == 80
+
+
+def mounting(source, line="sleep 999", **fields):
+    return script(line, volumes=[{"name": "v", **source}], volumeMounts=[{"name": "v", "mountPath": "/v"}], **fields)
+
+
+def writer(empty_dir, **fields):
+    obj = mounting({"emptyDir": empty_dir}, "dd if=/dev/zero of=/v/a bs=1M count=9; sleep 999", **fields)
+    return manifest("v1", "Pod", "web", spec=obj["spec"]["template"]["spec"])
+
+
+def autoscaler(kind):
+    source = {"metric": {"name": "queue"}, "target": {"type": "AverageValue", "averageValue": "3"}}
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+    spec = {"scaleTargetRef": target, "maxReplicas": 3, "metrics": [{"type": kind, kind.lower(): source}]}
+    return manifest("autoscaling/v2", "HorizontalPodAutoscaler", "web", spec=spec)
+
+
+STATEFUL = WEB | {"kind": "StatefulSet", "spec": WEB["spec"] | {"volumeClaimTemplates": [claim("gold")]}}
+LARGE = {"name": "web", "image": "nginx", "resources": {"requests": {"cpu": "90"}}}
+LOGIN = {"secretRef": {"name": "login"}}
+
+
+@pytest.mark.parametrize(
+    ("steps", "part"),
+    [
+        ([mounting({"hostPath": {"path": "/srv/a", "type": "File"}})], "FileOrCreate"),
+        ([mounting({"csi": {"driver": "vault.example"}})], "volumes[0] in Deployment"),
+        ([mounting({"configMap": {"name": "site"}}, envFrom=[LOGIN])], "create Secret login"),
+        ([script("sleep 999", envFrom=[{"configMapRef": {"name": "site"}}, LOGIN])], "create Secret login"),
+        ([writer({"sizeLimit": "2Mi"})], "emptyDir.sizeLimit"),
+        ([writer({}, resources={"limits": {"ephemeral-storage": "2Mi"}})], "limits.ephemeral-storage"),
+        ([WEB, autoscaler("Pods"), 60], "spec.metrics[0]"),
+        ([WEB, autoscaler("External"), 60], "spec.metrics[0]"),
+        ([STATEFUL], "volumeClaimTemplates[0].spec.storageClassName"),
+        ([with_spec(nodeSelector={"rack": "a"}, containers=[LARGE])], "requests.cpu"),
+        ([script("a=x; while true; do a=$a$a; done")], "less data in memory"),
+        ([script("sleep 900; touch /up", livenessProbe={"exec": {"command": ["cat", "/up"]}}), 90], "initialDelay"),
+    ],
+)
+def test_the_story_adds_what_the_status_omits(steps, part):
+    assert part in text_in(play(cluster(), *steps, 100))
+
+
+def test_two_autoscalers_with_one_target_name_that_field():
+    web = workload("Deployment", "web", resources={"requests": {"cpu": "100m"}})
+    view = view_of(play(cluster(), web, "autoscale deploy web --max=3", "autoscale deploy web --max=3 --name=b", 160))
+    assert "spec.scaleTargetRef" in story_of(view, incidents(view)[0]).summary
