@@ -140,7 +140,7 @@ def diagram_fields(context: dict[str, Any]) -> dict[str, Any]:
 
 def _mark(cause: dict[str, Any]) -> dict[str, Any]:
     """A chart has room only for the `label`, which is the new image if nothing else has changed."""
-    label, rows = cause["summary"], cause["diff"]
+    label, rows = tr("Fault") if cause["action"] == Action.FAULT else tr("Change"), cause["diff"]
     if len(rows) == 1 and rows[0]["new"] and rows[0]["field"].endswith(".image"):
         label = rows[0]["new"].rpartition("/")[2]
     is_fault = cause["action"] in (Action.FAULT, Action.LOAD)
