@@ -190,3 +190,10 @@ def test_two_autoscalers_with_one_target_name_that_field():
     web = workload("Deployment", "web", resources={"requests": {"cpu": "100m"}})
     view = view_of(play(cluster(), web, "autoscale deploy web --max=3", "autoscale deploy web --max=3 --name=b", 160))
     assert "spec.scaleTargetRef" in story_of(view, incidents(view)[0]).summary
+
+
+def test_a_caller_is_not_sent_to_its_own_service():
+    caller = script("httpd; while sleep 3; do wget web-b; done")
+    text = text_in(play(cluster(), caller, f"{EXPOSE} --name=web-a", 100))
+    assert "no Service web-b" in text
+    assert "closest match" not in text

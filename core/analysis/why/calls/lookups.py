@@ -9,6 +9,7 @@ from core.analysis.why.answer import Answer, Mismatch, answer, fails
 from core.analysis.why.endpoints import has_endpoint
 from core.analysis.why.mismatches import editable_field, field_text
 from core.analysis.why.policies import caller_name
+from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import subject_at
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
@@ -125,7 +126,7 @@ def _missing_service(view: View, caller: Obj, reference: Reference, key: Key) ->
     place = f"{host} ({field_text(view, field)})" if field.path else host
     values = {"caller": name, "host": place, "name": key.name, "namespace": key.namespace}
     text = tr("{caller} calls {host}, but the namespace {namespace} has no Service {name}", **values)
-    nearest = _nearest(view, key)
+    nearest = _nearest(view, caller, key)
     if view.objects.get("services", *key):
         text, nearest = (
             tr("{caller} calls {host}, which has the wrong domain", **values),
@@ -141,9 +142,10 @@ def _missing_service(view: View, caller: Obj, reference: Reference, key: Key) ->
     return answer(UNRESOLVED, fails(text, subject, "spec", cited=[("services", *key)], mismatch=mismatch))
 
 
-def _nearest(view: View, wanted: Key) -> str:
+def _nearest(view: View, caller: Obj, wanted: Key) -> str:
     """Return the host name of a similar Service, or of one with this name in another namespace."""
-    keys = [key_of(each) for each in view.objects.all("services") if key_of(each) != ("default", "kubernetes")]
+    others = (each for each in view.objects.all("services") if caller not in pods_of(view, each))
+    keys = [key_of(each) for each in others if key_of(each) != ("default", "kubernetes")]
     elsewhere = [f"{key.name}.{key.namespace}" for key in keys if key.name == wanted.name]
     names = [key.name for key in keys if key.namespace == wanted.namespace]
     extended = [name for name in names if name.startswith(wanted.name) or wanted.name.startswith(name)]
