@@ -134,8 +134,8 @@ def unavailable_volume(view: View, pod: Subject, sync: SyncContext, symptom: Sym
             subject=pod.first,
             message=missing.rpartition(" : ")[2],
         )
-        due = next((wait.until for wait in waits_of(sync) if wait.until), sync.now)
-        again = Next(tr("the kubelet retries the mount"), max(0.0, due - sync.now), f"component/kubelet/{sync.node}")
+        after = next((max(0.0, wait.until - sync.now) for wait in waits_of(sync) if wait.until), None)
+        again = Next(tr("the kubelet retries the mount"), after or None, f"component/kubelet/{sync.node}")
         failure = _with_setting(view, pod, fails(text, pod.address, "spec.volumes", message=missing))
         return answer(symptom, failure, *_other_missing(view, pod, failure), then=again)
     return None
