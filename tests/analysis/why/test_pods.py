@@ -278,7 +278,7 @@ def test_pod_is_not_begun_without_its_volumes() -> None:
     text, worst = asked(scene(pod, NODE), POD)
     assert (
         'It cannot start because a volume cannot be mounted: configmap "settings" not found. '
-        "See spec.volumes[0] in Pod web. → In 0 s: the "
+        "See spec.volumes[0] in Pod web. → The "
         "kubelet retries the mount"
     ) in text
     assert worst == "fails"
