@@ -41,27 +41,26 @@ test('the menu follows a status that brings fog', () => {
   assert.deepEqual([label.textContent, list.children[0].textContent], ['Faults · 1', 'controller-manager/deployment · failed: KeyError']);
 });
 
-test('the page asks after a change and during an incident, but not while a healthy cluster stays as it is', async (context) => {
-  let [wall, response] = [0, {}];
+test('the page asks once after a snapshot and for each past time, but does not poll during an incident', async (context) => {
+  let wall = 0;
   context.mock.method(performance, 'now', () => wall);
-  const { mock } = context.mock.method(globalThis, 'fetch', async () => ({ status: 200, json: () => response }));
+  const { mock } = context.mock.method(globalThis, 'fetch', async () => ({ status: 200, json: () => ({ problems: [] }) }));
   globalThis.document = new EventTarget();
   const source = new ReportSource({ dataset: {}, hasAttribute: () => false, toggleAttribute() {} }, () => {});
-  const requestsAfter = async (detail) => {
+  const requestsAfter = async (type, at = null) => {
     mock.resetCalls();
-    document.dispatchEvent(new CustomEvent('feed:batch', { detail }));
+    document.dispatchEvent(new CustomEvent(type, { detail: { troubled: true } }));
     for (const end = wall + 30_000; wall < end; wall += 1000) {
-      source.tick(healthy, 0, null);
+      source.tick(at);
       await new Promise((resolve) => setTimeout(resolve));
     }
     return mock.callCount();
   };
-  assert.deepEqual([await requestsAfter({}), await requestsAfter({ traffic: [] }), await requestsAfter({ counts: [] })], [1, 0, 1]);
-  response = { problems: [] };
-  assert.equal(await requestsAfter({ troubled: true }), 10);
-  Object.assign(source.last, { wall: wall - 1000, took: 900 });
-  source.tick({ ...healthy, leader: 'etcd-9' }, 0, null);
-  assert.equal(mock.callCount(), 11, 'a slow response delays the report of a fault');
+  assert.equal(await requestsAfter('feed:snapshot'), 1);
+  assert.equal(await requestsAfter('feed:batch'), 0);
+  assert.equal(await requestsAfter('feed:batch', '12'), 1);
+  assert.equal(await requestsAfter('feed:batch'), 0);
+  assert.equal(await requestsAfter('feed:snapshot'), 1);
 });
 
 test('a Service with ready endpoints shows the problem that the server reports', () => {
