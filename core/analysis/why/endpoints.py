@@ -9,14 +9,14 @@ from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Mismatch, Next, answer, fails, waits
 from core.analysis.why.availability import unavailability_of
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import reference_clause
+from core.analysis.why.mismatches import editable_field, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import closed_port
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
 from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of, selector_of
-from core.lib.kube.objects import Key, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.wellknown import SERVICE_NAME
@@ -39,14 +39,16 @@ def why(view: View, service: Subject) -> Answer | None:
         is_intended = service.key == ("default", "kubernetes") or not view.objects.all("pods", service.key.namespace)
         return None if is_intended else answer(NO_ENDPOINT, fails(text, service.address, "spec", mismatch=mismatch))
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
-    selected = [pod for pod in pods if selector.items() <= labels_of(pod).items()]
+    selected = sorted((pod for pod in pods if selector.items() <= labels_of(pod).items()), key=is_deleting)
     if not selected:
         return _without_pods(view, service)
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod)]
     if not ready:
         first, names = address_of("pods", key_of(selected[0])), short_list([key_of(pod).name for pod in selected])
         text = tr("No Pod that matches the selector {labels} is ready: {pods}", labels=written(selector), pods=names)
-        return answer(NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=first)
+        return answer(
+            NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=_next_subject(view, selected[0])
+        )
     if service.obj["spec"].get("ports") and not any(ports_of(service.obj, pod) for pod in ready):
         references = references_of(view, Kind.TARGET_PORT, sources=[("services", *service.key)], reads_nodes=False)
         if found := closed_port(view, service, (each._replace(is_optional=False) for each in references)):
@@ -68,6 +70,14 @@ def why(view: View, service: Subject) -> Answer | None:
             trc("a proof", "its recent activity"),
         ),
     )
+
+
+def _next_subject(view: View, pod: Obj) -> str:
+    """A terminating Pod is not the reason if its replacement is rejected."""
+    owner = editable_field(view, Field.of("pods", pod, ("spec",)))
+    if is_deleting(pod) and is_true(view.objects.get(*owner.address) or {}, "ReplicaFailure"):
+        return address_of(owner.resource, Key(owner.namespace, owner.name))
+    return address_of("pods", key_of(pod))
 
 
 def _without_pods(view: View, service: Subject) -> Answer | None:

@@ -81,3 +81,18 @@ def test_a_quota_is_the_cause_even_if_the_pods_were_ready_only_briefly():
     kubectl(world, "delete pods --all")
     world.run(40)
     assert [(each.cause.kind, each.origin) for each in incidents(view_of(world))] == [("ResourceQuota", "change")]
+
+
+def test_an_incident_keeps_its_cause_while_deleted_pods_terminate():
+    world = World(members=1)
+    kubectl(world, "create deployment wiki --image=busybox -- sh -c 'httpd; sleep 999'")
+    kubectl(world, "expose deployment wiki --port=80")
+    kubectl(world, "rollout status deployment wiki")
+    kubectl(world, "create quota none --hard=pods=0")
+    world.run(70)
+    kubectl(world, "delete pods --all --wait=false")
+    causes = set()
+    for _ in range(12):
+        world.run(3)
+        causes.update(each.cause and each.cause.kind for each in incidents(view_of(world)))
+    assert causes == {"ResourceQuota"}
