@@ -42,9 +42,10 @@ def why(view: View, service: Subject) -> Answer | None:
     selected = sorted((pod for pod in pods if selector.items() <= labels_of(pod).items()), key=is_deleting)
     if not selected:
         return _without_pods(view, service)
-    ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod)]
+    ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod) and not is_deleting(pod)]
     if not ready:
-        first, names = address_of("pods", key_of(selected[0])), short_list([key_of(pod).name for pod in selected])
+        first = address_of("pods", key_of(selected[0]))
+        names = short_list([key_of(pod).name + (" (Terminating)" if is_deleting(pod) else "") for pod in selected])
         text = tr("No Pod that matches the selector {labels} is ready: {pods}", labels=written(selector), pods=names)
         return answer(
             NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=_next_subject(view, selected[0])
