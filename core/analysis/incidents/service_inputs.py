@@ -189,7 +189,8 @@ def _path(view: ClusterView, service: Subject, pods: list[Obj]) -> Iterator[Inpu
     yield Faults(service.address, weight=Weight.USED)
     yield from (Faults(f"pod/{key_of(pod)}", weight=Weight.USED) for pod in pods)
     present = {str(key_of(pod)) for pod in pods}
-    is_stale = any(path.service == str(service.key) and path.pod not in present for path in view.recent_traffic.paths)
+    service_key = str(service.key)
+    is_stale = any(path.service == service_key and path.pod not in present for path in view.recent_traffic.paths)
     if any(part.kind == "kube-proxy" and not part.runs for part in view.parts.values()) and is_stale:
         yield from KUBE_PROXY
     for part in view.parts.values() if is_stale else ():

@@ -69,7 +69,7 @@ def _pod_starts(view: ClusterView, log: ChangeLog, workload: Address) -> list[Ch
     """Return the changes that gave a workload new Pods, oldest first."""
     resource, namespace, name = workload
     writes = (each for each in log.writes(resource, namespace) if each.name == name and each.after)
-    starts = [each for each in writes if any(path.startswith("spec.") for path in each.fields)]
+    starts = [each for each in writes if not each.before or any(path.startswith("spec.") for path in each.fields)]
     deletions = (each for each in log.writes("pods", namespace) if each.action == Action.DELETE)
     starts += (each for each in deletions if _source_address(view, each.before) == workload)
     return sorted(starts, key=lambda each: each.number)
