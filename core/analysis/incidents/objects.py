@@ -13,6 +13,7 @@ from core.analysis.references.inputs import started_at
 from core.analysis.why.chains import ask
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.cronjob import CRONJOBS
+from core.analysis.why.formatting import PODS_READY
 from core.analysis.why.ingress import ROUTES, broken_routes, lacks_class, missing_backend
 from core.analysis.why.rollout import LOOPS, SETS
 from core.analysis.why.slow_service import AUTOSCALERS
@@ -151,7 +152,7 @@ def _symptom(resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
     if deadlines.is_paused_rollout(owner) and ready >= existing:
         return tr("rollout paused")
     total = desired if ready < desired else max(desired, existing)  # a rollout's extra Pod can be all that fails
-    tally = tr("{ready} of {total} Pods ready", ready=ready, total=total)
+    tally = tr(PODS_READY, ready=ready, total=total)
     return f"{tally} ({reason})" if reason else tally
 
 

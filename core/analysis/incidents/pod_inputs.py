@@ -37,6 +37,7 @@ from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import Obj, is_true, key_of
 from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.lib.kube.quantities import compare
+from core.lib.kube.requests import AUTHENTICATED, SERVICE_ACCOUNTS
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
@@ -250,7 +251,7 @@ def _api_access(view: ClusterView, pod: Obj, text: str) -> Iterator[Fields]:
 def of_permissions(view: ClusterView, pod: Obj, weight: Weight) -> Iterator[Fields]:
     """Yield the bindings of a Pod's ServiceAccount, and their roles."""
     namespace, account = key_of(pod).namespace, pod["spec"].get("serviceAccountName", "default")
-    groups = ("system:authenticated", "system:serviceaccounts", f"system:serviceaccounts:{namespace}")
+    groups = (AUTHENTICATED, SERVICE_ACCOUNTS, f"{SERVICE_ACCOUNTS}:{namespace}")
     names = (account, f"system:serviceaccount:{namespace}:{account}", *groups)
 
     def binds(binding: Obj) -> bool:

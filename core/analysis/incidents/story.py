@@ -13,6 +13,7 @@ from core.analysis.incidents.step_times import step_times
 from core.analysis.incidents.still_working import still_working
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.answer import Chain, Clause, Evidence, Mismatch, Next, Verdict, fails
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import short_list
@@ -30,7 +31,7 @@ WITHOUT_CAUSE = {
     CauseState.UNKNOWN: marked("The cause is unknown: no recorded change fits the explanation."),
     CauseState.EXPIRED: marked("The cause is unknown: it may be older than the history that this cluster keeps."),
     CauseState.UNEXAMINED: marked("The cluster has too many incidents to look for the cause of this one."),
-    CauseState.HIDDEN: marked("This exercise hides the cause."),
+    CauseState.HIDDEN: CAUSE_HIDDEN,
 }
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from core.journal import events
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
-from core.lib.language import noted
+from core.lib.language import marked, noted
 from core.models import State
 from core.models.labs import EXPLANATIONS as EXPLANATIONS
 from core.models.labs import INTERNALS as INTERNALS
@@ -21,6 +21,7 @@ BUTTONS = "buttons"
 """The buttons and forms that change the cluster. An exam adds this key, and keeps `INTERNALS` until the debrief."""
 
 TERMINAL_ONLY = noted("in an exam, you change the cluster only from the terminal or with your own kubectl")
+CAUSE_HIDDEN = marked("This exercise hides the cause.")
 UNTIL_DEBRIEF = noted("hidden until the debrief of this drill")
 CAUSES = "causes"
 """The key that `hide_cause` adds. It names no component, but the dashboard offers no cause while any key is hidden."""

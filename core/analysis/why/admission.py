@@ -7,7 +7,7 @@ from core.analysis.references.inputs import template_of
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import broken_references, reference_clause, with_field
+from core.analysis.why.mismatches import CORRECT_NAME, broken_references, reference_clause, with_field
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import REJECTED, failing_webhook
@@ -53,7 +53,7 @@ def _with_fields(view: View, workload: Subject, rejected: Clause) -> Iterator[Cl
         yield with_field(view, rejected, field, level[1], message[level.end() :].lstrip(": "), advice)
     elif kind := next((each for each in CLASSES if each in message and CLASSES[each] in template.pod["spec"]), ""):
         name = template.pod["spec"][CLASSES[kind]]
-        advice = tr("Correct the name, or create {name}.", name=f"{kind} {name}")
+        advice = tr(CORRECT_NAME, name=f"{kind} {name}")
         yield with_field(view, rejected, template.field(("spec", CLASSES[kind])), name, "", advice)
     else:
         yield rejected

@@ -3,6 +3,7 @@
 from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Mismatch, answer, fails
+from core.analysis.why.formatting import PODS_READY
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.view import View
@@ -47,7 +48,7 @@ def _blocked(source: Field, budget: Obj, pod: Obj, ready: int) -> Answer:
     mismatch = Mismatch(
         field,
         field.value,
-        tr("{ready} of {total} Pods ready", ready=ready, total=budget["status"].get("expectedPods", 0)),
+        tr(PODS_READY, ready=ready, total=budget["status"].get("expectedPods", 0)),
         advice=advice,
     )
     subject = address_of(source.resource, key_of(budget))

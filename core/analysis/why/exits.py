@@ -12,7 +12,7 @@ from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.dns import LOOKUP_ERROR
 from core.analysis.why.formatting import quoted, short_list
-from core.analysis.why.mismatches import reference_clause, with_field
+from core.analysis.why.mismatches import CORRECT_COMMAND, reference_clause, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
 from core.kubernetes.runtime.built.images import container_image
@@ -67,7 +67,7 @@ def causes(
         if "no such file" in log.lower() and (mounts := _mount_paths(container)):
             text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
         found = tr("exit code {code}", code=container.last_end.get("exitCode"))
-        field, advice = pod.field_at(*container.command_path), tr("Correct the command, or provide what it needs.")
+        field, advice = pod.field_at(*container.command_path), tr(CORRECT_COMMAND)
         yield with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
 
 

@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 
 from core.lib.kube.quantities import write_size
-from core.lib.language import decimal, tr, trc, trn
+from core.lib.language import decimal, marked, tr, trc, trn
 from core.lib.language.durations import span
 
 MIB = 1 << 20
+PODS_READY = marked("{ready} of {total} Pods ready")
 NAMED_MAX = 3
 
 

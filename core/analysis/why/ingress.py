@@ -6,7 +6,7 @@ from functools import partial
 from core.analysis.references.model import Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Mismatch, answer, fails
 from core.analysis.why.formatting import NAMED_MAX, short_list
-from core.analysis.why.mismatches import broken_references, field_text, reference_clause
+from core.analysis.why.mismatches import CORRECT_NAME, broken_references, field_text, reference_clause
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import NOT_WORKING, Symptom
 from core.analysis.why.view import Objects, View
@@ -67,11 +67,7 @@ def _clause(view: View, reference: Reference) -> Clause:
         reference = reference._replace(found=tuple(fields[:NAMED_MAX]))
     if values := short_list([each.value for each in reference.found if each.value]):
         text += ". " + tr("Available: {names}", names=values)
-    advice = (
-        tr("Correct the name, or create {name}.", name=missing.name)
-        if missing
-        else tr("Change one of the two objects so that they agree.")
-    )
+    advice = tr(CORRECT_NAME, name=missing.name) if missing else tr("Change one of the two objects so that they agree.")
     return reference_clause(view, reference, text, advice)
 
 

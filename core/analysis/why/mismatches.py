@@ -17,12 +17,15 @@ from core.lib.kube.storage import CLAIMS
 from core.lib.language import marked, tr
 
 FOUND_MAX = 5
+CORRECT_COMMAND = marked("Correct the command, or provide what it needs.")
+ADD_LABEL = marked("Add the label to a node, or require a label that a node has.")
+CORRECT_NAME = marked("Correct the name, or create {name}.")
 ADD_KEY = marked("Add the key, or refer to one that exists.")
 ADVICE: dict[str, str] = {
     Kind.VARIABLE: ADD_KEY,
     Kind.MOUNT: ADD_KEY,
     Kind.PROBE: marked("Point the probe at a port on which the container listens."),
-    Kind.NODE_AFFINITY: marked("Add the label to a node, or require a label that a node has."),
+    Kind.NODE_AFFINITY: ADD_LABEL,
     Kind.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node."),
     Kind.POD_AFFINITY: marked("Correct the rule, make it a preferred rule, or add the Pods or nodes that it needs."),
     Kind.TOLERATION: marked("Add a toleration with the taint's key, value and effect, or remove the taint."),
@@ -111,7 +114,7 @@ def _advice(view: View, reference: Reference) -> str:
     name = field_text(view, missing)
     if missing.namespace:
         name = tr("{name} in the namespace {namespace}", name=name, namespace=missing.namespace)
-    return tr("Correct the name, or create {name}.", name=name)
+    return tr(CORRECT_NAME, name=name)
 
 
 def editable_field(view: View, field: Field) -> Field:

@@ -7,11 +7,12 @@ from core.analysis.why.view import View
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, workload_of
+from core.lib.kube.wellknown import JOB_UID
 from core.lib.language import tr
 from core.linux.network.objects import POLICIES, ListedObjects
 from core.linux.network.policy import EGRESS, FIELDS, INGRESS, Peer, admits, decide, rules_of
 
-GENERATED_LABELS = (TEMPLATE_HASH, "controller-revision-hash", "controller-uid", "batch.kubernetes.io/controller-uid")
+GENERATED_LABELS = (TEMPLATE_HASH, "controller-revision-hash", *JOB_UID)
 
 
 def peer_of(pod: Obj) -> Peer:

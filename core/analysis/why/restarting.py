@@ -10,7 +10,7 @@ from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.formatting import ago, capitalized, quoted
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
 from core.analysis.why.log_lines import last_line
-from core.analysis.why.mismatches import with_field
+from core.analysis.why.mismatches import CORRECT_COMMAND, with_field
 from core.analysis.why.saturation import probe_clauses
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom, in_status
@@ -205,7 +205,7 @@ def _killed(
         )
         failure = fails(text, pod.address, tr("the Event {reason}", reason="FailedPostStartHook"), message=error)
         field = pod.field_at(*container.path, "lifecycle", prober.POST_START)
-        yield with_field(view, failure, field, "", error, tr("Correct the command, or provide what it needs."))
+        yield with_field(view, failure, field, "", error, tr(CORRECT_COMMAND))
         return
     for kind, message, at in islice(_failed_probes(view, pod, container, record, end), 1):
         first, *others = probes.clauses(view, pod, container, record, kind, message, probes.KILLED)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from core.analysis.references.model import Kind, Reference
 from core.analysis.why.answer import Clause, fails
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import with_field, with_reference
+from core.analysis.why.mismatches import ADD_LABEL, with_field, with_reference
 from core.analysis.why.node_capacity import insufficient_resource
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
@@ -23,13 +23,14 @@ from core.kubernetes.scheduler.plugins.noderesources import INSUFFICIENT, TOO_MA
 from core.kubernetes.scheduler.plugins.tainttoleration import UNTOLERATED
 from core.kubernetes.scheduler.plugins.volumebinding import NODE_CONFLICT
 from core.lib.kube import taints
+from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.nodeselectors import is_wanted_node
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import host_ports
 from core.lib.kube.taints import first_untolerated, taints_of
 from core.lib.language import marked, tr, trn
 
-TAINTED, CONTROL_PLANE = "spec.taints", "node-role.kubernetes.io/control-plane"
+TAINTED = "spec.taints"
 
 
 def explained(view: View, pod: Subject, reason: str, count: int, references: Sequence[Reference]) -> Iterator[Clause]:
@@ -59,7 +60,7 @@ def tainted(view: View, pod: Subject, reason: str, references: Sequence[Referenc
     for key, nodes in found.items():
         text = tr(TAINTS.get(key, OTHER_TAINT), nodes=short_list(nodes), key=key, object=pod.it)
         reference = (
-            None if key in TAINTS or (key == CONTROL_PLANE and len(found) > 1) else _broken(references, "tolerations")
+            None if key in TAINTS or (key == ROLE_LABEL and len(found) > 1) else _broken(references, "tolerations")
         )
         yield with_reference(view, fails(text, f"node/{nodes[0]}", TAINTED), reference)
 
@@ -122,7 +123,7 @@ def topology_spread(view: View, pod: Subject, reason: str, references: Sequence[
         text = tr(
             "{subject} has a topology spread constraint, but nodes lack the label {keys}", subject=pod.first, keys=keys
         )
-        advice = tr("Add the label to a node, or require a label that a node has.")
+        advice = tr(ADD_LABEL)
     clause = fails(text, pod.address, "spec.topologySpreadConstraints")
     yield with_field(view, clause, pod.field_at("spec", "topologySpreadConstraints"), keys, "", advice)
 

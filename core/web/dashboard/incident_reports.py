@@ -22,6 +22,7 @@ from core.analysis.incidents.story import Story, cause_text, change_text, story_
 from core.analysis.incidents.tones import pods_with_failures, tones_of
 from core.analysis.incidents.undo import Outcome, Result, can_undo, undo_actions
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.answer import Mismatch
 from core.analysis.why.mismatches import path_text
 from core.journal.traffic import sum_of_edges
@@ -151,7 +152,7 @@ def fixable_incident(view: ClusterView, incident_id: str) -> Incident:
     """Return the current incident with this ID. Raises NothingToDo if there is none, or if its cause is hidden."""
     incident = next((each for each in incidents(view) if each.id == incident_id), None)
     if view.hidden or (incident and incident.cause_state == CauseState.HIDDEN):
-        raise NothingToDo(tr("This exercise hides the cause."))
+        raise NothingToDo(tr(CAUSE_HIDDEN))
     if incident is None:
         raise NothingToDo(tr("this incident has ended"))
     return incident

@@ -19,6 +19,7 @@ from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.incidents.repairs import Protected, protected_objects
 from core.analysis.incidents.undo import can_undo
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.references.calls import pods_in
 from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.lib.kube.objects import Obj, controller_of, key_of
@@ -49,7 +50,7 @@ def find_fix_inline(view: ClusterView, incident: Incident) -> SearchResult:
 
 def _inputs(view: ClusterView, incident: Incident, now: float | None = None) -> Inputs:
     if view.hidden or incident.cause_state == CauseState.HIDDEN:
-        raise NothingToDo(tr("This exercise hides the cause."))
+        raise NothingToDo(tr(CAUSE_HIDDEN))
     subjects, cause = [problem.subject for problem in incident.problems], incident.cause
     protected = protected_objects(view, subjects)
     calls = failed_calls(view, subjects)

@@ -16,6 +16,7 @@ from django.shortcuts import render
 from django.utils.crypto import salted_hmac
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.lib.kube.objects import Key
 from core.lib.kube.requests import PatchType
 from core.lib.language import tr
@@ -76,7 +77,7 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
     cluster, token = cluster_named(name), request.POST.get("fix", "").encode()
     if ClusterView.of(cluster).hidden:
-        raise NothingToDo(tr("This exercise hides the cause."))
+        raise NothingToDo(tr(CAUSE_HIDDEN))
     fix = _fix_in(cluster, token)
     client = replace(Client.of(cluster, person(request)), offset=0)  # a fix's objects are in cluster time
     claim = f"fix:{sha256(token).hexdigest()}"
