@@ -135,7 +135,7 @@ STATES = {
     "a hundred nodes": State(crowded, STAGE, "screen", {"#picture [data-inspect^='node/']": 100, NOT_READY: 0}),
     "the overview": State(node_lost, f"{STAGE}?level=overview", "laptop", {NOT_READY: 1, "#picture": "Control plane"}),
     "the components": State(at_rest, f"{STAGE}?level=components", "screen", {NOT_READY: 0, "#picture": "kube-proxy"}),
-    "the objects": State(in_trouble, f"{STAGE}?level=objects", "laptop", {"#application-graph": "app=wep"}),
+    "the objects": State(in_trouble, f"{STAGE}?level=objects", "laptop", {"#application-graph": "cpu=64"}),
     "as it was": State(node_lost, f"{STAGE}?at=118", "projector", HEALTHY | {"#was": "PAST STATE"}),
     "a member": State(without_quorum, f"{STAGE}#member/etcd-2", "screen", {TITLE: "etcd-2", MEMBERS_DOWN: 2}),
     "the API server": State(at_rest, f"{STAGE}#apiserver/", "screen", {TITLE: "apiserver", "#inspector": "Admission"}),
