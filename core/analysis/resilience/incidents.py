@@ -9,8 +9,10 @@ from core.analysis.incidents.explanations import explanation_of
 from core.analysis.incidents.grouping import incidents, is_noticed_first
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.resilience.redaction import HIDDEN
 from core.analysis.resilience.results import Incident
 from core.journal.traffic import counted_between
+from core.lib.kube.secret_values import MASK
 from core.lib.language import ENGLISH, LANGUAGES, speaking
 from core.models import Cluster
 from core.simulator.jobs.runner import Runner
@@ -43,7 +45,11 @@ def _sentences(view: ClusterView, first: Problem) -> tuple[str, ...]:
     clauses = explanation_of(view, first).clauses
     if first.source == Source.REQUESTS and clauses[0].evidence.subject == first.subject:
         clauses = clauses[1:]  # the first repeats the title
-    return first.text, found.cause.summary if found.cause else "", *(each.text for each in clauses)
+    return (
+        first.text,
+        found.cause.summary if found.cause else "",
+        *(each.text.replace(MASK, HIDDEN) for each in clauses),
+    )
 
 
 def _view_of(runner: Runner) -> ClusterView:
@@ -52,4 +58,4 @@ def _view_of(runner: Runner) -> ClusterView:
     cluster = Cluster.read(runner.cluster.pk)
     cluster.clock_base, cluster.paused = runner.now(), True
     traffic = partial(counted_between, cluster.pk, until=runner.now())
-    return with_cached_reads(replace(ClusterView.bare(cluster), now=runner.now(), traffic=traffic))
+    return with_cached_reads(replace(ClusterView.bare(cluster), now=runner.now(), traffic=traffic, is_shared=True))

@@ -70,3 +70,4 @@ def test_an_incident_hides_a_secret_that_the_container_prints(value):
     container = "command: [sh, -c, 'echo error: bad login $A; exit 1']\n        envFrom: [{secretRef: {name: db}}]"
     baseline = deployed(web(container, image="busybox") + manifest("Secret", "db", stringData={"A": value}))
     assert "bad login [redacted]" in str(baseline.start_incident)
+    assert "echo error" not in str(baseline.start_incident)
