@@ -8,7 +8,7 @@ from core.analysis.incidents.fixes.model import Edit, Fix, Operation, Verb
 from core.lib.kube.errors import ApiError, Conflict, NotAuthorized, NotFound
 from core.lib.kube.manifests import configuration_of, manifest_of
 from core.lib.kube.objects import Key, Obj, clone, is_deleting
-from core.lib.kube.requests import PatchType, Request
+from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
@@ -23,7 +23,7 @@ def apply_fix(fix: Fix, execute: Execute) -> None:
         if not _deletes_pod(operation) and _has_changed(operation.edit, execute):
             name = Key(operation.edit.namespace, operation.edit.name)
             raise NothingToDo(tr("{name} has changed since this fix was tried; find a fix again", name=name))
-        for request in _requests(operation, dryRun=["All"]):
+        for request in _requests(operation, **DRY_RUN):
             try:
                 execute(request)
             except ApiError as error:  # other requests can depend on earlier ones

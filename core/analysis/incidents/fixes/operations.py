@@ -15,7 +15,7 @@ from core.lib.kube.errors import Invalid
 from core.lib.kube.manifests import configuration_of, manifest_of, merge_patch
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
 from core.lib.kube.pods import container_statuses, is_finished, is_mirror, node_of
-from core.lib.kube.requests import PatchType, Request
+from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.secret_values import config_sources
 from core.lib.kube.storage import phase_of
@@ -36,7 +36,7 @@ def operation_for(edit: Edit, execute: Execute) -> Operation:
         return Operation(Verb.CREATE, edit, _manifest(edit.after))
     patch, patch_type = _patch(edit.resource, configuration_of(edit.before), configuration_of(edit.after))
     try:
-        execute(Request("patch", *edit[:3], body=clone(patch), patch_type=patch_type, options={"dryRun": ["All"]}))
+        execute(Request("patch", *edit[:3], body=clone(patch), patch_type=patch_type, options=DRY_RUN))
     except Invalid:
         if edit.resource in IRREPLACEABLE or phase_of(edit.before) in ("Bound", "Released"):
             raise

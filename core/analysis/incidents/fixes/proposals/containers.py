@@ -14,14 +14,15 @@ from core.kubernetes.kubelet.prober import port_of
 from core.kubernetes.runtime.catalog import catalog_entry, read_catalog, repository_of
 from core.kubernetes.runtime.images import ERR_IMAGE_PULL, INVALID_IMAGE_NAME, PullError, pull, resolve
 from core.kubernetes.runtime.references import BadReference, parse_reference
+from core.lib.kube.events import about
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import container_statuses
-from core.lib.kube.quantities import parse
+from core.lib.kube.quantities import parse, write_like
 from core.lib.kube.unknown_images import unknown_containers
 from core.linux.kernel.task import ANY_ADDRESS
 
 PULL_FAILURES = (ERR_IMAGE_PULL, INVALID_IMAGE_NAME, "ImagePullBackOff")
-UNITS = {"cpu": (1, "m", 100), "memory": (2**30, "Mi", 128)}
+UNITS = {"cpu": ("1", "1m", 100), "memory": ("1Gi", "1Mi", 128)}
 """For each resource: the size of the unit that was written, the next smaller unit, and the least amount of that."""
 LOCATION = re.compile(r"\blocation\s+(?:=\s*)?(/[\w./-]+)")
 
@@ -68,8 +69,9 @@ def smaller_request(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
         written = parse(value_at(inputs.get(*source.address), source.path))
         if written > max(map(parse, amounts), default=Decimal(0)):
             size, unit, least = UNITS[resource]
-            amount = int(written / size)
-            yield Proposal(source.address, {source.path: f"{amount if least < amount <= 1024 else least}{unit}"})
+            amount = int(written / parse(size))
+            amount = amount if least < amount <= 1024 else least
+            yield Proposal(source.address, {source.path: write_like(amount * parse(unit), unit)})
 
 
 def probe_port(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
@@ -116,7 +118,7 @@ def _has_failed(inputs: Inputs, pod: Obj, probe: Field, error: str) -> bool:
     start = f"{str(probe.path[3]).removesuffix('Probe').title()} probe failed"
     container = f"{{{value_at(pod, probe.path[:3])['name']}}}"
     for event in inputs.all("events", probe.namespace):
-        subject, message = event.get("involvedObject") or {}, event.get("message") or ""
+        subject, message = about(event), event.get("message") or ""
         is_own = subject.get("uid") == pod["metadata"]["uid"] and subject.get("fieldPath", "").endswith(container)
         if is_own and message.startswith(start) and error in message:
             return True
