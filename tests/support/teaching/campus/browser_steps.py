@@ -49,6 +49,7 @@ def work(page, commands):
     press(page, "Open task 1")
     expect(page).to_have_title("Task 1 · cluster-viz")
     expect(page.locator("#clock")).to_be_hidden()
+    expect(page.locator("#ticket")).to_contain_text(re.compile(r"port \d+"), use_inner_text=True)
     values = re.search(TICKET, page.locator("#ticket").inner_text()).groupdict()
     assert not is_ticket_clipped(page)
     type_commands(page, commands, values)
