@@ -54,7 +54,9 @@ def clauses(
         message = QUOTED_ACTION.sub("…", message)
     code = tr("exit code {code}", code=report["code"]) if report.get("code") else ""
     reason = reason or ", ".join(filter(None, (code, message and quoted(message)))) or tr("no output")
-    wanted = _action_text(handler, action if view.shows_commands else action | {"command": None, "path": "…"})
+    wanted = _action_text(
+        handler, action if view.shows_commands else action | {"command": None, "path": "…", "host": ""}
+    )
     text = tr(sentence, kind=kind, name=container.name, action=wanted, reason=reason)
     failure = fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy"), message=message)
     if handler == "exec" and _shares_file(container, action) and report.get("code") not in (126, 127):
