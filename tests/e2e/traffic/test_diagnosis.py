@@ -21,7 +21,7 @@ CAUSES = {
     failures.slow_dependency: "payments itself needs 2.0 s",
     failures.busy_workers: "but only 2 workers",
     failures.retry_storm: "A retry storm keeps catalog overloaded",
-    failures.no_endpoints: "No Pod matches the selector app=payments",
+    failures.no_endpoints: "Deployment payments is scaled to 0 replicas",
     failures.deleted_service: "to http://catalog/products failed: DNS lookup failed",
     failures.blocked: "The NetworkPolicy default/deny-all",
     failures.failing_dns: "service/default/catalog: a DNS error rate",
@@ -50,7 +50,7 @@ def test_a_restart_is_traced_to_the_load_that_failed_the_probe() -> None:
     failures.liveness_probe(world := shop())
     pods = (pod["metadata"]["name"] for pod in world.all("pods", "default"))
     text, _ = asked(view_of(world), f"pod/default/{next(name for name in pods if name.startswith('catalog'))}")
-    assert "its liveness probe failed. [fails] The Pod was overloaded" in text
+    assert "[fails] The Pod was overloaded" in text.partition("its liveness probe failed (GET /healthz")[2]
 
 
 def test_the_answer_ends_with_the_cure_and_stays_in_the_past() -> None:
