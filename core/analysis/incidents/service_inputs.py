@@ -28,8 +28,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why import request_examples, saturation
 from core.analysis.why.answer import Answer
 from core.analysis.why.containers import reported
-from core.analysis.why.dns import LOOKUP_ERROR
 from core.analysis.why.endpoints import NO_ENDPOINT
+from core.analysis.why.log_lines import LOOKUP_ERROR
 from core.analysis.why.request_paths import calls_of, pods_named, pods_of
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.analysis.why.subjects import Subject

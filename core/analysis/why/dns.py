@@ -7,6 +7,7 @@ from functools import wraps
 
 from core.analysis.why import floods, saturation
 from core.analysis.why.answer import Answer, Clause, fails
+from core.analysis.why.log_lines import LOOKUP_ERROR
 from core.analysis.why.policies import blocked, caller_name, peer_of
 from core.analysis.why.request_paths import pods_of
 from core.analysis.why.subjects import Subject
@@ -16,8 +17,6 @@ from core.lib.kube.pods import is_ready
 from core.lib.language import tr
 from core.linux.network.servers import DNS
 
-LOOKUP_PHRASES = ("resol[vu]", "bad address", "not known", "host not found", "no such host", "command timed out")
-LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
 SERVICE = "service/kube-system/kube-dns"
 PROOF, PORT = "DNS", 53
 

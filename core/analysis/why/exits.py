@@ -10,8 +10,8 @@ from core.analysis.references.model import Field, Kind, State
 from core.analysis.references.table import references_of
 from core.analysis.why.answer import Clause, fails, holds
 from core.analysis.why.containers import ContainerReport
-from core.analysis.why.dns import LOOKUP_ERROR
 from core.analysis.why.formatting import quoted, short_list
+from core.analysis.why.log_lines import LOOKUP_ERROR
 from core.analysis.why.mismatches import CORRECT_COMMAND, reference_clause, with_field
 from core.analysis.why.subjects import Subject
 from core.analysis.why.view import View
