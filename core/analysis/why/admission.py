@@ -15,7 +15,7 @@ from core.lib.kube.objects import Key, key_of
 from core.lib.language import tr
 
 CLASSES = {"PriorityClass": "priorityClassName", "RuntimeClass": "runtimeClassName"}
-LIMIT_RANGE = re.compile(r"(usage|ratio) per (Container|Pod)|must be less than or equal to \S+ limit")
+LIMIT_RANGE = re.compile(r"(usage|ratio) per (Container|Pod)|must\sbe\sless\sthan\sor\sequal\sto\s\S+\slimit")
 
 
 def rejection(view: View, workload: Subject, message: str, what: str) -> tuple[tuple[Clause, ...], str]:

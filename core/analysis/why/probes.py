@@ -23,7 +23,7 @@ from core.linux.kernel.task import ANY_ADDRESS
 
 FAILING = marked("The {kind} probe of container {name} ({action}) is failing: {reason}")
 KILLED = marked("The kubelet killed container {name} because its {kind} probe failed ({action}): {reason}")
-QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command timed out: ").*(?=")')
+QUOTED_ACTION = re.compile(r'(?<=^Get ")[^"]*|(?<=^command\stimed\sout:\s").*(?=")')
 SHORT = {
     # part of a probe's message → its summary
     "connection refused": marked("connection refused"),

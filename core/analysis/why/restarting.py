@@ -45,7 +45,7 @@ CODES = {
 }
 PROBED = re.compile(PROBE_KILLED.format(name=r"(\S+)", kind=r"(\w+)", restarted=""), re.IGNORECASE)
 UNHEALTHY = re.compile(r"(Liveness|Startup) probe failed")
-HOOK_ACTION = re.compile(r"""(?<=^command ').*(?=' exited with )|(?<=^Get ")[^"]*""")
+HOOK_ACTION = re.compile(r"""(?<=^command ').*(?='\sexited\swith\s)|(?<=^Get ")[^"]*""")
 SAME_TIME = 2.0  # seconds between a fault and the exit that it causes
 LOOP_RESTARTS = 2  # after which a container that runs again counts as being in a crash loop
 RECOVERY_SECONDS = 30  # by which a container must outlast its previous run to count as recovered

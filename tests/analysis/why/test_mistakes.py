@@ -10,6 +10,7 @@ from core.analysis.why.chains import ask
 from core.analysis.why.subjects import named
 from core.lib.kube.resources import REGISTRY
 from tests.support.analysis.why.asked import asked
+from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -232,3 +233,73 @@ def test_a_stopped_scheduler_is_explained_without_repetition(capsys):
     output = capsys.readouterr().out
     assert "Why is it Pending?" in output
     assert (output.count("was killed"), output.count("restart it")) == (1, 1)
+
+
+def test_the_wording_of_rarer_mistakes():
+    settings = {"pod": "volumes: [{name: v, configMap: {name: settings}}]", "objects": [SETTINGS]}
+    elsewhere = "{required: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: Exists}]}]}}"
+    volumes = {"reserved": "claimRef: {namespace: default, name: old, uid: a}", "far": f"nodeAffinity: {elsewhere}"}
+    cases = {
+        "target": case("", objects=[SCALER.replace("Deployment", "Deploy") % "web"], kind="hpa"),
+        "writes": case(f"{script('touch /etc/nginx/conf.d/a')}, {MOUNT}", **settings),
+        "reads": case(f"{script('cat /config/db-url')}, {MOUNT}", **settings),
+        "file": case("volumeMounts: [{name: v, mountPath: /etc/nginx/nginx.conf}]", **settings),
+        "scheme": case("readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}"),
+    }
+    for name in ("one", "two"):
+        cases[name] = case(
+            "ports: [{containerPort: 80, hostPort: 80}]", pod="nodeSelector: {kubernetes.io/hostname: worker-1}"
+        )
+    for name, field in volumes.items():
+        objects = [
+            VOLUME % (name, "5Gi", f"storageClassName: {name}, {field}"),
+            CLAIM % ("ReadWriteOnce", f"storageClassName: {name}"),
+        ]
+        cases[name] = case(MOUNT, pod=USES_CLAIM, objects=objects)
+    view = view_of(world_with(cases))
+    chains = [ask(view, named(f"{kind}/{name}/web")) for name, (*_, kind, _) in cases.items()]
+    assert chains.count(None) == 1  # one Pod gets the host port
+
+
+__all__ = ["expected_phrases"]  # a fixture
+PHRASES = {
+    "test_each_mistake_is_explained_with_its_field_and_advice": [
+        "Run fewer or smaller Pods, or raise the quota.",
+        "sets the bounds and defaults in this namespace",
+        "Change the listed settings, or decide whether the namespace should enforce",
+        "Set this request in each container.",
+        ", and the PersistentVolume",
+        "Make the file executable, for example with the volume's defaultMode, or",
+        "Run a command that stays in the foreground, or use a",
+        "Raise the memory limit, and check its unit: Mi is mebibytes,",
+        "in the container's environment.",
+        "a process that keeps running",
+        "Add the capabilities that the program needs, or use an image",
+        "is not set",
+        "Mount an emptyDir volume at each directory to which the program",
+        "The container drops these capabilities:",
+        "The container runs as user",
+        "Correct the file, and then restart the Pods.",
+        "Its memory limit is only",
+        "It did not finish within its deadline of",
+        "Check the command. To keep the failed Pods and their logs,",
+        "Add the label to a node, or require a label that",
+        "Add the key, or refer to one that exists.",
+        "Correct the rule, make it a preferred rule, or add the",
+        "Correct the probe's command, or provide what it checks.",
+        "Name a program that the image has, and put each argument",
+    ],
+    "test_the_wording_of_rarer_mistakes": [
+        "Correct the apiVersion and kind of the scale target.",
+        "is still reserved for the claim",
+        "If this claim may use the volume's data, remove the volume's",
+        "is in a read-only volume",
+        "Write to another path, or mount a writable volume. ConfigMaps and",
+        ", and has volumes at",
+        "Recreate the volume with a node affinity that matches a node.",
+        "HTTP response to HTTPS client",
+        "Set the probe's scheme to HTTP.",
+        "Mount the volume at a directory, or select one of its",
+        "Remove hostPort and use a Service, or run at most one",
+    ],
+}

@@ -9,6 +9,7 @@ from core.journal.events import BackedOff, Decided, Intervened
 from core.lib.kube.objects import Obj
 from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE
 from tests.support.analysis.why.asked import asked
+from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.builders import PodBuilder, make_node, make_pod
 from tests.support.volumes import claiming, make_claim, make_class
 from tests.support.web.dashboard.scene import NOW, past, scene
@@ -276,3 +277,12 @@ def test_a_message_without_a_number_of_nodes_is_quoted(message):
     pod["status"]["conditions"][0]["message"] = message
     chain = ask(scene(pod, journal=[past(Decided("default/web"), age=12)]), POD)
     assert [clause.text for clause in chain.clauses] == [f"The scheduler found no suitable node: {message}."]
+
+
+__all__ = ["expected_phrases"]  # a fixture
+PHRASES = {
+    "test_pending_pod_says_what_it_needs[for another scheduler]": ["Remove schedulerName, or run that scheduler."],
+    "test_pending_pod_says_what_it_needs[by spreading]": [
+        "Raise maxSkew, add nodes, or set whenUnsatisfiable to ScheduleAnyway."
+    ],
+}

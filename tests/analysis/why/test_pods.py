@@ -12,6 +12,7 @@ from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.records import Config
 from core.lib.kube.objects import Obj
 from tests.support.analysis.why.asked import asked
+from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.builders import make_node, make_pod
 from tests.support.volumes import claiming, make_claim
 from tests.support.web.dashboard.scene import NOW, past, scene, stamp
@@ -309,3 +310,11 @@ def test_pod_that_outlives_one_container_names_the_others(policy: str, code: int
     pod["status"]["containerStatuses"] = [{"name": name, "state": state} for name, state in states.items()]
     text, _ = asked(scene(pod, NODE), POD)
     assert ("Container export has exited, but the Pod keeps running because of shipper" in text) == is_done, text
+
+
+__all__ = ["expected_phrases"]  # a fixture
+PHRASES = {
+    "test_container_without_an_image_says_who_does_not_have_it[never pulled]": [
+        "Set imagePullPolicy to IfNotPresent, or load the image onto the node."
+    ]
+}

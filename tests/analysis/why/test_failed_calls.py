@@ -7,7 +7,9 @@ import pytest
 
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.explanations import explanation_of
+from core.analysis.why.chains import ask
 from core.terminal.workstation.virtual_shell import VirtualShell
+from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -81,6 +83,16 @@ CASES = {
     "class": ([WEB, "k create ingress x --class ngnix --rule b.example/=web:80"], "", ["ngnix", "ingressClassName"]),
     "password": ([MYSQL, WORDPRESS.format("hunter2"), visitor()], "", ["login", "WORDPRESS_DB_PASSWORD", "Secret db"]),
     "database": ([MYSQL, WORDPRESS.format("right"), visitor()], "", ["WORDPRESS_DB_NAME", "MYSQL_DATABASE"]),
+    "user": (
+        [MYSQL, WORDPRESS.format("right").replace("=root", "=blog"), visitor()],
+        "",
+        ["Use the name in the server's MYSQL_USER"],
+    ),
+    "scope": (
+        [READER.replace("get deploy", "get deploy -A"), BINDING, "k create role r --verb list --resource deploy"],
+        "",
+        ["grants that only in its own namespace"],
+    ),
     "route": (
         [
             WEB,
@@ -222,3 +234,53 @@ def test_a_problem_ends_with_its_repair_although_the_loop_is_slow():
     assert set(explanations(world)) == {"pod/default/visitor", "pod/default/a"}
     run(world, "default", f"{WEB}; {BINDING}; k create role r --verb list --resource deploy; sleep 5")
     assert not explanations(world)
+
+
+def test_the_wording_of_failed_calls():
+    world = play()
+    world.run(46)
+    run(world, "default", f"{WEB}; k create svc clusterip db --clusterip None --tcp 80")
+    for name, host in (("db-0", "web.default.svc.other"), ("b", "db"), ("c", "db-0.db")):
+        run(world, "default", visitor(host).replace("visitor", name))
+    run(world, "external", "k scale deploy web --replicas 0")
+    world.run(50)
+    assert explanations(world)
+    assert ask(view_of(world), "pod/password/" + world.all("pods", "password")[-1]["metadata"]["name"])
+
+
+__all__ = ["expected_phrases"]  # a fixture
+PHRASES = {
+    "test_the_wording_of_failed_calls": [
+        "Set the listed requests and limits, or add a LimitRange that",
+        "Change either the Service's port or the port that",
+        "connects directly to port",
+        "Why does the login fail?",
+        ", because the password is wrong",
+        "Use the password that the database server had when it created",
+        "Use the name in the server's MYSQL_DATABASE. The server creates that",
+        ", so it uses the default",
+        ": the Pod's subdomain (a StatefulSet's serviceName) is “",
+        "Use the full name of an existing Service: NAME.NAMESPACE.svc.cluster.local.",
+        ", which has DNS records only for ready Pods",
+        "To resolve the names of Services, set dnsPolicy to",
+        "Why are its API requests denied?",
+        "This may be intended. If it is not, bind a role",
+        "No binding gives it a role",
+        "Create that role, or recreate the binding with the right roleRef.",
+        "grants that to",
+        "has no spec.selector, so it selects no Pods",
+        "Add a selector with the Pods' labels, or create an EndpointSlice",
+        "Scale it to at least one replica.",
+        "Why do requests get status 404?",
+        "has requests that match no rule",
+        ". The closest is",
+        "Correct the rule's host, path or pathType, or the client's URL.",
+        "to a path that the server has, or change the rule's",
+        "Correct the name, or create",
+        "drops the connections from",
+        ", but not",
+        "has no rule for",
+        "Make the server listen on 0.0.0.0.",
+        "Provide what the init container waits for, or correct its command",
+    ]
+}

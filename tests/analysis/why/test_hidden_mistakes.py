@@ -9,6 +9,7 @@ from core.analysis.incidents.grouping import Origin, incidents
 from core.analysis.incidents.story import story_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.fix_cases import claim, manifest, play, policy, workload
+from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -197,3 +198,47 @@ def test_a_caller_is_not_sent_to_its_own_service():
     text = text_in(play(cluster(), caller, f"{EXPOSE} --name=web-a", 100))
     assert "no Service web-b" in text
     assert "closest match" not in text
+
+
+__all__ = ["expected_phrases"]  # a fixture
+PHRASES = {
+    "test_two_autoscalers_with_one_target_name_that_field": [
+        "Give each autoscaler its own target, or delete one of them."
+    ],
+    "test_the_story_adds_what_the_status_omits[steps6-spec.metrics[0]]": [
+        "This metric needs a metrics adapter, which the cluster lacks. Remove"
+    ],
+    "test_a_caller_is_not_sent_to_its_own_service": [
+        "Why do its DNS lookups fail?",
+        "cannot resolve a host name",
+        ", but the namespace",
+        ", or correct the host name.",
+    ],
+    "test_the_story_names_the_mistake[steps6-RoleBinding read is for User ann-No binding]": [
+        "also lacks this permission"
+    ],
+    "test_the_story_adds_what_the_status_omits[steps10-less data in memory]": ["a string of the shell can hold"],
+    "test_the_story_names_the_mistake[steps4-no internet access-Correct the command]": ["The last error in its log: “"],
+    "test_the_story_names_the_mistake[steps7-team=a:NoSchedule-Found instead]": [
+        "Add a toleration with the taint's key, value and effect, or"
+    ],
+    "test_the_story_adds_what_the_status_omits[steps8-volumeClaimTemplates[0].spec.storageClassName]": [
+        "To change volumeClaimTemplates, delete the StatefulSet and its unbound claims, and"
+    ],
+    "test_the_story_names_the_mistake[steps2-sleep 900-Correct the probe]": [
+        "Look at when the container's command creates or removes the file"
+    ],
+    "test_the_story_adds_what_the_status_omits[steps11-initialDelay]": [
+        "If the file appears late, raise the probe's initialDelaySeconds."
+    ],
+    "test_the_story_adds_what_the_status_omits[steps4-emptyDir.sizeLimit]": [
+        "The kubelet evicted the Pod. Raise this limit, write less, or",
+        'EmptyDir volume "',
+    ],
+    "test_the_story_adds_what_the_status_omits[steps1-volumes[0] in Deployment]": [
+        "Correct the volume, or use another type of volume."
+    ],
+    "test_the_story_adds_what_the_status_omits[steps0-FileOrCreate]": [
+        "Correct the hostPath's path or type. DirectoryOrCreate and FileOrCreate create a"
+    ],
+}
