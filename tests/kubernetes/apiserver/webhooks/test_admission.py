@@ -61,7 +61,7 @@ def test_a_fail_closed_webhook_that_has_lost_its_pods_blocks_writes_until_it_is_
     chain = ask(ClusterView.bare(Cluster.read(world.cluster.pk)), "object/deployments.apps/hooks/agnhost")
     explanation = " ".join(clause.text for clause in chain.clauses)
     assert "webhook a.example.com of the ValidatingWebhookConfiguration test" in explanation
-    assert "No Pod matches the selector app=agnhost" in explanation
+    assert "The selector matches Deployment agnhost, which has no running Pods" in explanation
     world.api("delete", VALIDATING_WEBHOOKS, "", "test")
     assert submit(world, creation())["metadata"]["name"] == "cm"
     world.run(60)
