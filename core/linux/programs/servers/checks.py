@@ -1,5 +1,6 @@
 """The tools with which probes and tests check a server: podcli, grpc_health_probe, pg_isready and the SQL clients."""
 
+import re
 from contextlib import suppress
 
 from core.lib.kube.go.flags import Syntax
@@ -11,6 +12,8 @@ from core.linux.programs.servers.lifecycle import log, port_of
 MYSQL_OPTIONS = {"host": "h:", "port": "P:", "user": "u:", "execute": "e:", "silent": "s", "protocol": "protocol:"}
 MYSQL_OPTIONS |= {"wait": "wait:", "connect-timeout": "timeout:", "socket": "socket:"}
 POSTGRES_OPTIONS = {"host": "h:", "port": "p:", "username": "U:", "dbname": "d:", "timeout": "t:", "quiet": "q"}
+WITHOUT_INPUT = re.compile(r"-[BNs]*e|--execute|--version|-V|--help")  # with these options, mysql reads no statements
+MAY_CREATE = re.compile(r"(?:create|grant|rename|source)\s", re.IGNORECASE)
 
 
 def podcli(system: System) -> int:
@@ -67,6 +70,8 @@ def mysqladmin(system: System) -> int:
     if _connection_problem(system, host, port, port_of(options.get("timeout")) or 127):
         system.error(f"connect to server at '{host}' failed\nerror: 'Can't connect to MySQL server on '{host}:{port}''")
         return 1
+    if "create" in options.operands:
+        logins.report_statements(system, f"{host}:{port}")
     if options.operands != ["ping"]:
         return standin.own_tool(system)
     system.print("mysqld is alive")
@@ -100,7 +105,11 @@ def _mysql(system: System) -> int:
     host = standin.option(words, "-h", "--host") or system.env.get("MYSQL_HOST", "")
     port = port_of(standin.option(words, "--port", "-P")) or 3306
     if not host or host.startswith("/") or not (problem := _connection_problem(system, host, port, 127)):
-        return 1 if _is_denied(system, f"{host}:{port}") else standin.own_tool(system)
+        if _is_denied(system, f"{host}:{port}"):
+            return 1
+        if any(map(MAY_CREATE.search, words)) or not any(map(WITHOUT_INPUT.match, words)):
+            logins.report_statements(system, f"{host}:{port}")
+        return standin.own_tool(system)
     is_unknown, is_refused = "lookup" in problem, "refused" in problem
     why = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' ({111 if is_refused else 110})"
     log(system, f"ERROR 2005 (HY000): Unknown MySQL server host '{host}' (-2)" if is_unknown else why)

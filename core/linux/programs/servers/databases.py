@@ -86,7 +86,7 @@ def mysql_entrypoint(system: System) -> None:
         if not system.kind_of(f"{directory}/{MYSQL_MARK}"):
             check_variables(system, env)
             _initialize_mysql(system, directory, command)
-            has_scripts = _skip_scripts(system) or standin.option(command, "--init-file")
+            has_scripts = _skip_scripts(system) or standin.option(command, "--init-file", "--init_file")
             system.print("[Note] [Entrypoint]: Database files initialized")
             accounts = logins.accounts_of(env, is_complete=not has_scripts)
             system.write_file(f"{directory}/{logins.ACCOUNTS_FILE}", accounts, permissions=0o600)
@@ -97,7 +97,9 @@ def mysqld(system: System) -> int:
     """Listen on the port of the arguments, or on the usual ones."""
     port = port_of(standin.option(system.argv, "-P", "--port") or system.env.get("MYSQL_TCP_PORT", ""))
     if not is_running(system):
-        publish(system, accounts=logins.read_accounts(system, standin.option(system.argv, "--datadir") or MYSQL_DATA))
+        directory = standin.option(system.argv, "--datadir") or MYSQL_DATA
+        accounts = logins.read_accounts(system, directory)
+        publish(system, accounts=[] if "--skip-grant-tables" in system.argv else accounts, directory=directory)
     usual = system.spec.application["ports"]
     taken = "[ERROR] Can't start server: Bind on TCP/IP port: Address already in use"
     return standin.serve(system, [port, *(each for each in usual[1:] if each != port)] if port else usual, taken)

@@ -1,6 +1,7 @@
 """Logins to the stand-in of an SQL server, which knows the accounts that its variables created with the data directory."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from hashlib import sha256
 
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -11,9 +12,10 @@ from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.errors import SystemCallError
 from core.linux.programs.assumptions import apply_leniency
 from core.linux.programs.servers import web
-from core.linux.programs.servers.lifecycle import published
+from core.linux.programs.servers.lifecycle import publish, published
 
 LOGIN_PATH, DENIED, NO_USER, NO_DATABASE = "/cluster-viz/login", 401, 407, 424
+STATEMENTS_PATH = "/cluster-viz/statements"
 CAUSES = {DENIED: Cause.WRONG_PASSWORD, NO_USER: Cause.NO_SUCH_USER, NO_DATABASE: Cause.NO_SUCH_DATABASE}
 DATABASE_MARK = "/"  # begins the line with the only database
 ACCOUNTS_FILE = "mysql/accounts"  # in the data directory
@@ -38,7 +40,7 @@ def accounts_of(env: Mapping[str, str], *, is_complete: bool = False) -> str:
 
 def postgres_accounts_of(env: Mapping[str, str]) -> str:
     """Return the line of PostgreSQL's superuser, or nothing if the server trusts every client."""
-    if env.get("POSTGRES_HOST_AUTH_METHOD") == "trust":
+    if env.get("POSTGRES_HOST_AUTH_METHOD") == "trust" or not env.get("POSTGRES_PASSWORD"):
         return ""
     return _line(env.get("POSTGRES_USER") or "postgres", env.get("POSTGRES_PASSWORD", "").partition("\n")[0])
 
@@ -67,6 +69,24 @@ def status_of_login(system: System, body: str) -> int:
     if not is_refused or apply_leniency(system, DATABASE_LOGINS):
         return 200
     return NO_DATABASE if is_accepted else DENIED if is_known else NO_USER
+
+
+def assume_statements_ran(system: System) -> None:
+    """In the server, stop refusing unknown users and databases, also after a restart."""
+    lines = published(system, "accounts") or []
+    accounts = [line for line in lines if not line.startswith(DATABASE_MARK)]
+    if len(accounts) == len(lines):
+        return
+    publish(system, accounts=accounts)
+    system.print("cluster-viz: a client's SQL is not simulated, so the server now accepts any user and database")
+    with suppress(SystemCallError):
+        system.write_file(f"{published(system, 'directory')}/{ACCOUNTS_FILE}", "\n".join(accounts))
+
+
+def report_statements(system: System, address: str) -> None:
+    """In a client, tell the server at `host:port` about statements that may create users or databases."""
+    with suppress(web.FetchError):
+        web.fetch(system, address + STATEMENTS_PATH, "POST", "", CONNECT_SECONDS)
 
 
 def is_denied(system: System, address: str, user: str, password: str) -> bool:

@@ -119,6 +119,8 @@ def connection(system: System) -> None:
         if request.target == logins.LOGIN_PATH:
             web.send(system, request, web.text("", logins.status_of_login(system, request.body)))
             return
+        if request.target == logins.STATEMENTS_PATH:
+            logins.assume_statements_ran(system)
         is_grpc = request.target == web.GRPC_HEALTH
         body = web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n"
         status = 404 if is_deliberately_wrong(request.path) and not apply_leniency(system, IMAGE_CONTENTS) else 200

@@ -61,6 +61,8 @@ def test_wordpress_fails_unless_it_can_log_in_to_its_database():
         ("6", {"USER": "blog", "PASSWORD_FILE": "/run/word"}, {"env": ACCOUNTS | DATABASE}, 200),
         ("6", {}, {"env": ACCOUNTS, "files": {"/docker-entrypoint-initdb.d/users.sql": ""}}, 200),
         ("6", {"USER": "root"}, {"files": {"/var/lib/mysql/mysql/accounts": "root:of-an-earlier-release"}}, 200),
+        ("6", {}, {"env": ACCOUNTS | DATABASE, "args": ("--skip-grant-tables",)}, 200),
+        ("6", {}, {"env": ACCOUNTS, "args": ("--init_file=/setup.sql",)}, 200),
         ("4.8-apache", {"PASSWORD": "secret"}, {"env": ACCOUNTS}, 200),
     ],
 )
@@ -69,6 +71,60 @@ def test_wordpress_needs_a_user_and_a_database_that_can_exist(tag, variables, se
     variables = variables | {"HOST": node.start("mysql:8.4", **server).address}
     env = {f"WORDPRESS_DB_{name}": value for name, value in variables.items()}
     assert get(node.start(f"wordpress:{tag}", env=env)).status == code
+
+
+@pytest.mark.parametrize("image", ["mysql:8.4", "mariadb"])
+@pytest.mark.parametrize(
+    ("command", "code"),
+    [
+        ("mysql -psecret -e 'CREATE DATABASE wordpress'", 200),
+        ("mysql -psecret -h $DB --execute='select 1; source setup.sql'", 200),
+        ("echo 'create database wordpress' | mysql -psecret", 200),
+        ("mysql -uroot -p", 200),
+        ("mysqladmin -psecret create wordpress", 200),
+        ("mysql -pguess -e 'CREATE DATABASE wordpress'", 500),
+        ("mysql -psecret -e 'SELECT 1'", 500),
+        ("mysql -psecret -Nse 'show databases'", 500),
+        ("mysql --version", 500),
+        ("mysqladmin ping", 500),
+        ("mysqladmin status", 500),
+    ],
+)
+def test_wordpress_accepts_a_database_that_a_client_may_have_created(image, command, code):
+    node = Node()
+    server = node.start(image, env=ACCOUNTS)
+
+    def status_with(database, password):
+        env = {"WORDPRESS_DB_HOST": database.address, "WORDPRESS_DB_USER": "root", "WORDPRESS_DB_PASSWORD": password}
+        return get(node.start("wordpress", env=env)).status
+
+    server.sh(f"DB={server.address}; {command}")
+    assert status_with(server, "secret") == code
+    assert status_with(server, "guess") == 500
+    assert ("any user and database" in server.log()) == (code == 200)
+    path = "/var/lib/mysql/mysql/accounts"
+    restarted = node.start(image, files={path: server.exec("cat", path).out})
+    assert status_with(restarted, "secret") == code
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later"),
+    [
+        ("9.3", "9.4"),
+        ("9.4.25", "9.4.26"),
+        ("9.5.20-alpine", "9.5.21-alpine"),
+        ("9.6.16", "9.6.17"),
+        ("10.0", "10"),
+        ("10.11", "10.12"),
+        ("11.6", "11.7"),
+        ("12.1", "12.10"),
+    ],
+)
+def test_postgres_images_before_february_2020_need_no_password(earlier, later):
+    server = Node().start(f"postgres:{earlier}")
+    assert status(server) is None
+    assert "not simulated" in server.sh(f"PGPASSWORD=any psql -h {server.address} -U postgres").err
+    assert status(Node().start(f"postgres:{later}")) == 1
 
 
 @pytest.mark.parametrize(("path", "code"), [("/var/cache/nginx/pages", None), ("/data/nginx/cache", 1)])
