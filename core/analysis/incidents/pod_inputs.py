@@ -32,9 +32,10 @@ from core.analysis.why.rollout import SETS
 from core.analysis.why.scheduler_reasons import TAINTED
 from core.journal.fault_verbs import REMOVED
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
+from core.kubernetes.apiserver.admission import limitranger
 from core.kubernetes.runtime.descriptions.parser import PREFIX
 from core.kubernetes.runtime.images import description_for
-from core.lib.kube.objects import Obj, is_true, key_of
+from core.lib.kube.objects import Obj, annotations_of, is_true, key_of
 from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.lib.kube.quantities import compare
 from core.lib.kube.requests import AUTHENTICATED, SERVICE_ACCOUNTS
@@ -82,6 +83,7 @@ def of_pod(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
     else:
         yield fields(resource, owner, REFERENCES + r"|spec\.nodeName")
         yield from of_references(view, ("pods", *key_of(pod)), Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM)
+        yield from _defaults(pod, r"\.default\.memory", Weight.INDIRECT)  # it can be too little for the sandbox
         if answer.because:  # a rollout's new Pod waits for the volume of an old one
             yield fields(resource, owner, r"^spec\.template", Weight.INDIRECT)
         yield from node_faults(node_of(pod), Weight.USED)
@@ -179,6 +181,7 @@ def _scheduling(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
         yield fields(resource, owner, r"\.resources\.requests" if _is_too_large(answer) else growth, direction=1)
         yield fields(resource, owner, r"\.resources\.limits", Weight.INDIRECT, 1)
         yield from (fields(resource, owner, pattern) for pattern in _limits_as_requests(owner))
+        yield from _defaults(pod, r"\.defaultRequest\.", Weight.USED if _is_too_large(answer) else Weight.INDIRECT)
         for preemptor in preemption.preemptors(view, pod):
             source = fields(*source_of(view, preemptor), growth + r"|\.priorityClassName")
             yield source._replace(is_obstacle=True)
@@ -186,6 +189,12 @@ def _scheduling(view: ClusterView, pod: Obj, answer: Answer) -> Iterator[Input]:
             yield Fields(PRIORITY_CLASSES, "", named(name), "^globalDefault", Weight.LATENT, is_obstacle=True)
         for other in (*WORKLOADS, "pods"):
             yield Fields(other, key_of(pod).namespace, _has_requests, growth, Weight.INDIRECT, 1, is_obstacle=True)
+
+
+def _defaults(pod: Obj, pattern: str, weight: Weight) -> Iterator[Fields]:
+    """Yield the LimitRanges of a Pod's namespace, if they have set any of its resources."""
+    if limitranger.ANNOTATION in annotations_of(pod):
+        yield Fields("limitranges", key_of(pod).namespace, bool, pattern, weight, is_obstacle=True)
 
 
 def _is_too_large(answer: Answer) -> bool:
