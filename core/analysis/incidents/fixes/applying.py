@@ -5,15 +5,18 @@ from contextlib import suppress
 from typing import Any
 
 from core.analysis.incidents.fixes.model import Edit, Fix, Operation, Verb
-from core.lib.kube.errors import ApiError, Conflict, NotAuthorized, NotFound
+from core.lib.kube.errors import AlreadyExists, ApiError, Conflict, NotAuthorized, NotFound
 from core.lib.kube.manifests import configuration_of, manifest_of
 from core.lib.kube.objects import Key, Obj, clone, is_deleting
+from core.lib.kube.pods import node_of
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.storage import CLAIMS, VOLUMES
 from core.lib.language import tr
 from core.simulator.faults import NothingToDo
 
 Execute = Callable[[Request], Obj]
+SELF_CONFLICTING = ("services", "priorityclasses.scheduling.k8s.io")
+"""A dry run cannot create these while the old object holds a node port, or is the default."""
 
 
 def apply_fix(fix: Fix, execute: Execute) -> None:
@@ -36,6 +39,9 @@ def apply_fix(fix: Fix, execute: Execute) -> None:
 def perform(operation: Operation, execute: Execute) -> None:
     """Send the requests of one operation. If a replacement is rejected, create the old object again. Raises ApiError."""
     first, *creation = _requests(operation)
+    if creation and operation.edit.resource not in SELF_CONFLICTING:
+        with suppress(AlreadyExists):  # admission comes first, and what rejects the new object may reject the old one
+            execute(_requests(operation, **DRY_RUN)[-1])
     with suppress(*((NotFound, Conflict) if _deletes_pod(operation) else ())):
         execute(first)
     for request in creation:
@@ -46,8 +52,19 @@ def perform(operation: Operation, execute: Execute) -> None:
         try:
             execute(request)
         except ApiError:
-            execute(Request("create", *operation.edit[:2], body=manifest_of(operation.edit.before or {})))
+            execute(Request("create", *operation.edit[:2], body=recreation_manifest(operation.edit.before or {})))
             raise
+
+
+def recreation_manifest(obj: Obj) -> Obj:
+    """Return an object's manifest, with its owners and a node that the user has chosen."""
+    manifest = manifest_of(obj)
+    if owners := obj["metadata"].get("ownerReferences"):
+        manifest["metadata"]["ownerReferences"] = owners
+    specs = (each.get("fieldsV1", {}).get("f:spec", {}) for each in obj["metadata"].get("managedFields", ()))
+    if obj["kind"] == "Pod" and node_of(obj) and any("f:nodeName" in each for each in specs):
+        manifest["spec"]["nodeName"] = node_of(obj)
+    return manifest
 
 
 def _requests(operation: Operation, **options: Any) -> list[Request]:

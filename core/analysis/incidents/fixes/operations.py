@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
-from core.analysis.incidents.fixes.applying import Execute
+from core.analysis.incidents.fixes.applying import Execute, recreation_manifest
 from core.analysis.incidents.fixes.model import Edit, Operation, Verb
 from core.analysis.incidents.objects import JOBS, pod_warn_at, workload_of
 from core.analysis.incidents.repairs import failing_objects
@@ -12,9 +12,9 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.names import FIELDS
 from core.lib.apimachinery.patches import apply_patch
 from core.lib.kube.errors import Invalid
-from core.lib.kube.manifests import configuration_of, manifest_of, merge_patch
+from core.lib.kube.manifests import configuration_of, merge_patch
 from core.lib.kube.objects import Obj, clone, controller_of, is_deleting, is_true, key_of
-from core.lib.kube.pods import container_statuses, is_finished, is_mirror, node_of
+from core.lib.kube.pods import container_statuses, is_finished, is_mirror
 from core.lib.kube.requests import DRY_RUN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.secret_values import config_sources
@@ -33,14 +33,14 @@ def operation_for(edit: Edit, execute: Execute) -> Operation:
     if edit.after is None:
         return Operation(Verb.DELETE, edit)
     if edit.before is None:
-        return Operation(Verb.CREATE, edit, _manifest(edit.after))
+        return Operation(Verb.CREATE, edit, recreation_manifest(edit.after))
     patch, patch_type = _patch(edit.resource, configuration_of(edit.before), configuration_of(edit.after))
     try:
         execute(Request("patch", *edit[:3], body=clone(patch), patch_type=patch_type, options=DRY_RUN))
     except Invalid:
         if edit.resource in IRREPLACEABLE or phase_of(edit.before) in ("Bound", "Released"):
             raise
-        return Operation(Verb.REPLACE, edit, _manifest(edit.after))
+        return Operation(Verb.REPLACE, edit, recreation_manifest(edit.after))
     return Operation(Verb.PATCH, edit, patch, patch_type)
 
 
@@ -57,17 +57,6 @@ def _without_order(patch: Any) -> Any:
     if isinstance(patch, dict):
         return {key: _without_order(value) for key, value in patch.items() if not key.startswith("$setElementOrder")}
     return list(map(_without_order, patch)) if isinstance(patch, list) else patch
-
-
-def _manifest(obj: Obj) -> Obj:
-    """Keep the owners, and a node that the user has chosen."""
-    manifest = manifest_of(obj)
-    if owners := obj["metadata"].get("ownerReferences"):
-        manifest["metadata"]["ownerReferences"] = owners
-    specs = (each.get("fieldsV1", {}).get("f:spec", {}) for each in obj["metadata"].get("managedFields", ()))
-    if obj["kind"] == "Pod" and node_of(obj) and any("f:nodeName" in each for each in specs):
-        manifest["spec"]["nodeName"] = node_of(obj)
-    return manifest
 
 
 def readers_of(view: ClusterView, resource: str, namespace: str, name: str) -> Iterator[Obj]:
@@ -108,9 +97,11 @@ def _of_workload(view: ClusterView, edit: Edit, edits: list[Edit], *, is_reading
     if edit.resource in ("pods", JOBS):
         owner = "cronjobs.batch", edit.namespace, (controller_of(before) or {}).get("name")
         if cronjob := next((each.after for each in edits if each[:3] == owner), None):
-            yield Operation(Verb.REPLACE, edit, _manifest(after | {"spec": cronjob["spec"]["jobTemplate"]["spec"]}))
+            yield Operation(
+                Verb.REPLACE, edit, recreation_manifest(after | {"spec": cronjob["spec"]["jobTemplate"]["spec"]})
+            )
         elif is_reading or is_true(before, "Failed") or any(before is after or is_finished(pod) for pod in stuck):
-            yield Operation(Verb.REPLACE, edit, _manifest(after))
+            yield Operation(Verb.REPLACE, edit, recreation_manifest(after))
         return
     has_new_template = bool(pods) and template_of(before) != template_of(after)
     if edit.resource not in WITH_ROLLOUTS:
