@@ -34,8 +34,8 @@ export class Plots {
     });
   }
 
-  /** `axis`: {range, left, wide} of the timeline. `at` is the time that is shown, and `subject` that of the open panel. */
-  draw(series, axis, now, at, subject) {
+  /** `axis`: {range, left, wide} of the timeline. `at` is the time that is shown, and `subject` that of the open panel. `tables` has the objects at that time. */
+  draw(series, axis, now, at, subject, tables) {
     const [isBig, wanted] = [this.page.dataset.big === 'true', subject.replace(/^service\//, '')];
     const most = innerHeight < TALL || isBig ? 1 : ROWS_MAX;
     // On a projector, a plot takes height that the diagram's text needs, so it appears only on request.
@@ -53,7 +53,8 @@ export class Plots {
         drawPlots(inside, steps(seen, axis.wide / (to - from)), axis, xOf);
         inside.path('hand', `M${xOf(at)} 0v${ROW}`, 'present');
         drawOutages(inside, failures, axis, xOf);
-        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - RECENT), at)), failures.at(-1), axis);
+        const isDeleted = tables && !tables.services?.has(service) && series.get(service)[0][0] <= at;
+        drawFigures(inside, service, total(within(series.get(service), Math.floor(at - RECENT), at)), failures.at(-1), axis, isDeleted);
       }));
     });
   }
@@ -84,10 +85,12 @@ function drawOutages(pen, list, { left, wide }, xOf) {
 }
 
 /** The Service's name, which opens its panel, and the figures of the last minute or of its incident. */
-function drawFigures(pen, service, recent, outage, { left, wide }) {
+function drawFigures(pen, service, recent, outage, { left, wide }, isDeleted) {
   const reported = failuresOf(`service/${service}`);
-  const period = reported ? tr('now') : tr('last minute');
-  const figures = [reported ? failureText(reported.percent) : tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency({ ...recent, ...reported }) })];
+  const period = reported || isDeleted ? tr('now') : tr('last minute');
+  const measured = [reported ? failureText(reported.percent) : tr('success {rate}', { rate: successRate(recent) }), tr('latency {time}', { time: latency({ ...recent, ...reported }) })];
+  // The clients of a deleted Service fail at the DNS lookup, which is not counted as a request.
+  const figures = isDeleted ? [tr('deleted'), ''] : measured;
   const [name, namespace = tr('Service')] = called(service).split('/').reverse();
   const button = pen.button('name', `service/${service}`, [tr('Service {service}', { service }), period, ...figures, outage?.say].filter(Boolean).join(', '), 'row', (inside) => {
     inside.rect('area', 8, 3, left - 14, ROW - 6, 6, 'area');
@@ -96,6 +99,6 @@ function drawFigures(pen, service, recent, outage, { left, wide }) {
   });
   button.setAttribute('tabindex', '0');
   pen.text('period', left + wide + 4, RATE.top + 8, period, 'tiny mute');
-  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `tiny ${reported || recent.failed ? 'tone-bad' : 'mute'}`);
+  pen.text('success', left + wide + 4, RATE.top + 22, figures[0], `tiny ${isDeleted || reported || recent.failed ? 'tone-bad' : 'mute'}`);
   pen.text('mean', left + wide + 4, RATE.top + 36, figures[1], 'tiny mute');
 }

@@ -91,7 +91,7 @@ export class TimeRoom {
       const word = isOn || !this.isLive() ? [this.timeline.isFinal ? '' : tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
       this.bar.draw(withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []), this.now(), isOn ? this.timeline.started + at : null, word);
-      if (this.bar.range) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject);
+      if (this.bar.range) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject, this.play.state?.tables);
     });
   }
 

@@ -107,6 +107,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{percent} fail": "{percent} Fehler",
 "idle": "untätig",
 "quorum lost": "Quorum verloren",
+"deleted": "gelöscht",
 "a button\u0004Restart": "Neu starten",
 "Pods": "Pods",
 "machine {state}": "Maschine {state}",
