@@ -5,6 +5,26 @@ import { tr } from '../language.js';
 import { updateHtml } from '../update-dom.js';
 import { report } from './report.js';
 
+const STORAGE_KEY = `fixes:${location.pathname}`;
+
+/** @returns {Record<string, string>} The HTML of this tab's results before a reload, by the id of their output. */
+function storedResults() {
+  try {
+    return JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '{}');
+  } catch {
+    return {};
+  }
+}
+
+/** @param {Record<string, string>} results */
+function storeResults(results) {
+  try {
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(results));
+  } catch {
+    // The browser forbids storage, so a reload loses the results.
+  }
+}
+
 export class IncidentPane {
   /** @param {HTMLElement} root */
   constructor(root) {
@@ -18,9 +38,12 @@ export class IncidentPane {
     // A new visit starts with the event log, unless an incident still lasts.
     const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
     if (navigation?.type === 'navigate' && !root.closest('.recording')) this.select(this.tabs[1]);
+    if (navigation?.type === 'navigate') storeResults({}); // the user, the language or the cluster may have changed
     document.addEventListener('htmx:finally:request', (event) => {
-      const { target } = /** @type {CustomEvent} */ (event).detail.ctx;
-      if (target instanceof HTMLOutputElement && root.contains(target)) this.reveal(target);
+      const { target, response, text } = /** @type {CustomEvent} */ (event).detail.ctx;
+      if (!(target instanceof HTMLOutputElement && root.contains(target))) return;
+      if (response?.status === 200) storeResults({ ...storedResults(), [target.id]: text });
+      this.reveal(target);
     });
     for (const tab of this.tabs) {
       tab.addEventListener('click', () => {
@@ -38,6 +61,7 @@ export class IncidentPane {
 
   restoreResults() {
     for (const output of this.list.querySelectorAll('.incident > output')) {
+      if (!this.results.has(output.id)) output.innerHTML = storedResults()[output.id] ?? '';
       const known = this.results.get(output.id) ?? output;
       if (known !== output) output.replaceWith(known);
       this.results.set(output.id, known);

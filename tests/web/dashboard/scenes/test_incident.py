@@ -1,10 +1,15 @@
 """The whole screen follows the report that the feed delivers."""
 
 import json
+from contextlib import contextmanager
 
 import pytest
+from django.template.loader import render_to_string
 from playwright.sync_api import expect
 
+from core.analysis.incidents.fixes.model import Fix
+from core.web.dashboard.views.fixes import TEMPLATE
+from tests.support.analysis.incidents.fix_cases import base, play
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.recorded_site import Feed, recorded_site, responses_of
 from tests.support.web.dashboard.scenes import clusters
@@ -53,3 +58,45 @@ def test_a_report_opens_the_workload_once_and_gives_all_views_its_figures():
         responses[REPORT] = json.dumps(report).encode()
         page.goto(f"{origin}/clusters/test/")
         expect(page.locator(".part-summary")).to_be_visible()
+
+
+@contextmanager
+def dashboard_of(responses):
+    with (
+        chromium(level="") as browser,
+        recorded_site(responses) as origin,
+        browser.new_page(viewport=SMALL_LAPTOP) as page,
+    ):
+        page.add_init_script(FROZEN_TIME)
+        Feed(page)
+        page.goto(f"{origin}/clusters/demo/")
+        yield page
+
+
+def test_the_plot_of_a_deleted_service_has_no_success_rate():
+    responses = responses_of(world := base(), "")
+    with dashboard_of(responses) as page:
+        expect(page.locator("#plots")).to_contain_text("success 100 %")
+    with dashboard_of(responses_of(play(world, "delete service web", 10), "")) as page:
+        expect(page.locator("#plots .tone-bad")).to_have_text("deleted")
+        expect(page.locator("#plots")).not_to_contain_text("100 %")
+
+
+def test_a_found_fix_survives_a_reload_until_it_is_applied():
+    responses = responses_of(play(base(), "delete service web", 40), "")
+    fix = render_to_string(TEMPLATE, {"cluster": {"name": "demo"}, "fix": Fix("It works.", ()), "token": "abc"})
+    responses |= {"/clusters/demo/do/find-fix": fix.encode(), "/clusters/demo/do/apply-fix": b"Applied"}
+    with dashboard_of(responses) as page:
+        result = page.locator(".incident > output")
+        page.get_by_role("button", name="Find a fix").click()
+        expect(result).to_contain_text("It works.")
+        page.reload()
+        expect(result).to_contain_text("It works.")
+        with page.expect_request("**/do/apply-fix") as sent:
+            page.get_by_role("button", name="Apply the fix").click()
+        assert "fix=abc" in sent.value.post_data
+        expect(result).to_have_text("Applied")
+        page.reload()
+        expect(result).to_have_text("Applied")
+        page.goto(f"{page.url}?lang=en")
+        expect(result).to_be_empty()
