@@ -109,3 +109,8 @@ def test_puzzle_hides_its_cause_until_the_student_moves_on():
         assert outlook_of(view_of(player)) is None
         column(player, "open summary")
         assert outlook_of(view_of(player)) is not None
+
+
+def test_the_status_line_does_not_answer_the_question_about_the_probe():
+    with playing("basics-probes") as player:
+        assert "data-hides-cause" in column(player, "open event")
