@@ -77,6 +77,7 @@ MIDDLEWARE = [
     "core.web.common.guards.middleware.check_permissions",
     "core.hosting.bodies.body_refusals",
 ]
+MESSAGE_STORAGE = "core.web.common.messages.DistinctStorage"
 DATA_UPLOAD_MAX_MEMORY_SIZE = (
     8 * 1024 * 1024
 )  # of a form without its files: the editor's limit (core.web.common.body_limits)
