@@ -52,6 +52,7 @@ class Finding:
     at: float | None = None
     told: tuple[TraceLine, ...] = ()
     reason: str = field(default="", compare=False)
+    is_for_author: bool = False  # it can quote the lab's source, so the students of a class do not see it
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,4 +39,4 @@ class Broken(Step):
 
 def broken_result(problem: str) -> StepResult:
     """Of a step that cannot be judged."""
-    return StepResult(StepStatus.OPEN, (Finding(SKIP.format(problem=problem), StepStatus.WRONG),))
+    return StepResult(StepStatus.OPEN, (Finding(SKIP.format(problem=problem), StepStatus.WRONG, is_for_author=True),))
