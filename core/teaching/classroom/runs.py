@@ -16,7 +16,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.loop.control import pause
-from core.teaching.classroom import dates, scores, waiting
+from core.teaching.classroom import dates, scores, step_checks, waiting
 from core.teaching.classroom.submissions import freezing
 from core.teaching.labs.drills.jobs import JobFailed
 from core.teaching.labs.exams import timing
@@ -79,6 +79,7 @@ def end_attempt(work: AssignmentWork, attempt: int) -> None:
         _refuse_if_closed(work)
         if attempt >= policy_of(work).attempts:
             raise NotStarted(tr("you have no attempts left"))
+        step_checks.check_work(work)  # queues a measurement that a restart has lost
         if activities()[work.classroom.kind].is_busy(work):
             raise NotStarted(tr("finish your current attempt, and wait for its result"))
         scores.hand_in(work, now=WallClock().wall())

@@ -16,7 +16,7 @@ class Record:
     tries    how often was answered, `hints` how many were asked for
     passed   when it was passed; None while it is not, or was skipped
     truth    what the run said to a prediction, the first time that it could be seen: it locks the guess
-    kept     the ID of the checkpoint from the start of the step
+    kept     the ID of the checkpoint from the start of the step; of a drill's repair: that of a queued check
     draft    what was written since the last answer
     judged   how far the history had come when the step was passed, or when it told the truth; None when that part of it was
              taken back
@@ -32,7 +32,8 @@ class Record:
     notes    of a drill's repair: the harmless leftovers that the last check has found
     baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
     earned   of a task's goals: the points of the best check, of `maximum`
-    files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
+    files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam,
+             or for a queued check
     has_earlier_pass  the step was passed before the student started over
     passing_answer    the answer that passed, if the student has changed it since
     answered the wall-clock time of the last written answer or check, or of the start of the first passing experiment

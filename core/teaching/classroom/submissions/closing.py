@@ -14,6 +14,7 @@ from core.simulator import periodic
 from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import scores
 from core.teaching.classroom.submissions import drill_regrading, freezing
+from core.teaching.labs.drills import lost_checks
 from core.teaching.labs.runs.policy import MINUTE, policy_in
 
 logger = logging.getLogger(__name__)
@@ -36,6 +37,7 @@ def freeze_due() -> None:
     for assignment in ended.select_related("course").order_by("-pk"):
         _freeze_closed(assignment, now)
     drill_regrading.queue_checks()
+    lost_checks.resume_all()
 
 
 def wake() -> None:

@@ -6,7 +6,7 @@ from core.lib.language import marked
 from core.models import AssignmentWork, LabRun
 from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.labs.drills.jobs import JobFailed
-from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.results import queued_checkpoint, result_of
 from core.teaching.labs.drills.session import NOT_EVALUATED, lab_of
 from core.teaching.labs.drills.starting import set_up_error, start_drill
 from core.teaching.labs.drills.steps import Repair
@@ -33,6 +33,10 @@ class DrillActivity(LabActivity):
         except JobFailed as error:
             raise BadCluster(set_up_error(name, error)) from error
         assign_cluster(work, run.cluster)
+
+    def is_busy(self, work: AssignmentWork) -> bool:
+        """A check that a restart has interrupted counts too."""
+        return super().is_busy(work) or any(map(queued_checkpoint, LabRun.objects.filter(cluster__student=work)))
 
     def score(self, work: AssignmentWork) -> Score | None:
         """Return the points for the diagnosis and the repair. If the drill cannot be read any more, each is worth one."""

@@ -5,7 +5,7 @@ from typing import Any
 
 from core.lib.language import retold, tr
 from core.models import LabRun
-from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills import jobs, lost_checks
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.exam_column import exam_context
 from core.teaching.labs.drills.goal_list import goal_states, is_diagnosis_open, task_score, without_faulty_objects
@@ -28,6 +28,7 @@ from core.teaching.labs.runs.policy import DEBRIEF_HELD
 def poll(run: LabRun) -> int | None:
     """Return the place of the run's check in the queue, and keep the server of the checks running."""
     jobs.prepare()
+    lost_checks.resume(run)
     if (position := checks.position(run.pk)) is None:
         run.refresh_from_db(fields=["steps"])  # a check may have ended since the row was read
     return position

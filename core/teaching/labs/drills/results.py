@@ -67,6 +67,11 @@ def result_of(run: LabRun) -> DrillResult:
     )
 
 
+def queued_checkpoint(run: LabRun) -> int:
+    """Return the ID of the checkpoint that a student's unfinished check judges, or 0."""
+    return int(_record(run, Repair.kind).get("kept", 0)) if is_drill(run) else 0
+
+
 def goal_fields(record: dict[str, Any], verdict: Verdict, *, counts: bool) -> dict[str, Any]:
     """Return what a verdict changes about the goals in the repair's record. The best check counts."""
     maximum = record.get("maximum", 0)  # the author may have changed the points since the run started

@@ -11,11 +11,11 @@ from django.dispatch import Signal
 
 from core.lib.language import noted, phrase, tr
 from core.linux.kernel.inodes import Tree
-from core.models import AssignmentWork, Cluster, DrillEvent, ExamTask, LabRun
+from core.models import AssignmentWork, Cluster, DrillEvent, ExamTask, LabRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.history import forks
-from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import Mark
@@ -24,7 +24,7 @@ from core.teaching.labs.drills.baseline import Setting
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.home_files import checked_files
 from core.teaching.labs.drills.overload import judge_within_limit
-from core.teaching.labs.drills.results import DrillResult, goal_fields, result_of
+from core.teaching.labs.drills.results import DrillResult, goal_fields, queued_checkpoint, result_of
 from core.teaching.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
 from core.teaching.labs.drills.verdict import Expectations, Verdict
 from core.teaching.labs.model.lab import Lab
@@ -162,7 +162,7 @@ class DrillSession:
         """Queue a check of the cluster as it is now. It counts from now, unless the learner has given up."""
         self._refuse_in_exam()
         self._refuse_if_closed()
-        if checks.position(self.run.pk) is None:
+        if checks.position(self.run.pk) is None and not queued_checkpoint(self.run):
             state = state_of(self.run.cluster)
             home = learner_files(self.run)
             files = checked_files(home, self.drill.repair.criteria)
@@ -170,9 +170,35 @@ class DrillSession:
             own._home, own._requested = home, WallClock().wall()
             own.run.edition = self.run.edition  # that of its drill
             counts = not (own.result.has_debrief or own.result.is_abandoned)
+            if counts and own.is_assigned and not own.exam_task and not own._save_request(files):
+                return
             checks.submit(
                 self.run.pk, partial(own.judge, state, counts=counts), requester=requester_of(own.run.cluster)
             )
+
+    def _save_request(self, files: Tree) -> bool:
+        """Store what `repeat_check` needs. Return False if a parallel request was first."""
+        cluster = self.run.cluster
+        saved = checkpoints.keep(cluster, SavedCheckpoint.Why.ASKED, Repair.kind, found=take(cluster, past=0))
+        with self._locked():
+            if queued_checkpoint(self.run):
+                saved.delete()
+                return False
+            self.run.steps[Repair.kind] |= {"kept": saved.pk, "files": encode_files(files), "answered": self._requested}
+        return True
+
+    def repeat_check(self) -> None:
+        """Judge the stored request for a check, if it still has no verdict."""
+        record = self.record(Repair.kind)
+        if not record.kept:
+            return
+        try:
+            self._files, self._requested = decode_files(record.files), record.answered
+            self._home = learner_files(self.run) | self._files
+            self.judge(checkpoints.opened(self.run.cluster.checkpoints.get(pk=record.kept)), counts=True)
+        except Exception:  # otherwise, it would be queued forever
+            logger.exception("Cannot repeat the check of run %s", self.run.pk)
+            self.store(Verdict(NOT_EVALUATED), state_of(self.run.cluster), counts=False)
 
     def abandon_repair(self) -> None:
         """Give up the points of the repair, to see the choices of the diagnosis. Raises BadAnswer."""
@@ -270,6 +296,9 @@ class DrillSession:
         with suppress(LabRun.DoesNotExist), self._locked():
             stored, before = self.run.steps[Repair.kind], self.result
             gains = gains_of(stored)
+            if saved := queued_checkpoint(self.run):
+                SavedCheckpoint.objects.filter(pk=saved, cluster=self.run.cluster_id).delete()
+                stored |= {"kept": 0, "files": {}}
             if before.is_task and not before.earned and self.is_assigned and not self.exam_task:
                 stored["maximum"] = self.drill.repair.criteria.maximum  # a regrade may have changed it
             stored["verdict"] = [stage or PASSED, *problems]

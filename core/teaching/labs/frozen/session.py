@@ -27,7 +27,8 @@ def exercise_of(submission: FrozenSubmission) -> Lab | None:
 
 def graded_files(submission: FrozenSubmission) -> Tree:
     """Return the files that the goals of an exam task named when the exam ended."""
-    return decode_files(submission.steps.get(Repair.kind, {}).get("files", {}))
+    record = submission.steps.get(Repair.kind, {})
+    return {} if record.get("kept") else decode_files(record.get("files", {}))  # a queued check has its own files
 
 
 def _live_run_id(submission: FrozenSubmission) -> int | None:

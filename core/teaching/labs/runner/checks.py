@@ -1,7 +1,7 @@
 """Runs checks in the background, one for each run at a time. A thread waits for a check's jobs, and stores the result.
 
-The web process claims the run meanwhile. If that process stops, a learner can ask for the check again at no cost, and a
-periodic job resubmits grading from the database.
+The web process claims the run meanwhile. If that process stops, periodic jobs resubmit grading and the checks of
+assignments from the database. Any other learner can ask for the check again at no cost.
 """
 
 import logging

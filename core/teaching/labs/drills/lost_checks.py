@@ -1,0 +1,27 @@
+"""Queues a student's check again after a restart has emptied the queue."""
+
+from functools import partial
+
+from core.models import LabRun
+from core.simulator.jobs.requesters import requester_of
+from core.teaching.labs.drills.results import queued_checkpoint
+from core.teaching.labs.drills.session import DrillSession, lab_of
+from core.teaching.labs.drills.steps import Repair
+from core.teaching.labs.runner import checks
+
+
+def resume(run: LabRun) -> None:
+    """Queue the run's unfinished check, unless a process has it."""
+    if queued_checkpoint(run) and checks.position(run.pk) is None:
+        checks.submit(run.pk, partial(_repeat, run.pk), requester=requester_of(run.cluster))
+
+
+def resume_all() -> None:
+    """Queue every lost check, also of students who have closed the page."""
+    for run in LabRun.objects.filter(cluster__checkpoints__about=Repair.kind).select_related("cluster"):
+        resume(run)
+
+
+def _repeat(run_id: int) -> None:
+    run = LabRun.objects.select_related("cluster").get(pk=run_id)
+    DrillSession(run, lab_of(run)).repeat_check()
