@@ -1,9 +1,10 @@
-"""Plays seeded terms through the views, and compares every page and export with a model of two rules.
+"""Plays seeded terms through the views, and compares every page and export with a model of three rules.
 
 1. An assignment keeps its edition until the teacher regrades it.
-2. A point counts from the time of its check, whatever the student does later.
+2. A point counts from the time of its check, whatever the student does later. An exam grades the work at its end.
+3. An exam closes the student's other work while it runs.
 
-The model keeps only a log of what the student did. A stub replaces the simulation of a task's check.
+The model keeps only a log of what the student did. Stubs replace the simulation of a check and of a game day.
 """
 
 import csv
@@ -11,30 +12,43 @@ import io
 import random
 import re
 import shutil
+from dataclasses import replace
+from functools import cache
 from typing import NamedTuple
 
 import pytest
 from django.urls import reverse
 
-from core.models import Assignment, AssignmentWork, Course, Enrollment, IdentityProvider
+from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment, Exam, IdentityProvider
 from core.teaching.campus import outbox
-from core.teaching.classroom import dates, gradebook, pinning, step_checks
+from core.teaching.classroom import assignments, dates, gradebook, pinning, runs, step_checks
 from core.teaching.classroom.submissions import closing
 from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.proofs import START
 from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import ending
+from core.teaching.labs.game_days import starting
+from core.teaching.labs.game_days.budget import Result
+from core.teaching.labs.game_days.session import GameDaySession
 from core.teaching.labs.loading import registry
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.activities import assign_cluster
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
+from tests.support.teaching.classroom.exam_tasks import choose, results
 from tests.support.teaching.classroom.submissions import one_task, write
 from tests.support.teaching.labs.custom_lab import home, write_lab
+from tests.support.teaching.labs.drills.runs import NAME as DRILL
+from tests.support.teaching.labs.drills.runs import broken_cluster
 from tests.support.teaching.labs.drills.tasks import ANSWER, NAME
 from tests.support.wall_clock import stop_wall_clock
+from tests.support.world import World
 
 __all__ = ["folder", "home", "one_task"]
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 TICK = 120  # wall seconds between two events
+GAME_DAY = "losing-a-node"
 POINTS = r"Points: ([\d.]+) of ([\d.]+)"
 ESSAY = "---\nkind: write\ntitle: Explain\nask: Why?\npoints: 3\n---\n"
 EVENTS = (
@@ -54,6 +68,35 @@ class Action(NamedTuple):
     time: float
     attempt: int
     what: object
+
+
+class CheckQueue(dict):
+    """Holds the check of each run until `finish`. A regrade does not wait."""
+
+    def __init__(self, monkeypatch):
+        monkeypatch.setattr(checks, "submit", lambda key, run, **_: self.setdefault(key, run) if key > 0 else run())
+        monkeypatch.setattr(checks, "position", lambda key: 1 if key in self else None)
+
+    def finish(self):
+        for key in list(self):
+            self[key]()
+            del self[key]
+
+
+class BuiltIn:
+    """A copy that takes the place of a built-in exercise."""
+
+    def __init__(self, parent, name, home, monkeypatch):
+        original, listed = next(parent.glob(f"*{name}")), registry._folders_in
+        replaced = {original: shutil.copytree(original, home / ".catalog" / original.name)}
+        monkeypatch.setattr(registry, "_folders_in", lambda *args: [replaced.get(each, each) for each in listed(*args)])
+        self.lesson = replaced[original] / "lesson.md"
+        self.text = self.lesson.read_text()
+
+    def publish(self, edition, old, new):
+        self.lesson.write_text(
+            self.text.replace(old, new).replace("\n---\nkind:", f"\n\nEdition {edition}.\n\n---\nkind:")
+        )
 
 
 class Term(Assigned):
@@ -161,7 +204,7 @@ class Term(Assigned):
         self.begin()
 
     def finish_check(self):
-        """Only a task has a queue."""
+        """A lab has no queue."""
 
     def some_time(self, earliest):
         return self.random.randrange(int(earliest), int(max(earliest, self.clock.time)) + 2 * TICK, TICK)
@@ -244,19 +287,36 @@ class LabTerm(Term):
         self.log = [each._replace(what="graded essay") if each.what == "essay" else each for each in self.log]
 
 
-class TaskTerm(Term):
-    """A built-in task. Each edition has other points for the second goal. A check waits until a later event."""
+class QueuedTerm(Term):
+    """Homework whose check waits until a later event."""
 
-    WORK = (*["request_check"] * 5, *["finish_check"] * 3)
+    def __init__(self, activity, seed, monkeypatch):
+        self.queue, self.requested = CheckQueue(monkeypatch), None
+        super().__init__(activity, seed)
+
+    def restart(self):
+        """The server stops while a check waits."""
+        if not self.requested:
+            self.request_check()
+        self.queue.clear()
+
+    def finish_check(self):
+        if self.requested:
+            self.queue.finish()
+            step_checks.check_active()
+            self.log.append(self.requested)
+            self.requested = None
+
+
+class TaskTerm(QueuedTerm):
+    """A built-in task. Each edition has other points for the second goal."""
+
+    WORK = (*["request_check"] * 5, *["finish_check"] * 3, "restart")
 
     def __init__(self, seed, home, monkeypatch):
-        self.original, listed = next(registry.DRILLS.glob(f"*{NAME}")), registry._folders_in
-        self.copy, self.queue = shutil.copytree(self.original, home / ".catalog" / self.original.name), []
-        replaced = {self.original: self.copy}
-        monkeypatch.setattr(registry, "_folders_in", lambda *args: [replaced.get(each, each) for each in listed(*args)])
+        self.exercise = BuiltIn(registry.DRILLS, NAME, home, monkeypatch)
         monkeypatch.setattr(jobs, "judge", self.judge)
-        monkeypatch.setattr(checks, "submit", lambda key, run, **_: self.queue.append(run) if key > 0 else run())
-        super().__init__(f"drill/{NAME}", seed)
+        super().__init__(f"drill/{NAME}", seed, monkeypatch)
 
     @staticmethod
     def judge(state, expectations, *_):
@@ -265,9 +325,7 @@ class TaskTerm(Term):
         return Verdict("now" if met < 3 else "", (), tuple(index < met for index in range(3)), earned, criteria.maximum)
 
     def write_edition(self):
-        lesson = (self.original / "lesson.md").read_text().replace("points: 2", f"points: {2 + self.newest}")
-        lesson = lesson.replace("---\nkind: repair", f"\nEdition {self.newest}.\n---\nkind: repair")
-        (self.copy / "lesson.md").write_text(lesson)
+        self.exercise.publish(self.newest, "points: 2", f"points: {2 + self.newest}")
 
     @property
     def maximum(self):
@@ -289,22 +347,193 @@ class TaskTerm(Term):
         self.do("check")
         write(ANSWER, "")
 
-    def finish_check(self):
-        if self.queue:
-            self.queue.pop()()
-            self.log.append(self.requested)
+
+class DrillTerm(QueuedTerm):
+    """A built-in drill. Each edition has other points for the diagnosis. A fast clock stands for the repair."""
+
+    WORK = (*["diagnose"] * 4, *["request_check"] * 2, "finish_check", "restart")
+
+    def __init__(self, seed, home, monkeypatch):
+        self.exercise = BuiltIn(registry.DRILLS, DRILL, home, monkeypatch)
+        monkeypatch.setattr(jobs, "set_up", self.set_up)
+        monkeypatch.setattr(jobs, "judge", self.judge)
+        super().__init__(f"drill/{DRILL}", seed, monkeypatch)
+
+    def set_up(self, drill):
+        self.drill, broken = drill, broken_cluster()
+        state = replace(broken.state, cluster=broken.state.cluster.with_values(seed=drill.card.seed))
+        return broken._replace(state=state, suspects=[drill.cause.objects[0], "node/other"])
+
+    @staticmethod
+    def judge(state, *_):
+        (cluster,) = state.cluster
+        return Verdict("" if cluster["speed"] == 2 else "now")
+
+    def write_edition(self):
+        self.exercise.publish(self.newest, "kind: cause", f"kind: cause\npoints: {2 + self.newest}")
+
+    @property
+    def maximum(self):
+        return 3 + self.edition
+
+    def worth(self, done):
+        return (2 + self.edition) * ("right" in done) + ("repaired" in done)
+
+    def diagnose(self):
+        """Only the first diagnosis of an attempt counts."""
+        cause, what = self.drill.cause, self.random.choice(("right", "right", "wrong"))
+        suspect = cause.objects[0] if what == "right" else "node/other"
+        self.do("answer", suspect, cause.choices(self.drill.card.seed).index(cause.cause))
+        if not {"right", "wrong"} & {each.what for each in self.log if each.attempt == self.attempt}:
+            self.note(what)
+
+    def request_check(self):
+        self.finish_check()
+        self.requested = Action(self.clock.time, self.attempt, self.random.choice(("repaired", "broken")))
+        Cluster.objects.update(speed=2 if self.requested.what == "repaired" else 1)
+        self.do("check")
+        Cluster.objects.update(speed=1)
+
+
+class GameDayTerm(QueuedTerm):
+    """A built-in game day. Each edition has other points for the experiment."""
+
+    WORK = (*["request_check"] * 3, *["finish_check"] * 2, "restart")
+
+    def __init__(self, seed, home, monkeypatch):
+        self.exercise = BuiltIn(registry.GAME_DAYS, GAME_DAY, home, monkeypatch)
+        state = game_day_cluster()
+        monkeypatch.setattr(starting, "first_state", lambda *_: state)
+        monkeypatch.setattr(GameDaySession, "_measure", lambda *_: Result([10 if self.requested.what else 70], 40, 80))
+        super().__init__(f"game-day/{GAME_DAY}", seed, monkeypatch)
+
+    def write_edition(self):
+        self.exercise.publish(self.newest, "kind: experiment", f"kind: experiment\npoints: {self.newest + 2}")
+
+    @property
+    def maximum(self):
+        return 2 + self.edition
+
+    def worth(self, done):
+        return self.maximum * any(done)
+
+    def begin(self, **form):
+        super().begin(**form)
+        self.do("on")
+
+    def request_check(self):
+        self.finish_check()
+        self.requested = Action(self.clock.time, self.attempt, self.random.choice((True, False)))
+        for action in ("start-experiment", "skip-experiment", "rewind"):
+            self.do(action)
+        assert self.queue
+
+
+@cache
+def game_day_cluster():
+    lab = registry.lab_named(GAME_DAY)
+    return starting.first_state(lab, lab.experiment, 1, START)
+
+
+class ExamTerm(Assigned):
+    """An exam with the task of `TaskTerm`, and homework in the cluster `test`."""
+
+    EVENTS = (*["answer"] * 4, *["publish", "regrade", "reopen", "switch_rule"] * 2, "end", "collect", "time_out")
+
+    def __init__(self, seed, home, monkeypatch):
+        self.random, self.clock = random.Random(seed), stop_wall_clock()
+        self.exercise, self.queue = BuiltIn(registry.DRILLS, NAME, home, monkeypatch), CheckQueue(monkeypatch)
+        self.edition, self.newest, self.goals_met, self.points = 0, -1, 0, 0
+        self.is_running, self.is_open_book = True, False
+        monkeypatch.setattr(jobs, "judge", TaskTerm.judge)
+        self.publish()
+        super().__init__("exam/cka")
+        choose(self, NAME, minutes="10")
+        homework = assignments.add(Course.objects.get(), "cluster", "managed", assignments.Schedule())
+        assign_cluster(runs.work_in(homework, Enrollment.objects.get()), World(workers=0).cluster)
+        self.url = self.open()
+        self.task_url = self.browser.post(f"{self.url}tasks/1").url
+
+    def play(self, *events):
+        for count, event in enumerate(events, 1):
+            self.clock.advance(15)
+            getattr(self, event)()
+            self.queue.clear()  # the server restarts
+            ending.check_deadlines()
+            self.queue.finish()
+            self.compare(events[:count])
+
+    def compare(self, events):
+        is_closed = self.is_running and not self.is_open_book
+        assert self.browser.get("/api/clusters/test").status_code == (403 if is_closed else 200), f"rule 3: {events}"
+        assert f"Edition {self.edition}." in self.browser.get(f"{self.task_url}step").text, f"rule 1: {events}"
+        if not self.is_running:  # a reopened exam keeps its points
+            self.points = round(2 * sum((1, 2 + self.edition, 1)[: self.goals_met]) / (4 + self.edition), 2)
+            assert number(results(self)[0][2]) == self.points, f"rule 2: {events}"
+            assert f"{self.points:g} of 2 points" in self.browser.get(self.url).text, f"rule 2: {events}"
+        assert number(self.exported()[0]) == self.points, f"rule 2: {events}"
+
+    def answer(self):
+        """Work after the end counts neither in a regrade nor after a reopening."""
+        goals_met = self.random.randint(1, 3)
+        write(ANSWER, "goal!" * goals_met)
+        if self.is_running:
+            self.goals_met = goals_met
+
+    def publish(self):
+        self.newest += 1
+        self.exercise.publish(self.newest, "points: 2", f"points: {2 + self.newest}")
+
+    def regrade(self):
+        self.configure("regrade")
+        self.edition = self.newest
+
+    def switch_rule(self):
+        self.is_open_book = not self.is_open_book
+        self.configure("open-book", is_open_book="on" * self.is_open_book)
+
+    def reopen(self):
+        self.change("reopen", minutes="10", note="power cut")
+        self.is_running = True
+
+    def end(self):
+        self.browser.post(f"{self.url}end")
+        self.is_running = False
+
+    def collect(self):
+        self.configure("collect")
+        self.is_running = False
+
+    def time_out(self):
+        Exam.objects.update(heartbeat=None)  # otherwise, the jump counts as an outage
+        self.clock.advance(3600)
+        self.is_running = False
 
 
 def number(shown):
     return 0 if shown in (None, "", "–") else float(shown)
 
 
-@pytest.mark.parametrize("seed", range(2))
-@pytest.mark.parametrize("kind", [LabTerm, TaskTerm])
+@pytest.mark.parametrize(
+    ("kind", "seed"),
+    [(LabTerm, 0), (LabTerm, 1), (TaskTerm, 0), (TaskTerm, 1), (DrillTerm, 2), (DrillTerm, 3), (GameDayTerm, 1)],
+)
 def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
     term, events = kind(seed, home, monkeypatch), [*EVENTS, *kind.WORK]
     term.random.shuffle(events)
     term.play(*events, "end_class", "finish_check", "move_due")
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_an_exam_follows_all_three_rules(seed, home, monkeypatch):
+    term = ExamTerm(seed, home, monkeypatch)
+    term.play("answer", *term.random.sample(term.EVENTS, len(term.EVENTS)), "end")
+
+
+def test_another_attempt_waits_for_a_measurement_that_a_restart_has_lost(home, monkeypatch):
+    term = GameDayTerm(0, home, monkeypatch)
+    term.restart()
+    assert "wait for its result" in term.open(after=1)
 
 
 def test_late_work_does_not_change_what_a_regrade_or_an_award_gives_on_time(home, monkeypatch):
