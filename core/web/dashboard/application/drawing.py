@@ -93,6 +93,8 @@ class Graph:
         if len(rows) > most:
             kept.append(Row("more", tr("and {count} more", count=len(rows) - most)))
         kept_ids = {row.id for row in kept}
+        if any((row.id, row.value) == ("spec.schedule", card.status) for row in kept):
+            card = replace(card, status="")
         has_more = is_pod or len(card.subjects) > 1 or bool(self._fields(card_id, is_open=True).keys() - kept_ids)
         return replace(card, rows=[*kept, *card.rows], can_open=self.has_fields and (has_more or card.is_open))
 

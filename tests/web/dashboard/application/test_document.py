@@ -370,3 +370,10 @@ def test_a_quota_shows_how_much_is_used():
     quota = {"spec": {"hard": {"pods": "4", "secrets": "1"}}, "status": {"used": {"pods": "3"}}}
     rows = field_rows("resourcequotas", quota, is_open=False)
     assert [(row.value, row.note) for row in rows] == [("4", "3 used"), ("1", "")]
+
+
+def test_a_cronjob_shows_its_schedule_once(world):
+    kubectl(world, "create cronjob report --image=busybox:1.37 --schedule=@daily")
+    subject = "object/cronjobs.batch/default/report"
+    for document in (drawn(world), drawn(world, subject), drawn(world, opened=[subject])):
+        assert text_of(document).count("@daily") == 1
