@@ -34,12 +34,15 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
     shown = list(subjects)
     width, height = size_of(closed.draw(shown, subjects))
     has_open = any(graph.cards[each].is_open for each in near)  # the user asked for more than fits
+    broken = (card for card, link in candidates if link.edge.state == State.BROKEN and link.ends[0] in subjects)
+    first_broken = next(broken, "")  # it can come after owned cards that have used up the space
     for index, (card, link) in enumerate(candidates):
         if set(link.ends).isdisjoint(shown):
             continue
         new_width, new_height = size_of(closed.draw([*shown, card], subjects))
         fits = new_width <= max(width, WIDTH) and (has_open or new_height <= max(height, HEIGHT))
-        if fits or (index == 0 and link.is_unmet and not named):
+        is_needed = card == first_broken or (index == 0 and link.is_unmet)
+        if fits or (is_needed and not named):
             shown.append(card)
     document = graph.draw(shown, subjects)
     return replace(document, cards=[replace(card, is_subject=card.id in subjects) for card in document.cards])

@@ -1,0 +1,27 @@
+"""The neighbors that a focus keeps when they do not all fit."""
+
+import pytest
+
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.story import story_of
+from core.web.dashboard.application.document import Query, document_of
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.mark.parametrize(("name", "key"), [("settings", "WRONG"), ("wrong", "GREETING")])
+def test_an_incident_keeps_the_configmap_that_two_replicasets_need(name, key):
+    world = World(members=1, workers=1)
+    kubectl(world, "create configmap settings --from-literal=GREETING=hello")
+    kubectl(world, "create deployment web --image=nginx:1.27 --replicas=0")
+    kubectl(world, "expose deployment web --port=80")
+    variable = {"name": "GREETING", "valueFrom": {"configMapKeyRef": {"name": name, "key": key}}}
+    for image in ("nginx:1.27", "nginx:1.28"):
+        template = {"spec": {"containers": [{"name": "nginx", "image": image, "env": [variable]}]}}
+        world.patch("deployments.apps", "default", "web", {"spec": {"replicas": 2, "template": template}})
+        world.run(30)
+    view = view_of(world)
+    document = document_of(view, Query(story_of(view, incidents(view)[0]).focus))
+    assert f"object/configmaps/default/{name}" in {edge.source for edge in document.edges if edge.state == "broken"}
