@@ -113,6 +113,7 @@ class Fact:
     given: Any
     truth: Truth
     seq: int = 0  # the journal position at which the result became known
+    time: float = 0  # the virtual time of that, because the position stays the same in an idle cluster
 
     @property
     def is_met(self) -> bool:

@@ -86,6 +86,18 @@ def test_explanation_follows_the_wrong_prediction_and_no_other_question(is_late)
         assert is_late or re.search(r'"facts-of"\s+hidden', rest)
 
 
+def test_result_leaves_the_footer_with_its_step_also_in_an_idle_cluster():
+    with playing("basics-pods") as player:
+        column(player, "kubectl run web --image=nginx:1.27", "run 10s", "open predict-exit", "answer stopped", "next")
+        page = column(player, "kubectl exec web -- nginx -s stop", "run 15s")
+        assert "That is Docker" in page.partition("</article>")[0]
+        steps = player.session.lab.steps[player.session.run.step + 1 :]
+        later = next(step for step in steps if not hasattr(step, "question"))
+        article, _, rest = column(player, f"open {later.id}").partition("</article>")
+        assert "That is Docker" not in article
+        assert "That is Docker" in rest
+
+
 def test_timeout_that_is_too_short_is_measured_named_and_reset():
     with playing("operations-cascading-failures") as player:
         column(player, "open slow", "kubectl set env deployment/payments BANK_DELAY=2s", "run 90s")

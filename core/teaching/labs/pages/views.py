@@ -26,6 +26,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history.clusterfile import SUFFIX
 from core.simulator.engine.lifecycle import suspension
 from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
+from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.course.topics import topic_of
 from core.teaching.labs.loading.private_uploads import check_visible, visible
 from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named
@@ -290,22 +291,22 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
-        **_predictions(session, state.facts, record.began.seq),
+        **_predictions(session, state.facts, record.began),
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,
     }
 
 
-def _predictions(session: LabSession, facts: list[Fact], began: int) -> dict[str, list[tuple[Fact, str, str]]]:
+def _predictions(session: LabSession, facts: list[Fact], began: Mark) -> dict[str, list[tuple[Fact, str, str]]]:
     """Sort the results by their place on the page. Below another question, a result would read as its answer."""
     question = getattr(session.step, "question", None)
     places: dict[str, list[tuple[Fact, str, str]]] = {"facts": [], "new_facts": [], "facts_before_question": []}
     for fact in facts:
         row = (fact, *_compared(fact, session.lab.translations.say))
-        if fact.question is question or (question is None and fact.seq >= began):
+        if fact.question is question or (question is None and (fact.seq, fact.time) > (began.seq, began.time)):
             places["new_facts"].insert(0, row)
-        elif fact.seq > began:
+        elif fact.seq > began.seq:
             places["facts_before_question"].insert(0, row)
         else:
             places["facts"].append(row)

@@ -254,7 +254,8 @@ class LabSession:
                 continue
             self._find_truth(place, step)
             if (record := self.record(step)) and record.truth and place <= self.run.step:
-                found.append(Fact(step.question, record.given, record.truth, record.judged.seq if record.judged else 0))
+                known = record.judged or Mark(0, 0, 0)
+                found.append(Fact(step.question, record.given, record.truth, known.seq, known.time))
         return found
 
     def lock_predictions(self) -> None:
