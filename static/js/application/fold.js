@@ -73,15 +73,15 @@ function foldCard(card, edges, step) {
 }
 
 /**
- * Returns the document with only names and statuses, except on the cards that the user opened.
+ * Returns the document with only names and statuses.
  *
- * @template {{ cards: { is_open?: boolean }[], edges: object[] }} T
+ * @template {{ cards: object[], edges: object[] }} T
  * @param {T} content
  * @returns {T}
  */
 export const withoutFields = (content) => ({
   ...content,
-  cards: content.cards.map((card) => (card.is_open ? card : { ...card, rows: [] })),
+  cards: content.cards.map((card) => ({ ...card, rows: [], can_open: false })),
   edges: content.edges.map((edge) => ({ ...edge, source_row: '', target_row: '', label: '', message: '' })),
   notes: [],
 });

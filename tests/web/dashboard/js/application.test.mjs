@@ -264,7 +264,7 @@ test('the cards of a column are in the order of their names', () => {
 
 test('a document without fields keeps its cards, and has no value', () => {
   const edges = [edge('a', 'b', { message: 'not port 80' })];
-  const content = withoutFields({ cards: [card('a', 2), card('b', 1)], edges, notes: ['80'] });
+  const content = withoutFields({ cards: [card('a', 2), { ...card('b', 1), is_open: true }], edges, notes: ['80'] });
   assert.equal(content.cards.length, 2);
   assert.doesNotMatch(JSON.stringify(content), /80/);
 });
