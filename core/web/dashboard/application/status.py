@@ -11,10 +11,11 @@ from core.lib.kube.objects import Key, Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_ready, node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
-from core.lib.language import tr
+from core.lib.kube.storage import ATTACHMENTS, CLAIMS
+from core.lib.language import tr, trc
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Tone
-from core.web.dashboard.feed.compact import compact, endpointslice
+from core.web.dashboard.feed.compact import attachment, compact, endpointslice
 from core.web.dashboard.feed.custom import status_of
 
 NAME_MAX = 26
@@ -47,6 +48,8 @@ class Statuses:
         """Return a few words about an object's state, and their tone."""
         if resource == "pods":
             return self._pod(obj)
+        if resource == CLAIMS and (status := self._unsettled_attachment(obj)):
+            return status
         if is_deleting(obj):
             return "Terminating", "gone"
         if resource in WORKLOADS:
@@ -79,6 +82,23 @@ class Statuses:
             dead = sum(self._is_off(node_of(pod)) for pod in pods if pod)
             counts[Key(namespace, state["service"])].update(ready=state["ready"], total=state["total"], dead=dead)
         return counts
+
+    def _unsettled_attachment(self, claim: Obj) -> tuple[str, Tone] | None:
+        """Return the status of a claim whose volume is attaching, detaching, or on a node that is not ready."""
+        if not (state := self._attachments.get(claim["spec"].get("volumeName"))):
+            return None
+        node, name = self.view.objects.get("nodes", "", state["node"]), shortened(state["node"])
+        if node is None or word_of(node) != "Ready":
+            return trc("of a volume", "stuck on {node}", node=name), "bad"
+        if state["going"]:
+            return trc("of a volume", "leaving {node}", node=name), "wait"
+        return None if state["attached"] else (trc("of a volume", "to {node}", node=name), "wait")
+
+    @cached_property
+    def _attachments(self) -> dict[str, Obj]:
+        """The first attachment of each volume. A completed one takes precedence."""
+        states = sorted(map(attachment, self.view.objects.all(ATTACHMENTS)), key=lambda each: not each["attached"])
+        return {state["volume"]: state for state in reversed(states)}
 
     def _is_off(self, node: str) -> bool:
         machine = self.view.parts.get(f"node/{node}")

@@ -55,7 +55,8 @@ function* disagreements(state, { cards }) {
   for (const card of [...pods, ...stripsOf(state, { level: 'internals' }).flatMap((strip) => strip.cards)]) {
     const other = cards[card.subject];
     if (!other) continue;
-    if (card.note !== other.status || COLORS[card.tone] !== COLORS[other.tone])
+    const isBound = card.subject.startsWith('claim/') && /^(on |not attached)/.test(card.note); // the Cluster view says where
+    if ((isBound ? 'Bound' : card.note) !== other.status || COLORS[card.tone] !== COLORS[other.tone])
       yield `${card.subject} is ${card.note} (${card.tone}), but ${other.status} (${other.tone}) in Application`;
     if (card.base && !other.name.includes('…') && ![card.name, `${card.base} ${card.suffix}`].includes(other.name))
       yield `${card.subject} is named ${other.name} in Application`;

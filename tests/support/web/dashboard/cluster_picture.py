@@ -14,7 +14,7 @@ from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
 CLUSTER_LEVELS = ("overview", "components", "internals")
-COMPARED = ("pods", "services", "deployments.apps", "statefulsets.apps", "daemonsets.apps")
+COMPARED = ("pods", "services", "deployments.apps", "statefulsets.apps", "daemonsets.apps", "persistentvolumeclaims")
 
 
 def picture_of(world: World, step: Step) -> dict[str, Any]:

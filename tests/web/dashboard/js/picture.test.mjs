@@ -103,5 +103,5 @@ test('a volume says where it is, or why it is nowhere', () => {
   assert.equal(said('Bound', { ...place, going: true }), 'leaving worker-1');
   assert.equal(said('Bound', { ...place, node: 'worker-9' }), 'stuck on worker-9');
   assert.equal(said('Bound'), 'not attached');
-  assert.equal(said('Pending'), 'pending');
+  assert.equal(said('Pending'), 'Pending');
 });
