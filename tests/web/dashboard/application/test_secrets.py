@@ -16,6 +16,7 @@ from core.lib.kube.objects import Key
 from core.models import LabRun
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.feed.reading import read_batch, status_at
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
@@ -139,7 +140,7 @@ def test_no_document_page_or_feed_message_has_a_value(hidden):
     }.items():
         ids = [card.id for card in document_of(each, Query()).cards]
         focuses = ([], ["object/secrets/*/sh.*"], ["packet/pod/default/web,pod/default/app"], ids)
-        shown[name] = [document_of(each, Query(focus, ids)) for focus in focuses]
+        shown[name] = [document_of(each, Query(focus, ids)) for focus in focuses] + [traffic_map(each)]
     assert {name: found for name, content in shown.items() if (found := leaks(content))} == {}
 
 
