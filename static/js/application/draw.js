@@ -20,6 +20,9 @@ function element(tag, attributes, ...children) {
 /** @type {(content: string, x: number, y: number, classes: string) => SVGElement | string} */
 const text = (content, x, y, classes) => content && element('text', { x, y, class: classes }, content);
 
+/** @type {(...parts: string[]) => string} An element with an id keeps the focus when its siblings change. */
+const idOf = (...parts) => parts.map(encodeURIComponent).join(':');
+
 /** @type {(classes: string, ...name: string[]) => Record<string, unknown>} */
 const button = (classes, ...name) => ({
   class: `hit ${classes}`,
@@ -42,11 +45,11 @@ export function draw(svg, layout, scale, isSelected = () => false) {
   const names = new Map(layout.cards.map(({ card }) => [card.id, `${card.kind} ${card.name}`]));
   const layers = [
     element('g', {}, ...layout.frames.map(drawFrame)),
-    element('g', { 'data-region': 'application' }, ...layout.cards.map((box) => drawCard(box, isSelected))),
+    element('g', {}, ...layout.cards.map((box) => drawCard(box, isSelected))),
     element('g', {}, ...lines.map((line) => drawLine(line, names))),
     element('g', {}, ...layout.labels.map(drawLabel)),
   ];
-  updateChildren(svg, element('g', {}, ...layers));
+  updateChildren(svg, element('g', {}, element('g', { 'data-region': 'application' }, ...layers)));
 }
 
 /** @param {Frame} frame */
@@ -63,6 +66,7 @@ function drawCard({ card, x, y, width, height }, isSelected) {
     'g',
     {
       ...button('head', card.kind, card.name, card.status),
+      id: idOf('head', card.id),
       'data-inspect': card.subject,
       'data-contains': card.subjects.join(' '),
     },
@@ -109,6 +113,7 @@ function drawToggle(card, width) {
 function drawRow(card, row, width, isSelected) {
   const classes = `app-row${row.is_heading ? ' is-heading' : ''}${isSelected ? ' is-selected' : ''}`;
   const transform = `translate(0 ${TITLE + card.rows.indexOf(row) * ROW})`;
+  const id = idOf('row', card.id, row.id);
   const content = row.is_heading
     ? [text(`${row.key} ${row.value}`, PADDING, 17, 'small strong app-note')]
     : [
@@ -117,7 +122,7 @@ function drawRow(card, row, width, isSelected) {
       ];
   return element(
     'g',
-    { ...button(classes, row.key, row.value, row.note), transform, 'data-row': row.id, 'data-tone': row.tone },
+    { ...button(classes, row.key, row.value, row.note), id, transform, 'data-row': row.id, 'data-tone': row.tone },
     element('rect', { x: 0.75, width: width - 1.5, height: ROW, class: 'app-area' }),
     element('path', { d: `M1 0H${width - 1}`, class: 'rule' }),
     row.filled
@@ -146,7 +151,7 @@ function drawLine({ edge, points, mark, isReversed }, names) {
   const d = `M${points[0].x} ${points[0].y}${curves.join('')}`;
   const title = `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`;
   const role = edge.subject
-    ? { ...button('app-line'), 'data-opens': edge.subject }
+    ? { ...button('app-line'), id: idOf('line', edge.source, edge.target), 'data-opens': edge.subject }
     : { class: 'app-line', role: 'img' };
   const weight = edge.rate ? Math.min(WEIGHT_MAX, Math.round(Math.log10(edge.rate))) : '';
   const [start, end] = isReversed ? [points[points.length - 1], points[0]] : [points[0], points[points.length - 1]];

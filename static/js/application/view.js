@@ -158,16 +158,30 @@ export class ApplicationView {
   draw() {
     if (!this.layout || !this.isShown) return;
     const tabStop = this.svg.querySelector('[tabindex="0"]');
-    const hadFocus = this.svg.contains(document.activeElement);
+    const refocus = this.svg.contains(document.activeElement) ? this.openerOf(document.activeElement) : null;
     const selected = this.selectedCard?.id;
     draw(this.svg, this.layout, this.scale, (card, row) =>
       row ? this.rowsAtCursor(card).includes(row) : card.id === selected,
     );
     tabStop?.setAttribute('tabindex', '0');
     rove(this.svg);
-    if (hadFocus && !this.svg.contains(document.activeElement)) this.bar.root.focus();
+    if (!this.svg.contains(document.activeElement)) refocus?.focus();
     this.drawBar();
     follow();
+  }
+
+  /**
+   * Returns what gives the focus back to an element. If an update has removed it, its card or the tab stop takes its place.
+   * @param {Element | null} hit
+   */
+  openerOf(hit) {
+    const ids = [hit?.id, hit?.closest('.app-card')?.querySelector('.head')?.id];
+    const focus = () => {
+      const tabStop = /** @type {SVGElement | null} */ (this.svg.querySelector('[tabindex="0"]'));
+      const own = ids.map((id) => document.getElementById(id ?? '')).find(Boolean);
+      (own ?? tabStop ?? this.bar.root).focus({ preventScroll: !own });
+    };
+    return { focus };
   }
 
   drawBar() {
@@ -212,7 +226,8 @@ export class ApplicationView {
 
   /** @param {SVGElement} hit A card's title, its toggle, a row or a line. */
   activate(hit) {
-    if (hit.dataset.opens) this.inspector.open(hit.dataset.opens, hit);
+    const opener = this.openerOf(hit);
+    if (hit.dataset.opens) this.inspector.open(hit.dataset.opens, opener);
     const card = this.content?.cards.find(({ id }) => id === hit.parentElement?.dataset.card);
     if (!card) return;
     const row = card.rows.find(({ id }) => id === hit.dataset.row);
@@ -224,7 +239,7 @@ export class ApplicationView {
     } else if (editor && object && path?.length) {
       editor.dataset.field = JSON.stringify({ object, path });
       if (editor.checkVisibility()) document.dispatchEvent(new Event('diagram:field'));
-      this.inspector.open(`edit/${object}`, hit);
-    } else if (card.subject) this.inspector.open(card.subject, hit);
+      this.inspector.open(`edit/${object}`, opener);
+    } else if (card.subject) this.inspector.open(card.subject, opener);
   }
 }
