@@ -101,6 +101,7 @@ def test_a_row_keeps_the_focus_and_gets_it_back_from_the_editor(view):
     expect(row).to_be_focused()
     view.press("Enter")
     expect(view.page.locator("#editor .cm-content")).to_be_focused()
+    expect(row).to_contain_class("is-selected")  # until then, the smaller pane can fold it away
     view.press("Escape", "Tab", "Escape")
     expect(row).to_be_focused()
     view.show("all")
