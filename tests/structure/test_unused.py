@@ -36,6 +36,7 @@ ENTRIES = {
     "core/moved/route_tables.py",  # the aliases name it
     "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
+    "core/web/common/messages.py",  # MESSAGE_STORAGE
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",
     "core/teaching/campus/urls.py",
