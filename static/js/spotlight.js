@@ -11,6 +11,7 @@ const MARGIN = 3; // pixels around a subject
 
 const requests = new Map(); // caller → subjects
 let shown = null; // the state that the diagram shows
+let drawnSpots = '';
 
 /** Light these subjects for `by`. If the diagram shows none of them, nothing is dimmed. */
 export function light(subjects, by = 'relations') {
@@ -38,6 +39,8 @@ function moveSpotlight() {
   veil.dataset.on = String(found.length > 0);
   if (!found.length) return; // it fades with the spots it had
   veil.dataset.by = [...requests.keys()].at(-1);
+  if (JSON.stringify(found) === drawnSpots) return;
+  drawnSpots = JSON.stringify(found);
   veil.querySelector('mask').replaceChildren(shape({ x: 0, y: 0, width: '100%', height: '100%' }, 'dark'), ...found.map((spot) => shape(spot, 'lit')));
   veil.querySelector('g').replaceChildren(...found.map((spot) => shape(spot, 'rim')));
 }

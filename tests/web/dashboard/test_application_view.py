@@ -73,6 +73,16 @@ def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
 
         page.locator("#lab mark", has_text="the old value").hover()
         rim = page.locator('#spotlight[data-on="true"] .rim')
+        rim.wait_for()
+        assert page.evaluate(
+            """async () => {
+              const { follow } = await import(new URL('spotlight.js', document.querySelector('[src*=theme]').src));
+              follow();
+              const outline = document.querySelector('#spotlight .rim');
+              follow();
+              return outline.isConnected;
+            }"""
+        ), "a redraw keeps an outline that has not moved"
         assert abs(rim.bounding_box()["y"] - variable.bounding_box()["y"]) < 8
         variable.press("Enter")
         expect(page.locator("#editor .cm-activeLine")).to_contain_text("name: GREETING")
