@@ -80,7 +80,8 @@ export class ApplicationView {
   /** @returns {import('./bar.js').Scope} */
   get scope() {
     const isZoomedOut = level() === 'traffic';
-    const focus = this.incidentSubjects.length ? this.incidentSubjects : presented.focus;
+    const edited = this.cursor?.object ? [`object/${this.cursor.object}`] : [];
+    const focus = this.incidentSubjects.length ? [...new Set([...this.incidentSubjects, ...edited])] : presented.focus;
     const scope = this.chosen ?? { focus: isZoomedOut && presented.level !== 'traffic' ? [] : focus };
     return isZoomedOut ? { focus: scope.focus } : scope;
   }

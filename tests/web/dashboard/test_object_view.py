@@ -46,6 +46,7 @@ def test_the_object_view_follows_the_cluster_and_opens_its_panels(page: Page, ma
     for size in VIEWPORTS.values():
         page.set_viewport_size(size)
         eventually(lambda: not cut_off_labels(page, "#application"))
+    demo.kubectl("delete", "service", "typo")  # its incident would take the focus in the other tests
 
 
 def test_the_overview_shows_the_field_at_the_editors_cursor(page: Page, machine: Machine) -> None:
@@ -97,3 +98,16 @@ def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level
     expect(body).to_have_attribute("data-level", "overview")  # the learner has left the Application view
     page.locator("#show-application").click()
     expect(body).to_have_attribute("data-level", lab.steps[1].presentation.level)
+
+
+def test_an_incident_does_not_hide_the_edited_object(page: Page, machine: Machine) -> None:
+    demo = machine.cluster("demo")
+    service = {"metadata": {"name": "other"}, "spec": {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}}
+    demo.post("/api/v1/namespaces/default/services", service).raise_for_status()
+    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
+    expect(page.locator("#application-bar")).to_contain_text("the objects of this incident", timeout=120_000)
+    for path, field in (("services", "targetPort"), ("deployments.apps", "replicas")):
+        page.evaluate(f"location.hash = 'edit/{path}/default/web'")
+        page.locator("#editor .cm-line", has_text=f" {field}: ").first.click()
+        expect(page.locator(".app-row.is-selected")).to_contain_text(field)
+    demo.kubectl("delete", "service", "other")
