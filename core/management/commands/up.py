@@ -160,7 +160,8 @@ class Command(BaseCommand):
     def choose_size(self) -> None:
         """Put the number of processes of each role into the environment, for the supervisor and its children."""
         cores = sizing.usable_cores()
-        default = sizing.size_for(cores, sizing.usable_memory(), is_sqlite=connection.vendor == "sqlite")
+        is_sqlite = connection.vendor == "sqlite"
+        default = sizing.size_for(cores, sizing.usable_memory(), is_sqlite=is_sqlite, is_shared=settings.IS_SHARED)
         web, workers = settings.WEB_PROCESSES or default.web, settings.WORKER_PROCESSES or default.workers
         if web > 1 and not sizing.CAN_SHARE_PORTS:
             raise CommandError("only Linux spreads connections over several web processes; use --web-processes 1")

@@ -10,6 +10,8 @@ from typing import NamedTuple
 WEB_VARIABLE, WORKER_VARIABLE = "CLUSTER_VIZ_WEB_PROCESSES", "CLUSTER_VIZ_WORKER_PROCESSES"
 CAN_SHARE_PORTS = sys.platform == "linux"  # elsewhere, SO_REUSEPORT gives all connections to one process
 PROCESS_BYTES = 512 << 20  # of memory for each process, with the caches of its clusters
+WEB_FRACTION = 0.5  # of the processes of a shared instance, rounded up
+TWO_CORE_PROCESSES = 3  # a class saturates one web process while the worker leaves most of its core unused
 
 
 class Size(NamedTuple):
@@ -23,11 +25,15 @@ SQLITE_MAX = Size(web=2, workers=4)  # all of them share one write lock
 POSTGRESQL_MAX = Size(web=6, workers=12)  # their connections fit into PostgreSQL's default of 100
 
 
-def size_for(cores: int, memory: float, *, is_sqlite: bool, can_share_ports: bool = CAN_SHARE_PORTS) -> Size:
-    """Return at most one process for each core, but at least one of each role. Workers leave a core to each web process."""
-    processes = int(min(cores, memory / PROCESS_BYTES))
+def size_for(
+    cores: int, memory: float, *, is_sqlite: bool, can_share_ports: bool = CAN_SHARE_PORTS, is_shared: bool = True
+) -> Size:
+    """Return about one process for each core, and at least one of each role. A private instance has one web process."""
+    has_several_web = is_shared and can_share_ports
+    desired = TWO_CORE_PROCESSES if has_several_web and cores == 2 else cores
+    processes = int(min(desired, memory / PROCESS_BYTES))
     most = SQLITE_MAX if is_sqlite else POSTGRESQL_MAX
-    web = max(1, min(most.web, ceil(processes / 3))) if can_share_ports else 1
+    web = max(1, min(most.web, ceil(processes * WEB_FRACTION))) if has_several_web else 1
     workers = max(1, min(most.workers, processes - web))
     return Size(web, workers)
 

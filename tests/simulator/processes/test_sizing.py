@@ -16,10 +16,12 @@ GIB = 1 << 30
     ("cores", "memory", "with_sqlite", "with_postgresql"),
     [
         (1, inf, (1, 1), (1, 1)),
-        (2, inf, (1, 1), (1, 1)),
-        (3, inf, (1, 2), (1, 2)),
+        (2, GIB, (1, 1), (1, 1)),
+        (2, 1.8 * GIB, (2, 1), (2, 1)),
+        (2, inf, (2, 1), (2, 1)),
+        (3, inf, (2, 1), (2, 1)),
         (4, inf, (2, 2), (2, 2)),
-        (8, inf, (2, 4), (3, 5)),
+        (8, inf, (2, 4), (4, 4)),
         (64, inf, (2, 4), (6, 12)),
         (64, GIB, (1, 1), (1, 1)),
     ],
@@ -27,6 +29,11 @@ GIB = 1 << 30
 def test_size_follows_cores_memory_and_database(cores, memory, with_sqlite, with_postgresql):
     assert size_for(cores, memory, is_sqlite=True, can_share_ports=True) == with_sqlite
     assert size_for(cores, memory, is_sqlite=False, can_share_ports=True) == with_postgresql
+
+
+@pytest.mark.parametrize(("cores", "workers"), [(1, 1), (2, 1), (4, 3), (64, 4)])
+def test_a_private_instance_has_one_web_process(cores, workers):
+    assert size_for(cores, inf, is_sqlite=True, can_share_ports=True, is_shared=False) == (1, workers)
 
 
 def test_there_is_one_web_process_where_ports_cannot_be_shared():
