@@ -19,7 +19,7 @@ unexport LEDGER
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
 ##@ Run
 
@@ -169,6 +169,9 @@ bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at
 
 bench-lesson: setup ## benchmark a lesson of STUDENTS (40) who join, load the page, and type a command every 20 seconds; takes about 5 minutes
 	@$(PY) -m bench.lesson
+
+bench-overload: setup ## benchmark that lesson with more STUDENTS (300) than the server can take
+	@STUDENTS=$(or $(STUDENTS),300) $(PY) -m bench.overload
 
 bench-sizing: setup ## benchmark a class of STUDENTS (40) in ROUNDS (3): its latencies, and the CPU, memory and writes per student
 	@$(PY) -m bench.sizing

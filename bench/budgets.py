@@ -122,15 +122,25 @@ LESSON_BUDGETS = {  # `make bench` does not run the lesson
     "lesson_join_s": BUDGETS["class_join_s"],
     "lesson_page_s": Budget(high=5),
     "lesson_command_p95_ms": BUDGETS["class_api_p95_ms"],
-    "lesson_apply_p95_ms": Budget(high=2000),  # it starts a real kubectl
+    "lesson_apply_p95_ms": Budget(high=2000),
     "lesson_event_to_browser_p95_ms": BUDGETS["class_event_to_browser_p95_ms"],
     "lesson_verdict_p95_ms": BUDGETS["class_verdict_p95_ms"],
     "lesson_rollout_s": BUDGETS["class_rollout_s"],
     "lesson_console_s": BUDGETS["class_console_s"],
     "lesson_failed_requests": Budget(high=0),
 }
+OVERLOAD_BUDGETS = {
+    "lesson_admitted": Budget(low=100),
+    "lesson_command_p95_ms": Budget(high=2000),
+    "lesson_apply_p95_ms": LESSON_BUDGETS["lesson_apply_p95_ms"],
+    "lesson_failed_requests": LESSON_BUDGETS["lesson_failed_requests"],
+}
 
 # Bounds on this tree's figure divided by that of a release, by the release's commit.
 RELEASE_BUDGETS = {
-    "2f1a4656": {"first_start_cpu_s": Budget(high=0.75), "help_cpu_s": Budget(high=0.75)},
+    "2f1a4656": {
+        "first_start_cpu_s": Budget(high=0.75),
+        "help_cpu_s": Budget(high=0.75),
+        "lesson_cpu_percent_web": Budget(high=0.75),
+    },
 }

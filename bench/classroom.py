@@ -80,9 +80,9 @@ class Lesson:
 
 
 @contextmanager
-def lesson(url: str, count: int = STUDENTS) -> Iterator[Lesson]:
+def lesson(url: str, count: int = STUDENTS, instructor: Browser | None = None) -> Iterator[Lesson]:
     """Open a class that `count` students join one after the other, and wait for their nodes. Delete it at the end."""
-    instructor, consoles, students = Browser(url), [], []
+    instructor, consoles, students = instructor or Browser(url), [], []
     instructor.look("/class/")
     with ExitStack() as stack:
         for number in range(count):

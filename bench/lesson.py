@@ -8,7 +8,7 @@ import os
 import shutil
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from math import ceil, inf
@@ -17,10 +17,10 @@ from pathlib import Path
 import orjson
 from websockets.exceptions import WebSocketException
 
-from bench.budgets import LESSON_BUDGETS
+from bench.budgets import LESSON_BUDGETS, Budget
 from bench.classroom import CLASS_SIZE, CONSOLE_EVERY, LAB, STUDENTS
 from bench.connection import HttpError
-from bench.instance import Instance
+from bench.instance import SharedInstance, instructor_of
 from bench.lab_page import HTMX, LabPage
 from bench.manifests import deployment
 from bench.page_files import Imports
@@ -29,10 +29,12 @@ from bench.sockets import Sockets
 from bench.student import STEPS_BEFORE
 from bench.terminal import Terminal
 from bench.usage import rss_mib, usage
-from bench.visitor import Browser, joining_address
+from bench.visitor import Browser, StillWaiting, joining_address
+from bench.write_lock import lock_percent_by_role
 from tests.support.machine import ROOT, Machine
 
 PERIOD = float(os.environ.get("LESSON_PERIOD") or 120)  # seconds
+ARRIVAL = float(os.environ.get("LESSON_ARRIVAL") or inf)  # seconds in which all arrive, if less than a period
 REPLICAS = 3
 READS = {  # each command, and a part of its output
     "kubectl get pods": "bench-",
@@ -59,6 +61,7 @@ class Student:
     def attend(self, code: str, name: str, start: float, end: float, period: float) -> None:
         """Join at the monotonic time `start`, and type the commands that are due before `end`."""
         _sleep_until(start)
+        self.page.browser.waits_until = end
         try:
             with self._timed("join"):
                 self.page.join(code, name)
@@ -72,6 +75,8 @@ class Student:
                 stack.callback(pool.submit(self.page.keep_polling).result)
                 stack.callback(self.page.close)
                 self._work(Terminal(self.page), end, period / COMMANDS)
+        except StillWaiting:
+            pass  # the join counts as infinitely long
         except (HttpError, OSError, WebSocketException, AssertionError) as error:  # the last is a refused join
             self.page.errors.append(error)
         finally:
@@ -79,7 +84,8 @@ class Student:
 
     def _work(self, terminal: Terminal, end: float, pause: float) -> None:
         began = time.monotonic()
-        for number in range(max(COMMANDS, ceil((end - began) / pause))):
+        at_least = 1 if self.page.browser.has_waited else COMMANDS  # after the lesson, the server is no longer full
+        for number in range(max(at_least, ceil((end - began) / pause))):
             _sleep_until(began + number * pause)
             rollouts, place = divmod(number, COMMANDS)
             if place == 0:
@@ -119,10 +125,10 @@ class Student:
         return self.seconds | {"feed": feed, "rollout": rollout}
 
 
-def main() -> None:
+def main(budgets: Mapping[str, Budget] = LESSON_BUDGETS) -> None:
     side = f"{STUDENTS} students"
     samples = alternate({side: ROOT}, on_new_instance, int(os.environ.get("ROUNDS") or 1))
-    print_with_budgets(samples, side, LESSON_BUDGETS)
+    print_with_budgets(samples, side, budgets)
 
 
 def on_new_instance(folder: Path) -> Figures:
@@ -130,7 +136,7 @@ def on_new_instance(folder: Path) -> Figures:
     kubectl = shutil.which("kubectl", path=ROOT / ".venv/test-tools/bin") or shutil.which("kubectl")
     if kubectl is None:
         sys.exit("the lesson needs a real kubectl: run `make test-tools`")
-    machine = Instance("--no-demo", folder=folder)
+    machine = SharedInstance(folder)
     machine.environment["CLUSTER_VIZ_KUBECTL"] = kubectl
     with machine:
         yield from join_figures(machine, min(JOINS, STUDENTS))
@@ -140,7 +146,7 @@ def on_new_instance(folder: Path) -> Figures:
 def join_figures(machine: Machine, count: int = JOINS) -> Figures:
     """Yield the CPU time of all processes for one join. A first student, who is not counted, fills the server's caches."""
     url, imports = f"http://127.0.0.1:{machine.port}", Imports()
-    with _classes(Browser(url), count + 1) as codes, Sockets() as sockets:
+    with _classes(instructor_of(machine), count + 1) as codes, Sockets() as sockets:
         readings = []
         for numbers in (range(1), range(1, count + 1)):
             for number in numbers:
@@ -160,19 +166,20 @@ def join_figures(machine: Machine, count: int = JOINS) -> Figures:
 def figures(machine: Machine, count: int, period: float = PERIOD) -> Figures:
     """Yield the latencies of the whole lesson, and the costs of its second period."""
     url, imports = f"http://127.0.0.1:{machine.port}", Imports()
-    instructor = Browser(url)
+    instructor = instructor_of(machine)
     with _classes(instructor, count) as codes, Sockets() as sockets, ThreadPoolExecutor(count + 1) as pool:
         students = [Student(LabPage(url, joining_address(url, number), sockets, imports)) for number in range(count)]
         start = time.monotonic()
         end = start + 2 * period
+        interval = min(ARRIVAL, period) / count
         console = pool.submit(_refresh_consoles, instructor, codes, end)
         attending = [
-            pool.submit(one.attend, codes[at // CLASS_SIZE], f"student {at}", start + period * at / count, end, period)
+            pool.submit(one.attend, codes[at // CLASS_SIZE], f"student {at}", start + interval * at, end, period)
             for at, one in enumerate(students)
         ]
-        _sleep_until(start + period)
+        locked_while_joining = lock_percent_by_role(machine, start + period)
         before, generator = usage(machine), time.process_time()
-        _sleep_until(end)
+        locked = lock_percent_by_role(machine, end)
         rates, generator = usage(machine) - before, time.process_time() - generator
         for work in attending:
             work.result()
@@ -182,6 +189,8 @@ def figures(machine: Machine, count: int, period: float = PERIOD) -> Figures:
     yield "lesson_cpu_percent", rates.cpu_percent
     yield from ((f"lesson_cpu_percent_{role}", percent) for role, percent in sorted(rates.cpu_percent_by_role.items()))
     yield "lesson_cpu_percent_load_generator", 100 * generator / rates.seconds
+    yield "lesson_lock_percent_web_while_joining", locked_while_joining["web"]
+    yield from ((f"lesson_lock_percent_{role}", percent) for role, percent in locked.items())
     yield "lesson_written_kib_per_second", rates.written_bytes_per_second / 1024
 
 
@@ -191,6 +200,8 @@ def _latency_figures(students: list[Student]) -> Figures:
     errors = [error for student in students for error in student.page.errors]
     for error in errors[:3]:
         print(f"a request failed: {error!r}", file=sys.stderr)
+    yield "lesson_admitted", len(seconds["page"])
+    yield "lesson_waited", sum(student.page.browser.has_waited for student in students)
     yield "lesson_join_s", _p95(seconds["join"])
     yield "lesson_page_s", _p95(seconds["page"])
     yield "lesson_command_p95_ms", 1000 * _p95(seconds["command"])

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, shop, sizing, start
 from bench.budgets import RELEASE_BUDGETS
-from bench.instance import Instance
+from bench.instance import Instance, SharedInstance, instructor_of
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
 from tests.support.machine import ROOT, Machine, eventually
@@ -56,7 +56,7 @@ def main() -> None:
         "start": partial(alternate, measure=start.figures),
         "pods": partial(_alternate, _pod_figures),
         "api": partial(_alternate, _api_figures),
-        "class": partial(_alternate, _class_figures),
+        "class": partial(alternate, measure=_class_figures),
         "postgresql": partial(alternate, measure=_postgresql_figures),
         "sizing": partial(_alternate, partial(sizing.figures, count=classroom.STUDENTS)),
         "lesson": partial(alternate, measure=lesson.on_new_instance),
@@ -127,9 +127,13 @@ def _api_figures(machine: Machine) -> Figures:
     yield "list_6600_ms", api.list_ms(cluster, 6600)
 
 
-def _class_figures(machine: Machine) -> Figures:
+def _class_figures(folder: Path) -> Figures:
     """Only this tree runs shells and traffic, because a release may have neither."""
-    with classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
+    with (
+        SharedInstance(folder) as machine,
+        instructor_of(machine) as instructor,
+        classroom.lesson(instructor.url, instructor=instructor) as running,
+    ):
         count, before = len(running.students), usage(machine)
         yield from running.work().items()
         yield "class_cpu_percent", (usage(machine) - before).cpu_percent

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from bench.classroom import SECONDS, STUDENTS, Lesson, lesson
-from bench.instance import Instance
+from bench.instance import SharedInstance, instructor_of
 from bench.manifests import deployment
 from bench.rounds import alternate, print_with_budgets
 from bench.student import DEPLOYMENTS, NAMESPACE, Student
@@ -26,14 +26,14 @@ def main() -> None:
 
 
 def _on_new_instance(count: int) -> Iterator[tuple[str, float]]:
-    with Instance("--no-demo") as machine:
+    with SharedInstance() as machine:
         yield from figures(machine, count)
 
 
 def figures(machine: Machine, count: int) -> Iterator[tuple[str, float]]:
     """The costs per student are totals divided by `count`, so they include a share of the empty instance."""
     yield "empty_rss_mib", rss_mib(machine)
-    with lesson(f"http://127.0.0.1:{machine.port}", count) as running:
+    with lesson(f"http://127.0.0.1:{machine.port}", count, instructor_of(machine)) as running:
         time.sleep(SETTLE)
         yield from _costs("idle", machine, running, partial(time.sleep, WINDOW))
         latencies: dict[str, float] = {}

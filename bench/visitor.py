@@ -24,6 +24,10 @@ def joining_address(url: str, number: int) -> str | None:
     return None
 
 
+class StillWaiting(Exception):
+    """The server had no capacity for the student in time."""
+
+
 class SourceAddress(HTTPAdapter):
     def __init__(self, address: str) -> None:
         self.address = address
@@ -40,6 +44,8 @@ class Browser(requests.Session):
         super().__init__()
         self.trust_env = False
         self.url = url
+        self.waits_until: float | None = None  # the monotonic time at which it leaves a waiting page
+        self.has_waited = False
         self.tags: dict[str, str | None] = {}  # the ETag of each cached path
         self.polling = Connection(url, {"Accept-Encoding": "gzip"}, source=source)
         if source:
@@ -79,10 +85,12 @@ class Browser(requests.Session):
         return str(reply.headers["Location"])
 
     def _wait_in_line(self, path: str) -> requests.Response:
-        deadline = time.monotonic() + WAIT_MAX
+        self.has_waited = True
+        deadline = self.waits_until or time.monotonic() + WAIT_MAX
         while (
             reply := self.get(self.url + path, timeout=120, allow_redirects=False)
         ).status_code == HTTPStatus.ACCEPTED:
-            assert time.monotonic() < deadline, f"the server had no capacity for another student within {WAIT_MAX} s"
             time.sleep(float(reply.headers["Retry-After"]))
+            if time.monotonic() > deadline:
+                raise StillWaiting(path)
         return reply
