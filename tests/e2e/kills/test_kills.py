@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from core.simulator.processes.sizing import CAN_SHARE_PORTS
 from tests.support.kills.cycles import run_kills
 from tests.support.machine import Machine
 from tests.support.scaleout import migrate, postgres
@@ -17,10 +18,11 @@ pytestmark = [
 ]
 
 KILLS = 100 if IS_SOAK else 5
+OPTIONS = "--no-demo", "--web-processes", "2" if CAN_SHARE_PORTS else "1"
 
 
 def test_kills_lose_nothing_on_sqlite():
-    with Machine("--no-demo") as machine:
+    with Machine(*OPTIONS) as machine:
         run_kills(machine, KILLS)
 
 
@@ -28,5 +30,5 @@ def test_kills_lose_nothing_on_sqlite():
 def test_kills_lose_nothing_on_postgresql():
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)
-        with Machine("--no-demo", environment={"DATABASE_URL": url}) as machine:
+        with Machine(*OPTIONS, environment={"DATABASE_URL": url}) as machine:
             run_kills(machine, KILLS)

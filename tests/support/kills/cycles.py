@@ -14,7 +14,7 @@ import psycopg
 from core.db.sqlite.turns import turn_at
 from core.lib.instance.environment import DATABASE
 from tests.support.kills.clients import PATIENCE, Client, Exec, Writer
-from tests.support.kills.victims import BEAT, REDIS, WEB, WORKER, kill, kill_supervisor
+from tests.support.kills.victims import BEAT, REDIS, WEB, WORKER, kill, kill_all, kill_supervisor
 from tests.support.kills.workload import Workload
 from tests.support.machine import Machine
 
@@ -93,11 +93,14 @@ def _kill_round(machine: Machine, clients: list[Client], victims: tuple[str, ...
     print("killing", *victims)
     if client_type := AFTER_ACKNOWLEDGMENT.get(victims):
         client = random.choice([client for client in clients if isinstance(client, client_type)])
-        kill(machine, victims[0], index, client.wait_for_acknowledgment)
+        if victims == (WEB,):  # either of them can have sent the acknowledgment
+            kill_all(machine, WEB, client.wait_for_acknowledgment)
+        else:
+            kill(machine, victims[0], index, client.wait_for_acknowledgment)
         return
     time.sleep(random.uniform(0, ROUND_DELAY_MAX))
     for kind in random.sample(victims, len(victims)):
-        kill(machine, kind, index)
+        kill(machine, kind, random.randrange(2) if kind == WEB else index)
         time.sleep(random.uniform(0, KILL_DELAY_MAX))
 
 

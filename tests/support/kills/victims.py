@@ -33,10 +33,19 @@ def pids_of(machine: Machine, kind: str) -> list[int]:
 def kill(machine: Machine, kind: str, index: int = 0, wait: Callable[[], None] = lambda: None) -> None:
     """Send SIGKILL to one process of a kind when `wait` returns, and wait until it has exited. `index` wraps around."""
     pids = eventually(lambda: pids_of(machine, kind))
-    pid = pids[index % len(pids)]
+    _kill([pids[index % len(pids)]], wait)
+
+
+def kill_all(machine: Machine, kind: str, wait: Callable[[], None]) -> None:
+    """Like `kill`, for all processes of a kind."""
+    _kill(eventually(lambda: pids_of(machine, kind)), wait)
+
+
+def _kill(pids: list[int], wait: Callable[[], None]) -> None:
     wait()
-    os.kill(pid, signal.SIGKILL)
-    eventually(lambda: not listing.command_of(pid), every=0.005)
+    for pid in pids:
+        os.kill(pid, signal.SIGKILL)
+    eventually(lambda: not any(map(listing.command_of, pids)), every=0.005)
 
 
 def kill_supervisor(machine: Machine) -> None:
