@@ -24,6 +24,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django_htmx.http import reswap
 
+from core.lib.instance.usage import SharedCounts
 from core.lib.language import tr
 from core.web.common import body_limits
 from core.web.common.access.visitor import Visitor
@@ -100,7 +101,7 @@ class BodyReader:
                 return None
 
     async def _check(self, size: int) -> Refusal | None:
-        """Whether the body may have `size` bytes. If so, they count against the process's total."""
+        """Whether the body may have `size` bytes. If so, they count against the host's total."""
         if size <= max(body_limits.ANONYMOUS.size, self.reserved):
             return None
         if self.limit is None:
@@ -108,9 +109,9 @@ class BodyReader:
             self.limit = found
         if size > self.limit.size + self.limit.overhead:
             return Refusal(413, self.limit.explain)
-        if self.pages.reserved + size - self.reserved > body_limits.UPLOADS_MAX:
+        if self.pages.reserved.total() + size - self.reserved > body_limits.UPLOADS_MAX:
             return BUSY
-        self.pages.reserved += size - self.reserved
+        self.pages.reserved.add(None, size - self.reserved)
         self.reserved = size
         return None
 
@@ -122,7 +123,7 @@ class BodyReader:
 class BoundedPages(Pages):
     """The dashboard's ASGI handler, with a limit on every request body."""
 
-    reserved = 0  # bytes of the large bodies that are being read or handled
+    reserved = SharedCounts("bodies")  # bytes of the large bodies that are being read or handled
 
     async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
         """Django passes `receive` on to `read_body`."""
@@ -130,7 +131,7 @@ class BoundedPages(Pages):
         try:
             await super().handle(scope, reader, send)
         finally:
-            self.reserved -= reader.reserved
+            self.reserved.add(None, -reader.reserved)
 
     async def read_body(self, receive: Any) -> IO[bytes]:
         """Raises RequestAborted."""

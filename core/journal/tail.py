@@ -14,9 +14,12 @@ from concurrent.futures import Executor
 from typing import Protocol
 
 from core.journal.announce import Announcement, on_announcement
+from core.lib.instance.usage import SharedCounts
 from core.lib.kube.resources import CRDS
 
 POLL = 1.0  # wall seconds between polls without an announcement
+
+_followers = SharedCounts("followers")  # by cluster
 
 
 class Source(Protocol):
@@ -98,15 +101,22 @@ class Tail:
                 self._polling = asyncio.Lock()
                 self._unsubscribe = on_announcement(self._on_announcement, self.source.cluster_id)
             self.followers.add(follower)
+            _followers.add(self.source.cluster_id, 1)
         return follower
 
     def leave(self, follower: Follower) -> None:
         """Unsubscribe a follower from the cluster's changes."""
         with self._lock:
-            self.followers.discard(follower)
+            if follower in self.followers:
+                self.followers.remove(follower)
+                _followers.add(self.source.cluster_id, -1)
             if not self.followers and self._unsubscribe is not None:
                 self._unsubscribe()
                 self._unsubscribe = None
+
+    def count_followers(self) -> int:
+        """Return the number of the cluster's followers in all web processes of this host."""
+        return len(self.followers) + _followers.elsewhere(self.source.cluster_id)
 
     async def catch_up(self, threads: Executor) -> None:
         """Update the cache from the database if a newer revision was announced, or if the next poll is due."""

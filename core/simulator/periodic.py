@@ -14,28 +14,45 @@ from time import monotonic
 from django.db import connections
 from django.utils.module_loading import import_string
 
+from core.lib.instance.peers import peers
+from core.lib.instance.usage import SharedCounts
+
 logger = logging.getLogger(__name__)
 
 WEB, WORKER = "web", "worker"
+RETRY_SECONDS = 1.0  # while another process runs an exclusive job
+
+_running = SharedCounts("periodic-jobs")
 
 
 @dataclass(frozen=True, slots=True)
 class Job:
-    """`period` is the wall seconds between two runs. A job without `processes` is started by the code that needs it."""
+    """`period` is the wall seconds between two runs. A job without `processes` is started by the code that needs it.
+
+    Of a host's web processes, only one runs a job that `is_leader_only`. Each runs a job that `is_exclusive`, so `wake`
+    works in all of them, but not at the same time.
+    """
 
     function: str
     period: float
     processes: tuple[str, ...] = ()
     runs_at_start: bool = False
+    is_leader_only: bool = False
+    is_exclusive: bool = False
 
 
 JOBS = {
-    "exam-timer": Job("core.teaching.labs.exams.ending.check_deadlines", 60, (WEB,), runs_at_start=True),
+    "exam-timer": Job(
+        "core.teaching.labs.exams.ending.check_deadlines", 60, (WEB,), runs_at_start=True, is_exclusive=True
+    ),
     "exam-heartbeat": Job("core.teaching.labs.exams.timing.beat_all", 5, (WEB,)),
     "exam-early-checks": Job("core.teaching.labs.exams.early_checks.check_due", 10, (WEB,)),
-    "freeze-submissions": Job("core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True),
-    "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,)),
+    "freeze-submissions": Job(
+        "core.teaching.classroom.submissions.closing.freeze_due", 60, (WEB,), runs_at_start=True, is_exclusive=True
+    ),
+    "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,), is_leader_only=True),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
+    "peers": Job("core.lib.instance.peers.refresh", 2, (WEB,)),
     "caches": Job("core.simulator.engine.memory.trim_caches", 10, (WEB, WORKER)),
     "memory": Job("core.simulator.engine.memory.give_back", 60, (WEB, WORKER)),
     "request-totals": Job("core.simulator.processes.request_totals.send_all", 2),
@@ -49,7 +66,7 @@ class JobThread(threading.Thread):
     def __init__(self, name: str, job: Job) -> None:
         super().__init__(name=name, daemon=True)
         self._function: Callable[[], object] = import_string(job.function)
-        self._period = job.period
+        self._job, self._period = job, job.period
         self._due = monotonic() + (0 if job.runs_at_start else job.period)
         self._changed = threading.Condition()
         self._is_stopping = False
@@ -58,7 +75,11 @@ class JobThread(threading.Thread):
     def run(self) -> None:
         """Run the job whenever it is due."""
         while self._wait_until_due():
-            self._run_once()
+            with _running.counting(self.name):
+                if self._job.is_exclusive and _running.elsewhere(self.name):
+                    self.wake(RETRY_SECONDS)
+                elif peers.is_leader or not self._job.is_leader_only:
+                    self._run_once()
             self.wake(self._period)
 
     def wake(self, within: float = 0.0) -> None:

@@ -79,7 +79,7 @@ async def test_limit_is_exact_and_ends_a_chunked_body():
             assert (await request("POST", "/api/clusters", headers, b"x" * size, chunked=chunked)).status == status
     response = await request("POST", "/editor/check", FORM, endless(), chunked=True)
     assert (response.status, response.bytes_read) == (413, 8 * MIB + len(CHUNK))
-    assert asgi.pages.reserved == 0
+    assert asgi.pages.reserved.total() == 0
 
 
 def session_of_a_member():

@@ -1,6 +1,8 @@
-"""Limits the CPU time of a guest cluster or of a client's reads, with a token bucket for each. Pure."""
+"""Limits the CPU time of a guest cluster or of a client's reads, with a token bucket for each."""
 
 from collections.abc import Hashable
+
+from core.lib.instance.usage import SharedBuckets
 
 SHARE = 0.2  # of one core
 BURST = 3.0  # CPU seconds; more than starting the largest number of Pods takes
@@ -13,21 +15,21 @@ class CpuShares:
     def __init__(self, wait_max: float = WAIT_MAX, burst: float = BURST) -> None:
         self._burst = burst
         self._wait_max = wait_max
-        self._full_at: dict[Hashable, float] = {}  # when each bucket is full again
+        self._buckets = SharedBuckets("cpu")
 
     def charge(self, subject: Hashable, cpu_seconds: float, now: float) -> None:
         """Count a slice."""
-        full_at = max(now, self._full_at.get(subject, now)) + cpu_seconds / SHARE
-        self._full_at[subject] = min(full_at, now + self._burst / SHARE + self._wait_max)
+        full_at = self._buckets.full_at(subject, now) + cpu_seconds / SHARE
+        self._buckets.set_full_at(subject, min(full_at, now + self._burst / SHARE + self._wait_max))
 
     def delay(self, subject: Hashable, now: float) -> float:
         """Return the seconds until the subject may run again."""
-        return max(0.0, self._full_at.get(subject, now) - now - self._burst / SHARE)
+        return max(0.0, self._buckets.full_at(subject, now) - now - self._burst / SHARE)
 
     def forget(self, subject: Hashable) -> None:
         """Drop the bucket of a cluster that this worker no longer runs."""
-        self._full_at.pop(subject, None)
+        self._buckets.forget(subject)
 
     def forget_idle(self, now: float) -> None:
         """Drop the buckets that are full."""
-        self._full_at = {subject: time for subject, time in self._full_at.items() if time > now}
+        self._buckets.forget_full(now)

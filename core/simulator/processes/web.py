@@ -16,6 +16,7 @@ from django.utils.module_loading import import_string
 
 from core.kubernetes.apiserver.http.certificates import ServerCertificate, server_certificate
 from core.kubernetes.apiserver.http.serve import CannotListen, create_listener, is_ours, listen, tls_context
+from core.lib.instance.peers import peers
 from core.simulator import periodic
 from core.simulator.engine import memory
 from core.simulator.processes.daphne_server import Dashboard, put_reactor_on
@@ -35,6 +36,10 @@ def run_web() -> None:
     certificate = prepare_certificate()
     application = import_string(settings.ASGI_APPLICATION)  # by name, because it belongs to a higher layer
     memory.configure()
+    try:
+        peers.join(settings.DATA_DIR)
+    except OSError as error:
+        logging.getLogger(__name__).warning("this web process cannot share limits and terminals with others: %s", error)
     periodic.start_all(periodic.WEB)
     run(application, settings.HOST, settings.WEB_PORT, settings.API_PORT, certificate)
 

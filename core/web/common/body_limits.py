@@ -9,7 +9,7 @@ from core.simulator.engine.history.clusterfile.reading import PLAIN_MAX
 
 KIB, MIB = 1 << 10, 1 << 20
 FORM_OVERHEAD = 64 * KIB  # for the boundaries and other fields of a multipart form around a file
-UPLOADS_MAX = 1024 * MIB  # of all bodies above the anonymous limit that one process holds at a time
+UPLOADS_MAX = 1024 * MIB  # of all bodies above the anonymous limit that one host holds at a time
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""Limits the CPU time that one client's reads take of a web process.
+"""Limits the CPU time that one client's reads take of the web processes.
 
 Only a page thread can identify the client, but a request must not wait there. So the middleware returns `Postponed`,
 and `core.web.common.pages` sends the request again when it is the client's turn. A waiting request holds no thread.
@@ -6,7 +6,6 @@ and `core.web.common.pages` sends the request again when it is the client's turn
 
 import asyncio
 import threading
-from collections import Counter
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
 from http import HTTPStatus
@@ -15,6 +14,7 @@ from typing import NamedTuple
 
 from django.http import HttpResponse, HttpResponseBase
 
+from core.lib.instance.usage import SharedCounts
 from core.lib.language import marked, tr
 from core.simulator.processes.cpu_shares import CpuShares
 
@@ -50,26 +50,26 @@ class ReadShares:
         self._now, self._cpu_time = now, cpu_time
         self._lock = threading.Lock()
         self._shares = CpuShares(WAIT_MAX)
-        self._running: set[Read] = set()
+        self._running = SharedCounts("running-reads")
         self._queues: dict[Read, asyncio.Lock] = {}
-        self.waiting: Counter[Read] = Counter()
+        self.waiting = SharedCounts("waiting-reads")
 
     def run(self, read: Read, view: Callable[[], HttpResponse]) -> HttpResponse:
         """Call the view and charge its CPU time to the client, or return `Postponed`."""
         with self._lock:
             if self._must_wait(read):
                 return Postponed(read)
-            self._running.add(read)
+            self._running.add(read, 1)
         began = self._cpu_time()
         try:
             return view()
         finally:
             with self._lock:
-                self._running.remove(read)
                 self._shares.forget_idle(self._now())
                 spent = self._cpu_time() - began
                 self._shares.charge(read.client, spent, self._now())
                 self._shares.charge(read, spent / ROUTE_FRACTION, self._now())
+                self._running.add(read, -1)
 
     async def retry(self, postponed: Postponed, send: Callable[[], Awaitable[HttpResponseBase]]) -> HttpResponseBase:
         """Wait for the request's turn, and return the response of `send`."""
@@ -77,7 +77,7 @@ class ReadShares:
         response: HttpResponseBase = postponed
         if self.waiting[read] >= WAITING_MAX:
             return response
-        self.waiting[read] += 1
+        self.waiting.add(read, 1)
         try:
             async with self._queues.setdefault(read, asyncio.Lock()):
                 while isinstance(response, Postponed):
@@ -87,12 +87,12 @@ class ReadShares:
                         response = await send()
             return response
         finally:
-            self.waiting[read] -= 1
-            if not self.waiting[read]:
-                del self.waiting[read], self._queues[read]
+            self.waiting.add(read, -1)
+            if not self.waiting.here(read):
+                del self._queues[read]
 
     def _must_wait(self, read: Read) -> bool:
-        return read in self._running or all(self._shares.delay(each, self._now()) for each in (read.client, read))
+        return self._running[read] > 0 or all(self._shares.delay(each, self._now()) for each in (read.client, read))
 
 
 current: ContextVar[ReadShares | None] = ContextVar("read_shares", default=None)

@@ -72,7 +72,7 @@ def test_a_student_who_has_used_the_share_waits_alone(browsers, monkeypatch):
         assert await server.settled(requests) == [200, 429]
         for other in ("ada", "grace", "grace"):
             assert (await server.get(browsers[other], "/clusters/hers/history.json")).status_code == 200
-        while server.shares.waiting:
+        while server.shares.waiting.total():
             server.now += COST / SHARE
             await asyncio.wait(requests, timeout=0.01)
         assert await server.settled(requests) == [200] * (len(requests) - 1) + [429]

@@ -7,7 +7,6 @@ leader never block reads.
 
 import asyncio
 import logging
-from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator, MutableMapping
 from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -21,6 +20,7 @@ from core.kubernetes.apiserver.http.responses import Answer, Deferred, Response,
 from core.kubernetes.apiserver.http.router import Continuation, Lookup, Router, too_many_requests
 from core.kubernetes.apiserver.http.streams.socket import Receive, Send, Socket, race
 from core.kubernetes.apiserver.http.write_queues import WriteQueues
+from core.lib.instance.usage import SharedCounts
 from core.lib.kube.errors import ApiError, MethodNotAllowed, TooManyRequests, Unavailable
 from core.lib.kube.streams import Connection, Opener, Target
 
@@ -102,7 +102,7 @@ class KubernetesApplication:
         self.patient = writers or ThreadPoolExecutor(PATIENT, "api-patient")
         self.router = Router(lookup, wall, self.readers)
         self.write_queues = WriteQueues(self.router)
-        self.inflight: Counter[str] = Counter()  # cluster → requests
+        self.inflight = SharedCounts("api-inflight")  # cluster → requests
         self.bodies = 0  # bytes of them in memory
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -223,7 +223,7 @@ class KubernetesApplication:
             threads = self.patient
         if len(incoming.body) > BULKY:
             threads = self.bulky
-        self.inflight[name] += 1
+        self.inflight.add(name, 1)
         try:
             loop = asyncio.get_running_loop()
             if threads is not self.writers or incoming.method in READING:
@@ -234,9 +234,7 @@ class KubernetesApplication:
             log.exception("%s %s failed", incoming.method, incoming.raw_path)
             return of_error(ApiError("an unexpected error occurred; see the server log for details"))
         finally:
-            self.inflight[name] -= 1
-            if not self.inflight[name]:
-                del self.inflight[name]
+            self.inflight.add(name, -1)
 
     async def reply(self, scope: Scope, answer: Response | Stream, audit_id: str, receive: Receive, send: Send) -> None:
         """Send the response headers, and then the whole body or a stream."""

@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable
 from time import monotonic
 
+from core.lib.instance.usage import SharedBuckets
 from core.models import Cluster
 
 HELD = 1.0  # wall seconds between a request that is one too many and its refusal
@@ -19,10 +20,10 @@ TOO_MANY = "Too many requests, please try again later.\n"
 class Rates:
     """The token buckets that limit each cluster's request rate. `now` is a clock in seconds."""
 
-    def __init__(self, now: Callable[[], float] = monotonic) -> None:
+    def __init__(self, now: Callable[[], float] = monotonic, name: str = "api-requests") -> None:
         self._now = now
         self._lock = threading.Lock()
-        self._left: dict[int, tuple[float, float]] = {}  # cluster → tokens, and when they were counted
+        self._buckets = SharedBuckets(name)
 
     def allow(self, cluster: Cluster) -> bool:
         """Take a token from the cluster's bucket, and return whether the request is within the rate limit."""
@@ -30,8 +31,8 @@ class Rates:
             return True
         limits, now = cluster.limits, self._now()
         with self._lock:
-            tokens, counted = self._left.get(cluster.pk, (limits.burst, now))
-            tokens = min(limits.burst, tokens + (now - counted) * limits.requests)
-            is_allowed = tokens >= 1
-            self._left[cluster.pk] = tokens - is_allowed, now
+            full_at = self._buckets.full_at(cluster.pk, now) + 1 / limits.requests
+            is_allowed = round((full_at - now) * limits.requests, 3) <= limits.burst
+            if is_allowed:
+                self._buckets.set_full_at(cluster.pk, full_at)
         return is_allowed

@@ -32,7 +32,7 @@ ROOM = 1024 * 1024  # bytes in one chunk, or one event: what each of two hundred
 
 def check_room(server: ApiServer, cluster: Cluster) -> None:
     """Raise TooManyRequests if the cluster has reached its limit of open watches."""
-    if (count := len(server.tail.followers)) >= cluster.limits.watches:
+    if (count := server.tail.count_followers()) >= cluster.limits.watches:
         raise TooManyRequests(TOO_MANY.format(count=count), retry_after=5)
 
 

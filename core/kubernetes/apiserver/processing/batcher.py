@@ -17,6 +17,7 @@ from core.kubernetes.apiserver.processing.request_journal import CONTROLLER_TIME
 from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.apimachinery.customversions import NeedsWebhook
+from core.lib.instance.usage import SharedCounts
 from core.lib.kube.errors import ApiError, StoreTimeout, TooManyRequests, Unavailable
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request, Waiting
@@ -84,7 +85,7 @@ class Batcher:
         self._queue: deque[list[Submission]] = deque()  # one entry for each thread
         self._is_executing = False
         self._changed = threading.Condition()
-        self._webhook_waits = threading.Semaphore(WEBHOOK_WAITS_MAX)
+        self._webhook_waits = SharedCounts(f"webhook-waits-{server.cluster_id}")
         self._unsubscribe = on_announcement(self._announced, server.cluster_id)
 
     def close(self) -> None:
@@ -180,7 +181,10 @@ class Batcher:
         instead, because a timeout would blame the webhook or even skip it.
         """
         server, began = self.server, self.wall()
-        if not self._webhook_waits.acquire(blocking=False):
+        with self._lock:
+            if has_room := self._webhook_waits.total() < WEBHOOK_WAITS_MAX:
+                self._webhook_waits.add(None, 1)
+        if not has_room:
             server.webhooks.cancel(wait.calls)
             return TooManyRequests(TOO_MANY_WAITS, retry_after=1)
         try:
@@ -193,7 +197,7 @@ class Batcher:
                     if delay and delay.has_lost_time(WAIT_MAX):
                         return Unavailable(SERVER_BUSY)
         finally:
-            self._webhook_waits.release()
+            self._webhook_waits.add(None, -1)
         return answer
 
     def _sleep_until(self, time: float, began: float) -> bool:

@@ -27,6 +27,7 @@ from django.db import DatabaseError
 from core.journal.actors import STUDENT
 from core.kubernetes.apiserver.access.kubeconfig import issue_token, kubeconfig_with, revoke_token
 from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.lib.instance.usage import SharedCounts
 from core.lib.kube.requests import User
 from core.lib.language import marked, retold, tr
 from core.models import Cluster
@@ -60,9 +61,9 @@ TOO_MANY = marked("{most} commands are already running: wait for one to finish")
 TOO_LONG = marked("the arguments are too long")
 CANNOT_RUN = marked("the server cannot run this command: {reason}")
 
-_running: list[tuple[int, str]] = []
-"""The cluster and login of each open sandbox."""
-_delayed: list[tuple[int, str]] = []
+_running = SharedCounts("sandboxes")
+"""The open sandboxes, by cluster and login."""
+_delayed = SharedCounts("delayed-sandboxes")
 """The same for those that wait for an overloaded API server."""
 
 
@@ -212,14 +213,14 @@ async def open_sandbox(
     if credentials is not None:
         acting = await in_thread(lambda: authenticate(Client.of(process.cluster, process.login), credentials))
     owner = process.cluster.pk, process.login
-    if is_delayed and len(_delayed) >= DELAYED_MAX:
+    if is_delayed and _delayed.total() >= DELAYED_MAX:
         raise TooManyDelayed(tr(TOO_MANY, most=DELAYED_MAX))
-    for running, most in ((len(_running), RUNNING_MAX), (_running.count(owner), RUNNING_PER_USER_MAX)):
+    for running, most in ((_running.total(), RUNNING_MAX), (_running[owner], RUNNING_PER_USER_MAX)):
         if running >= most:
             raise Refused(tr(TOO_MANY, most=most))
-    _running.append(owner)
+    _running.add(owner, 1)
     if is_delayed:
-        _delayed.append(owner)
+        _delayed.add(owner, 1)
     opening = asyncio.ensure_future(
         in_thread(partial(Sandbox, process.cluster, user_of(process.login), namespace, acting))
     )
@@ -230,9 +231,9 @@ async def open_sandbox(
     except (OSError, DatabaseError) as error:
         raise Refused(explain(error)) from None
     finally:
-        _running.remove(owner)
+        _running.add(owner, -1)
         if is_delayed:
-            _delayed.remove(owner)
+            _delayed.add(owner, -1)
         await asyncio.shield(close_when_open(opening))
 
 

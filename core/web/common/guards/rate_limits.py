@@ -8,12 +8,12 @@ from time import monotonic
 from django.http import HttpRequest, HttpResponse, JsonResponse
 
 from core.kubernetes.apiserver.http.rates import RETRY_AFTER, Rates
+from core.lib.instance.usage import SharedBuckets
 from core.lib.kube.errors import TooManyRequests
 from core.lib.language import marked, tr
 from core.models import AssignmentWork
 from core.web.common import read_shares
 from core.web.common.access.visitor import Visitor
-from core.web.common.guards.attempts import KEYS_MAX
 from core.web.common.read_shares import TOO_COSTLY
 from core.web.common.routes import route_of
 
@@ -28,23 +28,20 @@ class Allowances:
     def __init__(self, now: Callable[[], float] = monotonic) -> None:
         self._now = now
         self._lock = threading.Lock()
-        self._paid_until: dict[object, float] = {}
+        self._buckets = SharedBuckets("costly-requests")
 
     def take(self, client: object, seconds: float) -> float:
         """Charge the client and return 0, or return how many seconds it must wait."""
         with self._lock:
             now = self._now()
-            until = max(now, self._paid_until.get(client, now))
+            until = self._buckets.full_at(client, now)
             if until - now > BURST:
                 return until - now - BURST
-            self._paid_until.pop(client, None)  # the newest goes last
-            self._paid_until[client] = until + seconds
-            if len(self._paid_until) > KEYS_MAX:
-                del self._paid_until[next(iter(self._paid_until))]
+            self._buckets.set_full_at(client, until + seconds)
         return 0.0
 
 
-rates, allowances = Rates(), Allowances()
+rates, allowances = Rates(name="page-requests"), Allowances()
 
 
 def refusal(work: AssignmentWork) -> HttpResponse | None:
@@ -58,7 +55,8 @@ def costly_refusal(request: HttpRequest, visitor: Visitor) -> HttpResponse | Non
     """Limit the costly routes for each student, login or anonymous address. Return the 429, or None."""
     declared = request.headers.get("Content-Length", "")
     size = int(declared) if declared.isdecimal() and len(declared) < 10 else len(request.body)
-    client = visitor.enrollment or visitor.user or request.META.get("REMOTE_ADDR", "")
+    person = visitor.enrollment or visitor.user
+    client = (person._meta.label, person.pk) if person else request.META.get("REMOTE_ADDR", "")
     wait = ceil(allowances.take(client, COST + size / BYTES_PER_SECOND))
     if not wait:
         return None
