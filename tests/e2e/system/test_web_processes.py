@@ -5,13 +5,15 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 
 import orjson
 import pytest
 import requests
+from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 
+from core.models.limits import ALONE
 from tests.support.machine import ROOT, Machine, eventually, free_port
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
@@ -118,3 +120,76 @@ def test_announcements_arrive_again_after_redis_restarts(machine: Machine) -> No
         eventually(lambda: machine.children().get("redis", killed) != killed)
         for number in range(3):
             assert_feed_shows_a_write(machine, socket, f"after-restart-{number}")
+
+
+@pytest.fixture(scope="module")
+def peer(machine: Machine) -> Iterator[tuple[str, int]]:
+    """The dashboard's address and the API port of a second web process."""
+    api_port = free_port()
+    with second_web(machine, lambda port: [*UP_WEB, "--port", str(port), "--api-port", str(api_port)]) as address:
+        yield address, api_port
+
+
+def terminal_at(address: str, cluster: str = "demo") -> ClientConnection:
+    return connect(f"ws://{address}/ws/clusters/{cluster}/terminal/", origin=f"http://{address}")  # type: ignore[arg-type]
+
+
+def run(terminal: ClientConnection, line: str) -> str:
+    terminal.send(orjson.dumps({"t": "run", "line": line, "draft": ""}).decode())
+    text = ""
+    while (message := orjson.loads(terminal.recv(timeout=60)))["t"] != "done":
+        text += message.get("text", "")
+    return text
+
+
+def test_terminals_that_open_at_once_share_a_workstation_without_redis(machine: Machine, peer) -> None:
+    with stopped(machine, "redis"), terminal_at(f"127.0.0.1:{machine.port}") as one, terminal_at(peer[0]) as other:
+        run(one, "echo shared > /tmp/note; sleep 987 &")
+        assert run(other, "cat /tmp/note") == "shared\n"
+        assert "sleep 987" in run(other, "ps aux")
+
+
+def test_a_terminal_reaches_the_forwarded_port_of_another_process(machine: Machine, peer) -> None:
+    with terminal_at(f"127.0.0.1:{machine.port}") as one, terminal_at(peer[0]) as other:
+        run(one, "kubectl run site --image=nginx; kubectl wait pod/site --for=condition=Ready --timeout=50s")
+        run(one, "kubectl port-forward site 8080:80 > /dev/null &")
+        eventually(lambda: "Welcome to nginx" in run(other, "curl -s localhost:8080"))
+
+
+def test_terminals_recover_from_the_end_of_either_process(machine: Machine, peer) -> None:
+    first = f"127.0.0.1:{machine.port}"
+    machine.create_cluster("owned", workers=0)  # so that no terminal of an earlier test still holds the workstation
+    with terminal_at(first, "owned") as owner:
+        run(owner, "true")
+        with terminal_at(peer[0], "owned") as relayed:
+            run(relayed, "echo kept > note")
+            machine.kill("web")
+            with pytest.raises(ConnectionClosed):
+                relayed.recv(timeout=60)
+    with terminal_at(peer[0], "owned") as owner:
+        assert run(owner, "cat note") == "kept\n"
+        eventually(machine.answers)
+        with terminal_at(first, "owned") as relayed:
+            run(relayed, "sleep 987 &")
+            assert "sleep 987" in run(owner, "ps aux")
+            machine.kill("web")
+            eventually(lambda: "sleep 987" not in run(owner, "ps aux"))
+    eventually(machine.answers)
+
+
+def test_watches_count_in_all_processes_until_theirs_is_killed(machine: Machine, peer) -> None:
+    cluster = machine.create_cluster("watched", workers=0)
+    here = f"{cluster.url}/api/v1/namespaces?watch=1"
+    there = here.replace(f":{machine.api_port}/", f":{peer[1]}/")
+
+    def status_there() -> int:
+        with cluster.session.get(there, stream=True, timeout=60) as response:
+            return response.status_code
+
+    with ExitStack() as stack:
+        for _ in range(ALONE.watches):
+            assert stack.enter_context(cluster.session.get(here, stream=True, timeout=60)).ok
+        eventually(lambda: status_there() == 429, every=1)
+        machine.kill("web")
+        eventually(lambda: status_there() == 200)
+    eventually(machine.answers)

@@ -1,7 +1,7 @@
 """What the WebSockets of shells share: finding the learner, and opening and closing the terminal."""
 
 import asyncio
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from importlib import import_module
 from typing import Any
 
@@ -9,6 +9,8 @@ import orjson
 from channels.generic.websocket import AsyncWebsocketConsumer  # type: ignore[import-untyped]
 from django.conf import settings
 
+from core.lib.instance.usage import SharedCounts
+from core.lib.language import language, speaking
 from core.models import Cluster
 from core.terminal.workstation.events import Event
 from core.terminal.workstation.home import home_of_student, home_of_user
@@ -20,12 +22,13 @@ from core.web.common.access.student_sessions import enrollments_of
 from core.web.common.access.visitor import Visitor
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.feed.consumers import UNKNOWN_CLUSTER
+from core.web.dashboard.terminal.relay import DISCONNECT, Message, Relay, claim_or_relay
 
-OPEN_MAX = 500  # terminals of a process: two for each student of the largest class, and some
+OPEN_MAX = 500  # terminals of a host: two for each student of the largest class, and some
 TOO_MANY = 4429  # close code
 HEARTBEAT_SECONDS = 5.0
 
-_open: set["SessionConsumer"] = set()
+_open = SharedCounts("terminals")
 
 
 class SessionConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
@@ -46,23 +49,24 @@ class SessionConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         raise NotImplementedError
 
     async def connect(self) -> None:
-        """Start a session, if the process has room for another one."""
+        """Start a session, if the host has room for another one."""
         await self.accept()
-        if len(_open) >= OPEN_MAX:
-            await self.close(TOO_MANY)
-            return
-        _open.add(self)
+        if "relayed" not in self.scope:  # otherwise, the process that has the socket counts it
+            if _open.total() >= OPEN_MAX:
+                await self.close(TOO_MANY)
+                return
+            self.resources.enter_context(_open.counting())
         await self.start_session()
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         """Serve the socket, and end the session however the socket ends."""
-        try:
-            await super().__call__(scope, receive, send)
-        finally:
-            _open.discard(self)
-            for task in self.tasks:
-                task.cancel()
-            await self.end_session()
+        async with AsyncExitStack() as self.resources:
+            try:
+                await super().__call__(scope, receive, send)
+            finally:
+                for task in self.tasks:
+                    task.cancel()
+                await self.end_session()
 
     async def receive(self, text_data: str | None = None, bytes_data: Any = None) -> None:
         """Ignore anything but a JSON object."""
@@ -76,9 +80,13 @@ class SessionConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
 
 
 class ShellConsumer(SessionConsumer):
-    """One shell. It ends with the socket."""
+    """One shell. It ends with the socket.
+
+    If another process owns the workstation, a second consumer runs the shell there, and this one relays its messages.
+    """
 
     terminal: Terminal | None = None
+    relay: Relay | None = None
 
     async def greet(self, terminal: Terminal) -> None:
         """Send the first message."""
@@ -94,12 +102,13 @@ class ShellConsumer(SessionConsumer):
 
     async def start_session(self) -> None:
         """Start a shell, if the cluster exists and the learner may have another one."""
-        name, visitor = self.scope["url_route"]["kwargs"]["name"], self.scope.get("visitor", Visitor())
+        visitor = self.scope.get("visitor", Visitor())
         try:
-            cluster = await in_thread(lambda: Cluster.objects.get(name=name))
-            own_home = await in_thread(lambda: _home_of(visitor, self.scope.get("cookies", {})))
-            home = await in_thread(lambda: home_in(cluster, own_home))
-            await in_thread(lambda: attach_home(cluster, home))
+            cluster, home = self.scope.get("relayed") or await self._find_workstation(visitor)
+            if self.relay is not None:
+                forwarding = asyncio.create_task(self._forward_output(self.relay))
+                self.tasks = forwarding, asyncio.create_task(self._check_permission())
+                return
             self.terminal = await Terminal.open(cluster, visitor.name, home)
         except (Cluster.DoesNotExist, Stopped):
             await self.close(UNKNOWN_CLUSTER)
@@ -107,19 +116,48 @@ class ShellConsumer(SessionConsumer):
             await self.close(TOO_MANY)
         else:
             await self.greet(self.terminal)
-            self.tasks = asyncio.create_task(self._relay(self.terminal)), asyncio.create_task(self._check_permission())
+            self.tasks = (
+                asyncio.create_task(self._send_events(self.terminal)),
+                asyncio.create_task(self._check_permission()),
+            )
 
     async def end_session(self) -> None:
         """End the shell."""
         if self.terminal is not None:
             await self.terminal.close()
+        elif self.relay is not None:
+            await super().end_session()  # only one task can read the relay
+
+    async def websocket_receive(self, message: Message) -> None:
+        """Handle a message from the page, or pass it to the workstation's owner."""
+        if self.relay is None:
+            await super().websocket_receive(message)
+        else:
+            await self.relay.send(message)
 
     async def receive_json(self, message: dict[str, Any]) -> None:
         """Ignore messages until the shell runs."""
         if self.terminal is not None:
             await self.handle_message(self.terminal, message)
 
-    async def _relay(self, terminal: Terminal) -> None:
+    async def _find_workstation(self, visitor: Visitor) -> tuple[Cluster, int]:
+        """Return the cluster and the home directory's ID. Set `relay` if another process owns their workstation."""
+        name = self.scope["url_route"]["kwargs"]["name"]
+        cluster = await in_thread(lambda: Cluster.objects.get(name=name))
+        own_home = await in_thread(lambda: _home_of(visitor, self.scope.get("cookies", {})))
+        home = await in_thread(lambda: home_in(cluster, own_home))
+        await in_thread(lambda: attach_home(cluster, home))
+        scope = {"type": "websocket", "visitor": visitor, "relayed": (cluster, home)}
+        request = {"consumer": type(self), "scope": scope, "language": language()}
+        self.relay = await claim_or_relay(f"{home}-{cluster.pk}", request, _serve_relayed, self.resources)
+        return cluster, home
+
+    async def _forward_output(self, relay: Relay) -> None:
+        while (message := await relay.receive())["type"] == "websocket.send":
+            await self.base_send(message)
+        await self.close(None if message == DISCONNECT else message.get("code"))
+
+    async def _send_events(self, terminal: Terminal) -> None:
         async for event in terminal.events():
             await self.handle_event(terminal, event)
         await self.close()
@@ -127,11 +165,19 @@ class ShellConsumer(SessionConsumer):
     async def _check_permission(self) -> None:
         """The guard checks the permission when a message passes, but a background job can run without any."""
         is_allowed = self.scope.get("is_still_allowed")
-        while is_allowed and self.terminal is not None:
+        while is_allowed:
             await asyncio.sleep(HEARTBEAT_SECONDS)
-            if self.terminal.workstation.has_tasks and not await is_allowed():
+            if self.relay is not None and not await is_allowed():
+                await self.relay.send(DISCONNECT)
+                return
+            if self.terminal is not None and self.terminal.workstation.has_tasks and not await is_allowed():
                 await self.terminal.close()
                 return
+
+
+async def _serve_relayed(relay: Relay, request: Message) -> None:
+    with speaking(request["language"]):
+        await request["consumer"]()(request["scope"], relay.receive, relay.send)
 
 
 def _home_of(visitor: Visitor, cookies: dict[str, str]) -> int:
