@@ -8,6 +8,7 @@ from django.db.models.signals import post_delete
 from django.dispatch import receiver
 
 from core.models.classroom import Enrollment
+from core.models.fields import JSONField
 
 
 class Home(models.Model):
@@ -17,6 +18,7 @@ class Home(models.Model):
     user = models.OneToOneField(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
     exam = models.OneToOneField("Exam", null=True, on_delete=models.CASCADE, related_name="home")
     revision = models.PositiveBigIntegerField(default=0, help_text="counts changes, so that other copies reload")
+    stored_lines = JSONField(default=dict, help_text="web process → number of its last line in the history and the log")
 
     def __str__(self) -> str:
         return self.owner

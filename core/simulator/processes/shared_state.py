@@ -1,4 +1,4 @@
-"""Short-lived state that the processes share through Redis: counters, flags, and claims on background jobs.
+"""Short-lived state that the processes share through Redis: counters, flags, sets, and claims on background jobs.
 
 It only adds to what each process knows. While Redis is unavailable, every counter is 0 and every claim succeeds, so a
 process behaves as if it were the only one.
@@ -60,6 +60,20 @@ class SharedState:
         """Return a set of counters."""
         found = (self._run(lambda commands: commands.hgetall(key)) or [{}])[0]
         return {name: int(number) for name, number in found.items()}
+
+    def add_members(self, members: list[tuple[str, bytes]], seconds: int) -> bool:
+        """Add each member to the set at its key, which then expires after `seconds`. Return whether that worked."""
+        return bool(
+            self._run(lambda commands: [commands.sadd(key, each).expire(key, seconds) for key, each in members])
+        )
+
+    def remove_members(self, members: list[tuple[str, bytes]]) -> None:
+        """Remove each member from the set at its key."""
+        self._run(lambda commands: [commands.srem(key, each) for key, each in members])
+
+    def members(self, key: str) -> set[bytes]:
+        """Return a set."""
+        return set((self._run(lambda commands: commands.smembers(key)) or [()])[0])
 
     def claim(self, key: str) -> bool:
         """Claim a job until `release` or the end of this process. Return False if a process already has it."""

@@ -8,7 +8,7 @@ from django.db.models import F
 
 from core.linux.kernel.encoding import to_bytes, to_text
 from core.linux.kernel.inodes import FILE
-from core.models import AssignmentWork, Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, StudentCommand
+from core.models import AssignmentWork, Cluster, Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history.clusterfile import BadFile
 from core.teaching.classroom import answers, assignments, gradebook
@@ -16,6 +16,7 @@ from core.teaching.classroom.room.own_polls import votes_of
 from core.teaching.classroom.submissions import contents
 from core.teaching.labs.runs.downloads import holds_download
 from core.teaching.labs.runs.policy import policy_of
+from core.terminal.workstation.command_log import commands_of
 from core.terminal.workstation.home import files_of_student
 
 
@@ -104,7 +105,7 @@ def _assignment(work: AssignmentWork) -> dict[str, Any]:
         "point_history": work.point_history,
         "submissions": submissions,
         "frozen_submissions": [_submission(each, is_held=is_held) for each in work.frozen_submissions.all()],
-        "commands": [command.text for command in StudentCommand.objects.filter(cluster__student=work)],
+        "commands": [command.text for each in Cluster.objects.filter(student=work) for command in commands_of(each.pk)],
         "attempt": work.attempt,
         "extra_minutes": work.extra_minutes,
         "exam_browsers": sorted(time for exam in work.exams.all() for time in exam.browsers.values()),

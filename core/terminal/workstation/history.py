@@ -10,7 +10,9 @@ from core.linux.kernel.inodes import FILE
 from core.terminal.workstation.image import HOME
 from core.terminal.workstation.screen import printable
 
-PATH = f"{HOME}/.bash_history"
+HISTORY = "/.bash_history"  # within the home directory
+PATH = HOME + HISTORY
+MODE = 0o600
 COMMANDS_MAX, BYTES_MAX = 200, 32 << 10
 START = re.compile(r"^(?=#\d{9,}\n)", re.MULTILINE)
 
@@ -27,19 +29,24 @@ def read(files: FileSystem) -> list[str]:
 
 def add(files: FileSystem, text: str, *, is_continuation: bool) -> None:
     """Add a command, or a line to the last one. A full home directory keeps the history as it is."""
-    entries, data = _entries(_content(files)), from_text(f"{text}\n")
+    before = _content(files)
+    if (content := extended(before, from_text(text), files.now, is_continuation=is_continuation)) == before:
+        return
+    with suppress(SystemCallError):
+        path, _ = files.open_for_writing(PATH, truncate=False, exclusive=False, mode=MODE)
+        files.truncate(path, files.write_at(path, 0, content))
+
+
+def extended(content: str, line: str, now: float, *, is_continuation: bool) -> str:
+    """Return the file's content after a line. Both have one character for each byte."""
+    entries, data = _entries(content), f"{line}\n"
     if is_continuation and entries:
         entries[-1] += data
-    elif text.strip() and not (entries and entries[-1].partition("\n")[2] == data):
-        entries.append(f"#{int(files.now)}\n{data}")
+    elif line.strip() and not (entries and entries[-1].partition("\n")[2] == data):
+        entries.append(f"#{int(now)}\n{data}")
     else:
-        return
-    if len(entries[-1]) > BYTES_MAX // 2:
-        return
-    content = "".join(_entries("".join(entries[-COMMANDS_MAX:])))
-    with suppress(SystemCallError):
-        path, _ = files.open_for_writing(PATH, truncate=False, exclusive=False, mode=0o600)
-        files.truncate(path, files.write_at(path, 0, content))
+        return content
+    return content if len(entries[-1]) > BYTES_MAX // 2 else "".join(_entries("".join(entries[-COMMANDS_MAX:])))
 
 
 def _entries(content: str) -> list[str]:

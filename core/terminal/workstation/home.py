@@ -1,7 +1,8 @@
 """Keeps a workstation's copy of a home directory in step with the database.
 
 Changes are stored before the terminal shows what follows them. A learner can have several copies, one for each open
-cluster, so each copy reloads before a command if another has changed the directory.
+cluster, so each copy reloads before a command if another has changed the directory. New lines of the history are the
+exception: they are stored in batches, which leave the revision as it is, so each reload reads that one file.
 
 A clone of a course kit is one row. Only a path that differs from the kit has another: a whiteout, if it was deleted.
 """
@@ -16,6 +17,7 @@ from django.db.models import F, Q
 from core.kubernetes.runtime.layers import BUILT_AT
 from core.lib.language import marked, tr
 from core.linux.kernel.encoding import from_bytes, from_text, to_bytes, to_text
+from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.indexed_tree import IndexedTree
 from core.linux.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.linux.kernel.spec import Mount
@@ -23,9 +25,12 @@ from core.models import Cluster, Enrollment, Exam, Home, HomeFile, StudentHome
 from core.terminal.kits.kit import Kit
 from core.terminal.kits.storage import load
 from core.terminal.kubectl.cli.kubeconfig import Kubeconfig
+from core.terminal.workstation import history
+from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.image import HOME, UID
 from core.terminal.workstation.kit_files import KitData, children_of, tree_of
 from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+from core.terminal.workstation.pending_lines import HOME_KEY, Line, read_with
 
 FULL = marked("your home directory can hold {size} MiB in {count} files; to free space, delete files with rm")
 PATHS_PER_QUERY = 900
@@ -43,9 +48,9 @@ def home_of_student(enrollment: Enrollment, others: Sequence[Enrollment] = ()) -
     `others` are the students of other classes that the same browser is signed in as. One with the same name and student
     ID is the same person, and shares the directory. These matter because several people can use one browser.
     """
+    if (own := StudentHome.objects.filter(student=enrollment).first()) is not None:
+        return own.home_id
     with transaction.atomic():
-        if (own := StudentHome.objects.filter(student=enrollment).first()) is not None:
-            return own.home_id
         same_person = [
             other
             for other in others
@@ -88,6 +93,25 @@ def kubeconfig_files(cluster: Cluster, login: str) -> Tree:
     }
 
 
+def store_history(home_id: int, lines: list[Line]) -> None:
+    """Add lines to the stored history. Lock the `Home` row first."""
+    if row := _extend_history(HomeFile.objects.filter(home=home_id, path=HISTORY).first(), lines):
+        row.save()
+
+
+def _extend_history(row: HomeFile | None, lines: list[Line]) -> HomeFile | None:
+    """Return the row with the lines added, or None if the history is not a plain file."""
+    if row and (row.kind != FILE or row.kit_id):
+        return None
+    for line in lines:
+        if line.history_text is not None:
+            row = row or HomeFile(home_id=line.home, path=HISTORY, kind=FILE, mode=history.MODE)
+            before = from_bytes(bytes(row.content))
+            after = history.extended(before, line.history_text, line.wall, is_continuation=line.is_continuation)
+            row.content, row.zeros, row.modified = to_bytes(after), 0, line.wall
+    return row
+
+
 class HomeDirectory:
     """The files of one `Home` in memory. The methods raise DatabaseError, and Home.DoesNotExist if it was deleted."""
 
@@ -122,6 +146,15 @@ class HomeDirectory:
                 self.has_changes = True
         self.add(files)
 
+    def add_to_history(self, files: FileSystem, text: str, *, is_continuation: bool) -> bool:
+        """Add a line in memory, and return whether a batch has to store it, because `save` will not."""
+        before, changes = self._tree.get(HISTORY), (dict(self._tree.previous), self.has_changes)
+        history.add(files, text, is_continuation=is_continuation)
+        if self._tree.get(HISTORY) == before or (before and isinstance(before.data, KitData)):
+            return False
+        self._tree.previous, self.has_changes = changes
+        return True
+
     def mount(self) -> Mount:
         """Return the file system for the kernel."""
         return Mount(
@@ -139,8 +172,14 @@ class HomeDirectory:
         """Read the files, if another copy has changed them."""
         self.save()
         revision = Home.objects.values_list("revision", flat=True).get(pk=self.id)
-        if revision == self._revision:
-            return
+        if revision != self._revision:
+            self._read_files(revision)
+        stored, lines = read_with(HOME_KEY.format(self.id), HomeFile.objects.filter(home=self.id, path=HISTORY).first)
+        if row := _extend_history(stored, lines):
+            self._tree[HISTORY] = self._inode_of(row)
+            del self._tree.previous[HISTORY]
+
+    def _read_files(self, revision: int) -> None:
         rows = list(HomeFile.objects.filter(home=self.id))
         self._kits = {row.kit_id: load(row.kit_id) for row in rows if row.kit_id}
         tree = _with_kit_files({"/": OWN_DIRECTORY} | {row.path: self._inode_of(row) for row in rows})

@@ -22,10 +22,11 @@ from core.terminal.workstation.limits import BURST_SECONDS, BUSY_SECONDS, SHARE,
 logger = logging.getLogger(__name__)
 
 T = TypeVar("T")
-THREADS = 4  # so that a few slices that wait for the database do not delay the others
+THREADS = 4  # so that a few slices that read the database do not delay the others
 
 _threads = ThreadPoolExecutor(THREADS, thread_name_prefix="workstation")
 _busy_thread = ThreadPoolExecutor(1, thread_name_prefix="workstation-busy")
+_save_threads = ThreadPoolExecutor(THREADS, thread_name_prefix="workstation-save")
 _busy_budget = TokenBucket(BURST_SECONDS)
 
 
@@ -53,10 +54,20 @@ class Call:
 
 
 class Runner:
-    """`save` ends each slice on its thread, before any caller gets a result. `dispatch` then runs in the event loop."""
+    """`must_save` ends each slice. If it returns True, `save` runs before any caller gets a result.
 
-    def __init__(self, kernel: WorkstationKernel, save: Callable[[], None], dispatch: Callable[[], None]) -> None:
+    `save` has other threads, because it waits for the write lock. `dispatch` then runs in the event loop.
+    """
+
+    def __init__(
+        self,
+        kernel: WorkstationKernel,
+        save: Callable[[], object],
+        dispatch: Callable[[], None],
+        must_save: Callable[[], bool] = lambda: True,
+    ) -> None:
         self._kernel, self._save, self._dispatch = kernel, save, dispatch
+        self._must_save, self._is_unsaved = must_save, False
         self._calls: list[Call] = []
         self._has_work = asyncio.Event()
         self._budget = TokenBucket(BURST_SECONDS)
@@ -78,6 +89,10 @@ class Runner:
         self._has_work.set()
         result: T = await call.future
         return result
+
+    def wake(self) -> None:
+        """Try the blocked calls again."""
+        self._has_work.set()
 
     async def stop(self) -> None:
         """Let the current slice end, and fail the calls that wait."""
@@ -110,11 +125,22 @@ class Runner:
                     call.future.set_exception(Stopped())
 
     async def _run_slice(self, calls: list[Call]) -> tuple[bool, float]:
-        """Waiting for a thread refills no budget, or many endless loops would each look like interactive work."""
+        """Waiting costs no budget. It refills none either, or many endless loops would look like interactive work."""
         threads, run = (_busy_thread, self._busy_slice) if self.is_busy else (_threads, self._slice)
-        queued = time.monotonic()
+        queued, missing = time.monotonic(), self._budget.missing(SHARE)
         is_idle, spent = await self._loop.run_in_executor(threads, run, calls)
-        return is_idle, spent + max(time.monotonic() - queued - spent, 0.0) * SHARE
+        if self._is_unsaved:
+            saving = await self._loop.run_in_executor(_save_threads, self._timed_save)
+            spent += saving
+            if threads is _busy_thread:
+                _busy_thread.submit(_busy_budget.take, saving, TOTAL_SHARE)
+        refilled = min(max(time.monotonic() - queued - spent, 0.0) * SHARE, missing)
+        return is_idle, spent + refilled
+
+    def _timed_save(self) -> float:
+        started = time.thread_time()
+        self._save()
+        return time.thread_time() - started
 
     def _busy_slice(self, calls: list[Call]) -> tuple[bool, float]:
         """Busy workstations take turns on one thread, which pauses so that the rest of the process gets the GIL."""
@@ -136,7 +162,7 @@ class Runner:
             is_idle = not has_finished and ((due := kernel.next_due()) is None or due > now + 1e-6)
             if is_over():
                 break
-        self._save()
+        self._is_unsaved = self._must_save()
         return is_idle, time.thread_time() - started
 
     def _deliver(self) -> None:

@@ -102,7 +102,7 @@ class Terminal:
                 files.truncate(real, files.write_at(real, 0, data))
             except SystemCallError as error:
                 return to_text(error.notice) or str(error)
-            return self.workstation.save_home()
+            return ""
 
         viewer = self._viewer
         if viewer is not None and viewer.path == path and (name or viewer.process.node or not path.startswith(HOME)):
@@ -111,10 +111,10 @@ class Terminal:
                     await editor.save(viewer, text, name, overwrites=overwrites)
             except OSError as failure:
                 return failure.strerror or os.strerror(errno.ETIMEDOUT)
-            return await self._call(self.workstation.save_home) or ""
+            return self.workstation.save_error
         # An editor outlives a lost connection, and can then still save a file of the workstation.
         error = None if name or ":/" in path else await self._with_current_files(write)
-        return tr(CLOSED) if error is None else error
+        return tr(CLOSED) if error is None else error or self.workstation.save_error
 
     async def with_files(self, function: Callable[[FileSystem], T]) -> T:
         """Call a function with the files as the shell sees them. Raises what it raises, or Stopped."""

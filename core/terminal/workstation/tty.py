@@ -29,11 +29,17 @@ BROKEN_BASHRC = marked("~/.bashrc ended the shell, so this shell has not read it
 class Tty:
     """Starts bash. Raises SystemCallError. `raw_reader` is the process that has asked for raw mode.
 
-    `on_line` gets each line that a shell reads at its prompt, and whether it continues a command.
+    `on_line` gets each line that a shell reads at its prompt, and whether it continues a command, and the files that have
+    its history. The next prompt waits while `is_held` returns True.
     """
 
-    def __init__(self, kernel: WorkstationKernel, on_line: Callable[[str, bool], None]) -> None:
-        self.on_line = on_line
+    def __init__(
+        self,
+        kernel: WorkstationKernel,
+        on_line: Callable[[str, bool, FileSystem | None], None],
+        is_held: Callable[[], bool] = lambda: False,
+    ) -> None:
+        self.on_line, self._is_held = on_line, is_held
         self.kernel, self.task = kernel, kernel.task
         self.events: list[Event] = []
         self.has_editor = True  # whether its client can edit a file
@@ -174,18 +180,21 @@ class Tty:
         if not self._waits_for_input(self.task.processes[prompt.pid]):
             return BUSY
         self._bashrc_notice = ""
+        if self._is_held():
+            return BUSY
         if not self._typeahead:
             mode = Mode.CONTINUATION if prompt.is_continuation else Mode.COMMAND
             return ModeChanged(mode, with_colors(to_text(prompt.text)))
         text = self._take_line("", is_continuation=prompt.is_continuation, expands=True)
-        history.add(self.files, text, is_continuation=prompt.is_continuation)
-        self.on_line(text, prompt.is_continuation)
+        self.on_line(text, prompt.is_continuation, self.files)
         self._send(f"{text}\n")
         return BUSY
 
     def _advance_remote(self) -> ModeChanged | RemoteModeChanged:
         remote = self.remote
         if self._reported != RAW and not isinstance(self._reported, RemoteModeChanged):
+            return RAW
+        if remote.mode == Mode.COMMAND and self._is_held():
             return RAW
         if self._typeahead and remote.mode in (Mode.COMMAND, Mode.CONTINUATION):
             is_continuation = remote.mode == Mode.CONTINUATION

@@ -3,25 +3,30 @@
 import asyncio
 import logging
 from collections.abc import Callable, Coroutine
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from contextvars import copy_context
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from django.db import DatabaseError, close_old_connections
 
 from core.lib.language import language, marked, speaking, tr
+from core.linux.kernel.encoding import from_text
+from core.linux.kernel.filesystem import FileSystem
 from core.linux.network.addresses import WEB_HOST
-from core.models import Cluster, Component, Home
+from core.models import Cluster, Component, ExamTask, Home
 from core.models.exam_pause import TASK_INFIX, is_home_locked, is_in_locked_exam
+from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.processes.streams.attributed import open_stream_as
 from core.terminal.kits.attachment import current_kit, missing_kit_notice
 from core.terminal.kubectl.downloads import Downloads
 from core.terminal.kubectl.threads import in_thread
-from core.terminal.workstation import network, web_hosts
+from core.terminal.workstation import line_batches, network, pending_lines, web_hosts
 from core.terminal.workstation.buckets import TokenBucket
-from core.terminal.workstation.command_log import record_command
+from core.terminal.workstation.command_log import with_log_entry
 from core.terminal.workstation.home import HomeDirectory, kubeconfig_files
 from core.terminal.workstation.hosts_file import HostsFile
 from core.terminal.workstation.image import spec_of
@@ -37,12 +42,14 @@ from core.terminal.workstation.tty import Tty
 logger = logging.getLogger(__name__)
 
 NOT_STORED = marked("the database does not respond, so the changes to your files are not stored yet")
+BATCH_SECONDS = RETRY_SECONDS = 1.0
 PAUSE_POLL_SECONDS = 1.0
 WAITING = marked("this command waits until the exam resumes or has been collected")
 READ_ONLY = marked(
     "your home directory is read-only while your exam is paused or being collected, so your changes were discarded"
 )
 
+_batch_thread = ThreadPoolExecutor(1, thread_name_prefix="workstation-batch")
 _workstations: dict[tuple[int, int], "Workstation"] = {}
 
 
@@ -63,7 +70,7 @@ class Workstation:
         kit = kit_mount(lambda: self.downloads.kit)
         self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes, [kit]))
         self._kernel.has_web_host = self.downloads.has_host
-        self.runner = Runner(self._kernel, self._end_slice, self._dispatch)
+        self.runner = Runner(self._kernel, self.save_home, self._dispatch, self._end_slice)
         slots, open_stream = asyncio.Semaphore(CLIENTS_MAX), partial(open_stream_as, cluster, login)
         self._host = Host(
             cluster,
@@ -79,7 +86,10 @@ class Workstation:
         self._clients: dict[ClientProcess, asyncio.Task[None]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
         self._terminals = 0  # including those that are starting
-        self._not_stored, self._has_warned = tr(NOT_STORED), False
+        self._batches: asyncio.Task[None] | None = None
+        self._is_exam = self._has_new_lines = self._needs_batch = False
+        self.save_error = ""  # why the changes of the last slice were not stored
+        self._not_stored = tr(NOT_STORED)
         self._read_only = tr(READ_ONLY)
 
     @classmethod
@@ -112,15 +122,29 @@ class Workstation:
 
     def reload_home(self) -> None:
         """Take in the changes that the learner has made in other clusters. Call this in a slice."""
+        if self._home.has_changes:  # reloading would have to store them first
+            return
         error = self._use_database(self._home.reload)
         if self._hosts is None and not error:
             self._hosts = HostsFile(self._kernel.task.overlay, self.cluster.name)
 
     def save_home(self) -> str:
-        """Store the changed files, and return why that failed, or nothing. Call this in a slice."""
-        if self._hosts is not None:
-            self._hosts.save()
-        return self._use_database(self._home.save) if self._home.has_changes else ""
+        """Store the changed files, and return why that failed, or nothing. The runner calls this between slices."""
+
+        def save() -> str:
+            is_locked = self._home.has_changes and is_home_locked(self.home_id, WallClock().wall())
+            if is_locked:
+                self._home.discard_changes()
+            with turn():
+                line_batches.store(self.home_id)  # first, or they would undo `history -c`
+                self._home.save()
+            return self._read_only if is_locked else ""
+
+        error = self._use_database(save)
+        if error and not self.save_error:
+            self._notify(error)
+        self.save_error = error
+        return error
 
     async def _start_shell(self, notice: str) -> Tty:
         def start() -> Tty:
@@ -128,7 +152,7 @@ class Workstation:
                 raise TooManyTerminals
             self.reload_home()
             with speaking(code):
-                tty = Tty(self._kernel, self._record_line)
+                tty = Tty(self._kernel, self._record_line, self._is_prompt_held)
             if notice:
                 tty.notify(notice)
             return tty
@@ -154,34 +178,81 @@ class Workstation:
             if not task.cancelling():
                 _cancel(task)
         await asyncio.gather(*self._tasks, return_exceptions=True)
+        if self._batches:
+            self._batches.cancel()
+        await self._store_batch(pending_lines.own(self.home_id))
 
-    def _record_line(self, line: str, is_continuation: bool) -> None:
-        record = partial(record_command, self.cluster.pk, line, is_continuation=is_continuation, home_id=self.home_id)
-        with suppress(Cluster.DoesNotExist):
-            self._use_database(record)
+    def _record_line(self, text: str, is_continuation: bool, files: FileSystem | None = None) -> None:
+        def record() -> None:
+            line = pending_lines.Line(self.home_id, self.cluster.pk, is_continuation, WallClock().wall())
+            if TASK_INFIX in self.cluster.name and not self._is_exam:
+                self._is_exam = ExamTask.objects.filter(run__cluster=self.cluster.pk).exists()
+            with suppress(Cluster.DoesNotExist):
+                line = with_log_entry(line, text)
+            is_writable = not is_home_locked(self.home_id, line.wall)
+            if files and is_writable and self._home.add_to_history(files, text, is_continuation=is_continuation):
+                line = replace(line, history_text=from_text(text))
+            if line.history_text is not None or line.log_text is not None:
+                pending_lines.add(line)
+                self._has_new_lines = self._needs_batch = True
 
-    def _use_database(self, action: Callable[[], None]) -> str:
+        self._use_database(record)
+
+    def _is_prompt_held(self) -> bool:
+        is_held = self._is_exam and bool(pending_lines.own(self.home_id))
+        self._needs_batch |= is_held  # its end wakes the runner
+        return is_held
+
+    async def _store_batches(self) -> None:
+        """Store each line within a second, and in an exam at once. Another workstation's batch may come first."""
+        has_warned = False
+        while lines := pending_lines.own(self.home_id):
+            await asyncio.sleep(0 if self._is_exam else BATCH_SECONDS)
+            if error := await self._store_batch(lines):
+                if not (has_warned or self.save_error):
+                    with suppress(Stopped):
+                        await self.runner.call(partial(self._notify, error))
+                has_warned = True
+                await asyncio.sleep(RETRY_SECONDS)
+        if self._is_exam:
+            self.runner.wake()
+
+    async def _store_batch(self, lines: set[pending_lines.Line]) -> str:
+        def store() -> str:
+            return self._use_database(line_batches.store) if lines & pending_lines.own() else ""
+
+        return await asyncio.get_running_loop().run_in_executor(_batch_thread, store) if lines else ""
+
+    def _use_database(self, action: Callable[[], str | None]) -> str:
         close_old_connections()
         try:
-            if self._home.has_changes and is_home_locked(self._home.id, WallClock().wall()):
-                self._home.discard_changes()
-                return self._read_only
-            action()
+            return action() or ""
         except Home.DoesNotExist:
             self.runner.is_stopped = True
             raise Stopped from None
         except DatabaseError as error:
             logger.info("cannot reach the home directory %s (%s)", self._home.id, error)
             return self._not_stored
-        return ""
 
-    def _end_slice(self) -> None:
-        error = self.save_home()
-        for tty in list(self.attachments) if error and not self._has_warned else ():
-            tty.notify(error)
-        self._has_warned = bool(error)
+    def _end_slice(self) -> bool:
+        """Return whether the slice's output has to wait for `save_home`."""
+        if self._hosts is not None:
+            self._hosts.save()
+        is_shared = not self._has_new_lines or pending_lines.share(self.home_id)
+        self._has_new_lines = False
+        if is_shared and not self._home.has_changes:
+            self.save_error = ""
+            return False
+        return True
+
+    def _notify(self, message: str) -> None:
+        for tty in list(self.attachments):
+            tty.notify(message)
 
     def _dispatch(self) -> None:
+        if self._needs_batch and (self._batches is None or self._batches.done()):
+            self._batches = asyncio.create_task(self._store_batches())
+        self._needs_batch = False
         kernel, sessions = self._kernel, {tty.session: each for tty, each in self.attachments.items()}
         if kernel.task.id not in kernel.tasks:  # it ran out of memory
             raise Stopped

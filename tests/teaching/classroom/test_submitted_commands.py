@@ -13,6 +13,7 @@ from tests.support.teaching.classroom.assignments import Assigned, folder, in_ho
 from tests.support.teaching.classroom.submissions import hand_in, one_task, review, write
 from tests.support.teaching.labs.custom_lab import home
 from tests.support.teaching.labs.drills.exams import outcomes
+from tests.support.terminal.workstation.commands import record_command
 
 __all__ = ["folder", "home", "one_task"]
 
@@ -28,6 +29,7 @@ def enter(command, home_id=None):
     workstation = workstation_of(Cluster.objects.get(), home_id or home_of_student(Enrollment.objects.get()))
     for position, line in enumerate(command.split("\n")):
         workstation._record_line(line, position > 0)
+    assert workstation.save_home() == ""
 
 
 def submitted():
@@ -40,7 +42,7 @@ def test_reopening_discards_the_commands_from_after_the_end():
     enter("echo before")
     work.browser.post(f"{page}end")
     outcomes()
-    command_log.record_command(Cluster.objects.get().pk, "discarded line", is_continuation=True)
+    record_command(Cluster.objects.get().pk, "discarded line", is_continuation=True)
     enter("echo discarded")
     work.change("reopen", minutes=10)
     enter("echo reopened")

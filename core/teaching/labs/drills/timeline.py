@@ -23,6 +23,7 @@ from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.setup import BEFORE, NODES_READY
 from core.teaching.labs.drills.steps import Debrief, Ticket
 from core.teaching.labs.records import record_of
+from core.terminal.workstation.command_log import commands_of
 
 WRITES_MAX = 200
 WAITS = ("run ", "within ", "let ")
@@ -94,7 +95,8 @@ def timeline_of(run: LabRun) -> list[Entry]:
 def read_timeline(run: LabRun) -> Callable[[], list[Entry]]:
     """Query the database, and return a function that renders the entries in the current language."""
     opened, ended = record_of(run.steps[Ticket.kind]).began, _end_of(run)
-    events = list(run.events.order_by("pk"))
+    events = [*run.events.exclude(kind=DrillEvent.Kind.COMMAND).order_by("pk"), *commands_of(run.cluster_id, run.pk)]
+    events.sort(key=lambda event: event.kind == DrillEvent.Kind.RECOVERY)  # it follows the commands of its instant
     kinds = {event.kind for event in events}
     found: list[tuple[int, str, float, Text]] = [
         *((event.revision, _kind_of(event), event.time, event.text) for event in events),

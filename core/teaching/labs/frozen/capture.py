@@ -3,7 +3,7 @@
 from dataclasses import asdict
 
 from core.linux.kernel.inodes import Tree
-from core.models import AssignmentWork, Cluster, ExamTask, FrozenSubmission, LabRun, StudentCommand
+from core.models import AssignmentWork, Cluster, ExamTask, FrozenSubmission, LabRun
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.drills.results import goal_fields, is_drill
 from core.teaching.labs.drills.session import PASSED
@@ -15,6 +15,7 @@ from core.teaching.labs.frozen.reports import in_each_language, reports_of
 from core.teaching.labs.frozen.session import exercise_of
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.points import points_on_scale
+from core.terminal.workstation.command_log import commands_of
 from core.terminal.workstation.home import home_of_exam
 from core.terminal.workstation.task_files import encode_files
 
@@ -59,7 +60,7 @@ def add_home(submission: FrozenSubmission, files: Tree) -> None:
     """Add what is private until the work is frozen: the assignment's files and, outside a drill, its commands."""
     started = submission.student.joined or 0
     if not submission.timelines:
-        logged = StudentCommand.objects.filter(cluster=submission.source_id or 0)
+        logged = commands_of(submission.source_id or 0)
         commands = [asdict(Entry("command", each.time - started, each.text)) for each in logged]
         submission.timelines = in_each_language(lambda: commands)
     if submission.task and home_of_exam(submission.task.exam):

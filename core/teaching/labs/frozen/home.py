@@ -5,11 +5,8 @@ import re
 
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
-from core.terminal.workstation import history
-from core.terminal.workstation.image import HOME
+from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.kit_files import KitData
-
-HISTORY = history.PATH.removeprefix(HOME)
 
 
 def own_files(home: Tree) -> Tree:
