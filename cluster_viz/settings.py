@@ -76,6 +76,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "core.web.common.guards.middleware.check_permissions",
     "core.hosting.bodies.body_refusals",
+    "core.teaching.classroom.student_views.resume_in_turn",
 ]
 MESSAGE_STORAGE = "core.web.common.messages.DistinctStorage"
 DATA_UPLOAD_MAX_MEMORY_SIZE = (

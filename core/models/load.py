@@ -6,8 +6,7 @@ from core.models.classroom import AssignmentWork
 
 
 class ServerLoad(models.Model):
-    """At most one row, which only an instance under strain writes (`core.simulator.engine.capacity`). Times are
-    wall-clock seconds."""
+    """At most one row, for strain and admissions (`core.simulator.engine.capacity`). Times are wall-clock seconds."""
 
     ID = 1
 
@@ -15,8 +14,9 @@ class ServerLoad(models.Model):
     strained_at = models.FloatField(default=0, help_text="time of its last strained sample")
     running = models.PositiveIntegerField(default=0, help_text="running clusters in that sample")
     slow = models.PositiveIntegerField(default=0, help_text="how many of them had a clock that lost time")
-    page_wait = models.FloatField(default=0, help_text="seconds that page requests waited for a thread, on average")
-    admitted_at = models.FloatField(default=0, help_text="time at which the last waiting student's turn came")
+    page_wait = models.FloatField(default=0, help_text="the longest of its average waits, in seconds")
+    admitted_at = models.FloatField(default=0, help_text="time at which the last student was admitted")
+    allowance = models.FloatField(default=0, help_text="how many more students could be admitted at that time")
 
     class Meta:
         verbose_name_plural = "server load"
@@ -26,7 +26,7 @@ class ServerLoad(models.Model):
 
     @classmethod
     def read(cls) -> "ServerLoad":
-        """Return the row, or an unsaved one if there has never been strain."""
+        """Return the row, or an unsaved one if there is none."""
         return cls.objects.filter(pk=cls.ID).first() or cls(pk=cls.ID)
 
     @classmethod
@@ -39,6 +39,7 @@ class WaitingStudent(models.Model):
     """A student who waits for a cluster (`core.teaching.classroom.waiting`). The ID gives the order of arrival."""
 
     student = models.OneToOneField(AssignmentWork, on_delete=models.CASCADE, related_name="+")
+    arrived = models.FloatField(null=True, help_text="wall-clock start of the wait, moved forward by any absence")
     polled = models.FloatField(help_text="approximate wall-clock time of the waiting page's last request")
 
     def __str__(self) -> str:

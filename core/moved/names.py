@@ -667,7 +667,10 @@ RENAMED = {
         "Rests": "ClusterBackoffs",
         "RoleBackoffs": "ClusterBackoffs",
     },
-    "simulator.processes.load_monitor": {"absent_roles": "moved.worker_roles:currently_absent_roles"},
+    "simulator.processes.load_monitor": {
+        "PageWaits": "lib.instance.waits:Waits",
+        "absent_roles": "moved.worker_roles:currently_absent_roles",
+    },
     "simulator.processes.prefork": {"aside": "run_in_background", "hatch": "fork_child"},
     "simulator.processes.timers": {"Alarm": "Timers"},
     "simulator.processes.worker_status": {

@@ -6,6 +6,7 @@ import pytest
 
 from core.db.sqlite import turns
 from core.db.sqlite.turns import Line
+from core.lib.instance.waits import Waits
 from tests.support.machine import eventually
 from tests.support.models.locks import is_locked
 
@@ -48,3 +49,10 @@ def test_a_turn_lasts_until_the_outermost_ends_or_fails(tmp_path):
     with pytest.raises(KeyError):
         write()
     assert (held, is_locked(tmp_path / "db.turn")) == ([True], False)
+
+
+def test_only_the_wait_for_the_write_lock_is_measured(tmp_path, monkeypatch):
+    monkeypatch.setattr(turns, "lock_waits", Waits())
+    path = f"{tmp_path}/db"
+    with turns.advisory_lock_at(path, 1), turns.turn_at(path), turns.turn_at(path):
+        assert turns.lock_waits.take()[0] == 1

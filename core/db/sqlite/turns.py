@@ -19,6 +19,8 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 from time import monotonic
 
+from core.lib.instance.waits import Waits, lock_waits
+
 TOGETHER = 0.25  # wall seconds for which the threads of a process hand a turn on among themselves
 ADVISORY_LOCKS = 32  # keys share this many locks, which limits the open files
 
@@ -35,18 +37,21 @@ class Line:
         self._until: float | None = None  # None: it is not this process's turn
 
     @contextmanager
-    def turn(self) -> Iterator[None]:
-        """Wait for it, and have it. Who has it already keeps it."""
+    def turn(self, waits: Waits | None = None) -> Iterator[None]:
+        """Wait for the turn, record the wait in `waits`, and hold the turn. It is reentrant."""
         me = threading.get_ident()
         if self._writer == me:
             yield
             return
+        queued = monotonic()
         self._waiting.add(me)
         with self._threads:
             self._waiting.remove(me)
             self._until = self._until or self._queue()
             self._writer = me
             try:
+                if waits:
+                    waits.note(monotonic() - queued)
                 yield
             finally:
                 self._writer = None
@@ -80,7 +85,7 @@ _lines: dict[str, Line] = {}
 def turn_at(path: str) -> AbstractContextManager[None]:
     """Return the turn to write to the database at `path`."""
     try:
-        return _line_at(path).turn()
+        return _line_at(path).turn(lock_waits)
     except OSError as error:
         if error.errno in (errno.EROFS, errno.EACCES):  # SQLite refuses the write, and says why
             return nullcontext()

@@ -2,16 +2,17 @@
 samples.
 
 A sample reads the rows of the running clusters, and needs neither a worker nor Redis, which may be the ones that are behind.
-Only a strained sample is written, into the row that all web processes share.
+Only confirmed strain is written, into the row that all web processes share.
 """
 
 import logging
 import threading
-from dataclasses import replace
+from collections import deque
 
 from django.db import DatabaseError, transaction
 from django.db.models import Max
 
+from core.lib.instance.waits import lock_waits, loop_waits, page_waits
 from core.models import Cluster, RoleState, ServerLoad
 from core.models.cluster import CLOCK_FIELDS
 from core.models.turns import turn
@@ -22,28 +23,7 @@ from core.simulator.engine.clock import WallClock
 
 logger = logging.getLogger(__name__)
 
-
-class PageWaits:
-    """How long the page requests of this process have waited for a thread since the last sample."""
-
-    def __init__(self) -> None:
-        self._lock = threading.Lock()
-        self._count, self._seconds = 0, 0.0
-
-    def note(self, seconds: float) -> None:
-        """Count one request."""
-        with self._lock:
-            self._count += 1
-            self._seconds += seconds
-
-    def take(self) -> tuple[int, float]:
-        """Return the number of requests and their average wait, and start again."""
-        with self._lock:
-            count, seconds, self._count, self._seconds = self._count, self._seconds, 0, 0.0
-        return count, seconds / max(count, 1)
-
-
-page_waits = PageWaits()
+_samples: deque[Sample] = deque(maxlen=capacity.WINDOW)
 overloaded = threading.Event()
 """Set while `is_overloaded` was true at the last sample, for code that must not query the database."""
 
@@ -66,13 +46,23 @@ def is_worker_absent() -> bool:
 def take_sample() -> None:
     """Measure the load, and store the sample if it shows strain."""
     running, wall = _running(), WallClock().wall()
-    sample = Sample(len(running), 0, *page_waits.take())
-    if sample.running < capacity.CLUSTERS_MIN:
-        return
-    absent = _is_absent(running, wall)
-    sample = replace(sample, slow=sum(capacity.is_slow(cluster, absent, wall) for cluster in running))
-    if sample.is_strained(is_overloaded=is_overloaded()):
-        _store(sample, wall)
+    if len(running) < capacity.CLUSTERS_MIN:
+        slow = 0
+    else:
+        sample_soon()
+        absent = _is_absent(running, wall)
+        slow = sum(capacity.is_slow(cluster, absent, wall) for cluster in running)
+    sample = Sample(len(running), slow, *page_waits.take(), *lock_waits.take(), loop_waits.take()[1])
+    _samples.append(sample)
+    is_strained = capacity.is_strain_confirmed(_samples, is_overloaded=is_overloaded())
+    logger.debug("at %.1f: pressure=%.2f strained=%s %s", wall, sample.pressure, is_strained, sample)
+    if is_strained:
+        _store(sample)
+
+
+def sample_soon() -> None:
+    """Take the next sample sooner than an idle instance does."""
+    periodic.wake("load-monitor", capacity.SAMPLE_EVERY)
 
 
 def update() -> None:
@@ -103,18 +93,20 @@ def _is_absent(running: list[Cluster], wall: float) -> bool:
     return capacity.is_worker_absent(running, driven_at, wall)
 
 
-def _store(sample: Sample, wall: float) -> None:
+def _store(sample: Sample) -> None:
     with turn(), transaction.atomic():
         load = ServerLoad.lock()
+        wall = WallClock().wall()  # the wait for the lock must not shorten the hold
         before = episode_of(load)
         episode = before.after(sample, wall)
         load.strained_since, load.strained_at = episode.first, episode.last
-        load.running, load.slow, load.page_wait = sample.running, sample.slow, sample.page_wait
+        load.running, load.slow = sample.running, sample.slow
+        load.page_wait = max(sample.page_wait, sample.lock_wait, sample.loop_wait)
         load.save()
     if episode.is_overloaded(wall) and not before.is_overloaded(wall):
         logger.warning(
             "the server is over capacity, so new students wait: %d of %d clocks lose time, and pages wait %.1f s",
             sample.slow,
             sample.running,
-            sample.page_wait,
+            load.page_wait,
         )

@@ -7,7 +7,7 @@
     runs, scores                                starting a student's run, storing its score, and handing it in
     step_checks                                 checking labs and game days while their pages are closed
     submissions/, review_views                  frozen copies of the work, and their review
-    waiting, load_views                         the line for new clusters and the console's warning, under overload
+    waiting, waiting_credit, load_views         the line for new clusters and the console's warning, under overload
     grades, gradebook, gradebook_csv            grades and lateness, for the gradebook and its export
     weeks, week_views                           grouping assignments into weeks, and their dates and weights
     week_grades, week_changes, week_labels      a week's grade and the weighted total: computing, changing, showing

@@ -8,9 +8,16 @@ from django.db.models import F
 from core.lib.language import marked, tr
 from core.models import ArchivedRun, Assignment, AssignmentWork, Exam, GradeChange, LabRun
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import assignments, dates, exam_scores, gradebook, pinning, scores
+from core.teaching.classroom import assignments, exam_scores, gradebook, pinning, scores
 from core.teaching.classroom.grade_history import Reason as Reason
-from core.teaching.classroom.grade_history import assignment_of, format_change, locked, log_change, logging_regrade
+from core.teaching.classroom.grade_history import (
+    assignment_of,
+    date_change,
+    format_change,
+    locked,
+    log_change,
+    logging_regrade,
+)
 from core.teaching.classroom.grades import Work
 from core.teaching.classroom.submissions import answer_regrading, closing, drill_regrading
 from core.teaching.labs.exams import ending, regrading
@@ -220,8 +227,3 @@ def check_range(value: float, most: float) -> None:
     """Raise BadRequest unless the value is between 0 and `most`."""
     if not 0 <= value <= most:
         raise BadRequest(tr("enter a number from 0 to {most}", most=f"{most:g}"))
-
-
-def date_change(before: float | None, after: float | None, zone: str) -> str:
-    """Return the detail of a history entry about a date."""
-    return " → ".join(dates.as_field(each, zone).replace("T", " ") or "–" for each in (before, after))

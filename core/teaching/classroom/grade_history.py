@@ -9,6 +9,7 @@ from django.db import transaction
 from core.models import Assignment, AssignmentWork, GradeChange, Week
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import dates
 
 
 class Reason(NamedTuple):
@@ -55,6 +56,11 @@ def logging_regrade(work: AssignmentWork, reason: Reason) -> Iterator[None]:
 
 def _fraction(work: AssignmentWork) -> str:
     return f"{work.points:g}/{work.maximum or 0:g}"
+
+
+def date_change(before: float | None, after: float | None, zone: str) -> str:
+    """Return the detail of a history entry about a date."""
+    return " → ".join(dates.as_field(each, zone).replace("T", " ") or "–" for each in (before, after))
 
 
 def format_change(before: float | None, after: float | None) -> str:

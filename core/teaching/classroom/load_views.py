@@ -30,7 +30,7 @@ def warning(request: HttpRequest, code: str) -> HttpResponse:
         "load": load,
         "absent": load_monitor.is_worker_absent(),
         "is_overloaded": load_monitor.episode_of(load).is_overloaded(now),
-        "are_pages_slow": load.page_wait >= capacity.PAGE_WAIT * capacity.HYSTERESIS,
+        "are_pages_slow": load.page_wait >= capacity.LOOP_WAIT * capacity.HYSTERESIS,
         "waiting": waiting.in_line(now).filter(student__classroom__course=course).count(),
         "admits_all_for": max(0.0, course.admits_all_until - now),
     }

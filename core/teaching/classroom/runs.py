@@ -3,7 +3,7 @@
 The cluster's name is derived from the student, so the next start finds what a crash left behind.
 """
 
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -12,9 +12,11 @@ from django.utils.crypto import salted_hmac
 
 from core.lib.language import retold, tr
 from core.models import ApiToken, Assignment, AssignmentWork, Cluster, Enrollment, Exam
+from core.models.refusals import NotWritable
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.loop.control import pause
 from core.teaching.classroom import dates, scores, step_checks, waiting
 from core.teaching.classroom.submissions import freezing
@@ -48,6 +50,8 @@ def is_open(assignment: Assignment, now: float) -> bool:
 
 def work_in(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     """Return the person's row in the assignment, and create it if necessary."""
+    if work := AssignmentWork.objects.filter(classroom=assignment, enrollment=enrollment).first():
+        return work  # without the write lock, because each poll of a waiting page gets here
     with turn():
         return AssignmentWork.objects.get_or_create(classroom=assignment, enrollment=enrollment)[0]
 
@@ -63,8 +67,22 @@ def open_run(assignment: Assignment, enrollment: Enrollment) -> AssignmentWork:
     with _lock(work):
         work.refresh_from_db()
         if url_of(work) is None:
-            _start(work)
+            with waiting.start_slot(work):
+                _start(work)
+        else:
+            resume(work)
     return work
+
+
+def resume(work: AssignmentWork) -> None:
+    """Resume the student's cluster if it is suspended. An exam resumes its own clusters. Raises MustWait."""
+    if work.cluster is None or work.cluster.asleep is None or work.classroom.kind == "exam":
+        waiting.leave(work)
+        return
+    with waiting.start_slot(work), suppress(NotWritable):
+        if place := waiting.place_of(work):
+            raise MustWait(place)
+        suspension.touch(work.cluster)
 
 
 def end_attempt(work: AssignmentWork, attempt: int) -> None:
@@ -91,7 +109,9 @@ def end_attempt(work: AssignmentWork, attempt: int) -> None:
 
 
 def _refuse_if_closed(work: AssignmentWork) -> None:
-    if policy_of(work).is_closed(WallClock().wall()):
+    """A student who was in line before the closing time may start, unless the class has ended."""
+    now = WallClock().wall()
+    if policy_of(work).is_closed(now if work.classroom.closed else waiting.arrival_of(work, now)):
         raise NotStarted(tr("this assignment is closed"))
 
 

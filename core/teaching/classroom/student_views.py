@@ -1,5 +1,6 @@
 """A student's pages: the join form, the assignments, the instructor's notices, and the student's own data."""
 
+from collections.abc import Callable
 from contextlib import suppress
 from http import HTTPStatus
 from typing import Any
@@ -31,13 +32,17 @@ from core.web.common.access import student_sessions
 from core.web.common.errors import BadRequest
 from core.web.common.guards import closed_book, exam_access
 from core.web.common.guards.attempts import Tries
+from core.web.common.pages import for_arrivals
+from core.web.common.routes import route_of
 from core.web.common.security import HtmxHttpRequest
 
 TOO_MANY = marked("too many attempts; wait a minute and try again")
-_tries = Tries(60, name="join")  # join attempts from one address, which a whole class may share
+_tries = Tries(60, name="join")  # failed joins from one address, and successful ones from one browser
+_joins = Tries(600, name="joined")  # successful joins from one address, which several classes may share
 _browser_failures = Tries(20, name="browser-join")  # so that one browser cannot use up the attempts of its address
 
 
+@for_arrivals(waiting.STARTS_MAX)
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
 def join(request: HtmxHttpRequest, code: str = "") -> HttpResponse:
@@ -62,7 +67,8 @@ def _admit(request: HtmxHttpRequest, code: str, name: str, word: str) -> Enrollm
     browser = student_sessions.browser_key(request)
     joined = Enrollment.objects.filter(browser=browser).exclude(browser="").values_list("course__code", "name")
     client = browser if (code.strip().upper(), name.strip()) in joined else request.META.get("REMOTE_ADDR", "")
-    course, is_limited = courses.find(code), _tries.are_spent(client)
+    course = courses.find(code)
+    is_limited = _tries.are_spent(client) or _tries.are_spent(browser) or _joins.are_spent(client)
     if _browser_failures.are_spent(browser) or (is_limited and not (course and roster.needs_access_word(course, name))):
         raise NotJoined(tr(TOO_MANY))
     enrollment = None
@@ -77,8 +83,11 @@ def _admit(request: HtmxHttpRequest, code: str, name: str, word: str) -> Enrollm
             raise NotJoined(tr(TOO_MANY)) from None
         raise
     finally:
-        if not is_limited and (enrollment is None or not enrollment.is_on_roster):
+        if not is_limited and enrollment is None:
             _tries.note(client)
+    if not is_limited and not enrollment.is_on_roster:
+        _joins.note(client)
+        _tries.note(browser)
     student_sessions.sign_in(request.session, enrollment)
     return enrollment
 
@@ -112,6 +121,7 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
     return render(request, "classroom/my-labs.html", context) if classes else redirect("join")
 
 
+@for_arrivals()
 @require_POST
 def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Redirect to the student's run of an assignment, and start it if necessary. `after` names an attempt to end first."""
@@ -125,6 +135,7 @@ def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
     return open_or_wait(request, assignment, enrollment)
 
 
+@for_arrivals()
 @require_POST
 def open_next_assignment(request: HtmxHttpRequest) -> HttpResponse:
     """Open the assignment that follows the one with the ID `assignment`, or else the first that is to do."""
@@ -152,10 +163,11 @@ def open_or_wait(request: HtmxHttpRequest, assignment: Assignment, enrollment: E
         return redirect("my-labs")
 
 
+@for_arrivals()
 @never_cache
 @require_GET
 def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
-    """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
+    """Show the student's place in line, or redirect to the run when the turn has come. It adds no student to the line."""
     enrollments = student_sessions.enrollments_of(request.session)
     work = AssignmentWork.objects.filter(classroom=number, enrollment__in=enrollments).first()
     if work is not None and waiting.is_waiting(work):
@@ -165,16 +177,34 @@ def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response
 
 
+def resume_in_turn(
+    get_response: Callable[[HtmxHttpRequest], HttpResponse],
+) -> Callable[[HtmxHttpRequest], HttpResponse]:
+    """Middleware: a student who loads the lab page of a suspended cluster goes through the line."""
+
+    def middleware(request: HtmxHttpRequest) -> HttpResponse:
+        work, route = request.visitor.work, route_of(request)
+        if work and work.cluster and work.cluster.asleep and route and route.url_name == "lab":
+            try:
+                runs.resume(work)
+            except runs.MustWait:
+                return redirect("wait-for-cluster", work.classroom_id)
+        return get_response(request)
+
+    return middleware
+
+
 def _in_line(request: HtmxHttpRequest, assignment: Assignment, enrollment: Enrollment, place: int) -> HttpResponse:
     """Redirect a form to the waiting page, or show that page. The status codes tell a script that it has no cluster yet."""
+    seconds = waiting.retry_after(place)
     if request.method == "POST":
         response: HttpResponse = redirect("wait-for-cluster", assignment.pk)
         response.status_code = HTTPStatus.SEE_OTHER
     else:
-        context = {"person": enrollment, "assignment": assignment, "place": place, "seconds": waiting.ADMIT_EVERY}
+        context = {"person": enrollment, "assignment": assignment, "place": place, "seconds": seconds}
         template = "classroom/waiting-place.html" if request.htmx else "classroom/waiting.html"
         response = render(request, template, context, status=HTTPStatus.ACCEPTED)
-    response["Retry-After"] = str(waiting.ADMIT_EVERY)
+    response["Retry-After"] = str(seconds)
     return response
 
 

@@ -40,6 +40,7 @@ SEND_ROSTER = replace(TEACH, body_limit=ROSTER)
 ASSISTANTS_WRITE = replace(ASSISTANTS_READ, write_role=StaffRole.ASSISTANT)
 OWNER_WRITES = replace(ASSISTANTS_READ, write_role=StaffRole.OWNER)
 OWN_ASSIGNMENT = replace(ENTER, opens_assignment=True)
+WAITING = replace(OWN_ASSIGNMENT, is_polled=True)
 
 urlpatterns = [
     route("login/", Login.as_view(), "login", ALWAYS_OPEN, "security/#logins-and-permissions"),
@@ -111,7 +112,7 @@ urlpatterns = [
     route("me/labs/", student_views.my_assignments, "my-labs", ALWAYS_OPEN, "grades/#when-points-count"),
     route("me/assignments/next", student_views.open_next_assignment, "next-assignment", ENTER),
     route("me/assignments/<int:number>/open", student_views.open_assignment, "open-assignment", OWN_ASSIGNMENT),
-    route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", OWN_ASSIGNMENT),
+    route("me/assignments/<int:number>/wait", student_views.wait, "wait-for-cluster", WAITING),
     route("me/assignments/<int:number>/hand-in", student_views.hand_in, "hand-in-assignment", OWN_ASSIGNMENT),
     route("me/poll/<slug:code>/", ballot, "ballot", POLLED),
     route("me/word", student_views.word, "word", POLLED),

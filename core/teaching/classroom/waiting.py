@@ -1,22 +1,37 @@
-"""The line in which students wait for a new cluster while the instance is over capacity (`core.simulator.engine.capacity`).
+"""The line in which students wait for a new or suspended cluster. `core.simulator.engine.capacity` has the rule.
 
-All classes share one line, which is in the database, so any web process can serve a waiting page. Nobody waits for a cluster
-that already exists. Once the instance is calm, the turn of one more place comes every ADMIT_EVERY seconds. A waiting page
-polls as often, so students get in in their order of arrival, and one who has left delays the others by only one turn.
+All classes share one line, which is in the database, so any web process can serve a waiting page.
 """
+
+import threading
+from contextlib import AbstractContextManager, nullcontext
 
 from django.db import transaction
 from django.db.models import QuerySet
 
-from core.models import AssignmentWork, Course, ServerLoad, WaitingStudent
+from core.models import AssignmentWork, Cluster, Course, ServerLoad, WaitingStudent
+from core.models.running_exams import running_exams
 from core.models.turns import turn
+from core.simulator.engine.capacity import Admission
 from core.simulator.engine.clock import WallClock
-from core.simulator.processes.load_monitor import episode_of
+from core.simulator.processes import load_monitor, sizing
+from core.teaching.classroom.waiting_credit import extend_deadline
 
-ADMIT_EVERY = 2  # wall seconds
-NOTE_EVERY = 10.0  # wall seconds between two writes of `WaitingStudent.polled`
-AWAY_AFTER = 30.0  # wall seconds without a poll, after which the line passes a student until the page polls again
+NOTE_EVERY = 60.0  # wall seconds between two writes of `WaitingStudent.polled`
+AWAY_AFTER = (
+    150.0  # wall seconds after that write until the line passes a student; a background tab polls once a minute
+)
+AT_WORK_FOR = 300.0  # wall seconds after the last use of a running cluster in which its student skips the line
 ADMIT_ALL_FOR = 600.0  # wall seconds for which an instructor lets a class skip the line
+STARTS_MAX = 2  # clusters that one web process starts or resumes at a time
+CORES = sizing.usable_cores()
+
+_starts = threading.Semaphore(STARTS_MAX)
+
+
+def start_slot(work: AssignmentWork) -> AbstractContextManager[object]:
+    """Return the slot to hold from `place_of` until the cluster runs. The job queue already limits the starts of drills."""
+    return nullcontext() if work.classroom.kind == "drill" else _starts
 
 
 def place_of(work: AssignmentWork) -> int:
@@ -24,23 +39,42 @@ def place_of(work: AssignmentWork) -> int:
 
     Return 0 if the run may start now. That uses up the student's turn, so hold the student's lock until it has started.
     """
-    now, load = WallClock().wall(), ServerLoad.read()
-    entry = WaitingStudent.objects.filter(student=work).first()
-    if work.classroom.course.admits_all_until > now:
-        if entry is not None:
-            with turn():
-                entry.delete()
+    now = WallClock().wall()
+    if work.classroom.course.admits_all_until > now or _is_at_work(work, now):
+        leave(work)
         return 0
-    if entry is None:
-        if not episode_of(load).is_overloaded(now) and not in_line(now).exists():
-            return 0
-        with turn():
-            entry, _ = WaitingStudent.objects.get_or_create(student=work, defaults={"polled": now})
-    elif now - entry.polled > NOTE_EVERY:
-        with turn():
-            WaitingStudent.objects.filter(pk=entry.pk).update(polled=now)
+    entry = _entry_of(work)
     place = _place(entry, now)
-    return 0 if _turn_at(load, place) <= now and _admit(entry, now) else place
+    if _admission(ServerLoad.read()).tokens(place, now) >= place and _admit(work, entry):
+        return 0
+    if entry is None or now - entry.polled > NOTE_EVERY:
+        times = {"polled": now, "arrived": arrival_of(work, now)}
+        with turn():
+            WaitingStudent.objects.update_or_create(student=work, defaults=times)
+    return place
+
+
+def retry_after(place: int) -> int:
+    """Return the seconds after which the student at this place should ask again."""
+    return _admission(ServerLoad.read()).retry_after(place, WallClock().wall())
+
+
+def arrival_of(work: AssignmentWork, now: float) -> float:
+    """Return `now` less the time that the student has waited with the page open."""
+    entry = _entry_of(work)
+    if entry is None or entry.arrived is None:
+        return now
+    silence = now - entry.polled
+    return entry.arrived + silence if silence >= AWAY_AFTER else entry.arrived
+
+
+def leave(work: AssignmentWork) -> None:
+    """Take the student out of the line, and give the time back."""
+    if entry := _entry_of(work):
+        with turn(), transaction.atomic():
+            now = WallClock().wall()
+            extend_deadline(work, arrival_of(work, now), now)
+            entry.delete()
 
 
 def is_waiting(work: AssignmentWork) -> bool:
@@ -60,22 +94,36 @@ def admit_all(course: Course) -> None:
         course.save(update_fields=["admits_all_until"])
 
 
-def _place(entry: WaitingStudent, now: float) -> int:
-    return in_line(now).filter(pk__lt=entry.pk).count() + 1
+def _is_at_work(work: AssignmentWork, now: float) -> bool:
+    running = Cluster.objects.filter(student__enrollment=work.enrollment_id, asleep=None)
+    return running.filter(touched__gt=now - AT_WORK_FOR).exists() or bool(running_exams([work.enrollment_id], now))
 
 
-def _turn_at(load: ServerLoad, place: int) -> float:
-    """Any strain stops the line, so that it does not refill a server that has only just recovered."""
-    return max(load.admitted_at, episode_of(load).calm_at) + place * ADMIT_EVERY
+def _entry_of(work: AssignmentWork) -> WaitingStudent | None:
+    return WaitingStudent.objects.filter(student=work).first()
 
 
-def _admit(entry: WaitingStudent, now: float) -> bool:
+def _place(entry: WaitingStudent | None, now: float) -> int:
+    ahead = in_line(now).filter(pk__lt=entry.pk) if entry else in_line(now)
+    return ahead.count() + 1
+
+
+def _admission(load: ServerLoad) -> Admission:
+    running = Cluster.objects.filter(paused=False, asleep=None).count()
+    return Admission(load_monitor.episode_of(load), load.allowance, load.admitted_at, running, CORES)
+
+
+def _admit(work: AssignmentWork, entry: WaitingStudent | None) -> bool:
     """Decide again under the lock, because another process may have admitted a student meanwhile."""
     with turn(), transaction.atomic():
-        load = ServerLoad.lock()
-        if (turn_at := _turn_at(load, _place(entry, now))) > now:
+        load, now = ServerLoad.lock(), WallClock().wall()
+        place = _place(entry, now)
+        tokens = _admission(load).tokens(place, now)
+        if tokens < place:
             return False
-        load.admitted_at = max(turn_at, now - ADMIT_EVERY / 2)  # unused turns do not add up to a burst
-        load.save(update_fields=["admitted_at"])
-        entry.delete()
+        load.allowance, load.admitted_at = tokens - 1, now
+        load.save(update_fields=["allowance", "admitted_at"])
+        if entry:
+            leave(work)
+    load_monitor.sample_soon()
     return True

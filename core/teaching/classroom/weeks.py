@@ -11,7 +11,7 @@ from core.lib.language import marked, tr
 from core.models import Assignment, Course, GradeChange, Week
 from core.teaching.classroom import assignments, courses, grade_changes, gradebook, week_changes, week_grades
 from core.teaching.classroom.assignments import Schedule, dates_of
-from core.teaching.classroom.grade_history import Reason, format_change, log_change
+from core.teaching.classroom.grade_history import Reason, date_change, format_change, log_change
 from core.teaching.classroom.week_grades import Unit
 from core.web.common.errors import BadRequest
 
@@ -78,7 +78,7 @@ def reschedule(week: Week, schedule: Schedule, reason: Reason) -> None:
         week.refresh_from_db()
         for name, after in dates_of(schedule).items():
             if (before := getattr(week, name)) != after:
-                detail = grade_changes.date_change(before, after, week.course.time_zone)
+                detail = date_change(before, after, week.course.time_zone)
                 log_change(week, grade_changes.DATES[name], reason, detail)
         Week.objects.filter(pk=week.pk).update(title=schedule.title, **dates_of(schedule))
         for assignment in week.assignments.order_by("pk"):

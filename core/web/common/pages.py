@@ -22,11 +22,13 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import ResolverMatch, set_script_prefix
 
 from core.lib.instance.frame_stack import call_with_reserve
+from core.lib.instance.waits import loop_waits, page_waits
 from core.simulator.jobs import positions
 from core.simulator.jobs.queue import QUEUE_MAX, SLOTS
-from core.simulator.processes.load_monitor import page_waits
 from core.web.common import read_shares
+from core.web.common.access.rights import Permission
 from core.web.common.job_position import browser_key
+from core.web.common.policies import route_policy
 from core.web.common.routes import route_of
 
 THREADS = (
@@ -34,11 +36,13 @@ THREADS = (
 )
 
 LANE = 2  # threads
+STAFF_THREADS = 16
 BODY_HEADERS = (b"content-length", b"transfer-encoding")
 
 ViewFunction = Callable[..., HttpResponseBase]
 _lanes: dict[ViewFunction, ThreadPoolExecutor] = {}
 _job_views: set[ViewFunction] = set()
+_arrival_views: set[ViewFunction] = set()
 _request_ended: ContextVar[Event | None] = ContextVar("request_ended", default=None)
 
 
@@ -55,6 +59,16 @@ def waits_for_job(view: ViewFunction) -> ViewFunction:
     return in_a_lane(view, SLOTS + QUEUE_MAX + 1)
 
 
+def for_arrivals(threads: int = THREADS) -> Callable[[ViewFunction], ViewFunction]:
+    """Give a view that starts clusters its own threads. Its queue protects the students at work, so it is not strain."""
+
+    def register(view: ViewFunction) -> ViewFunction:
+        _arrival_views.add(view)
+        return in_a_lane(view, threads)
+
+    return register
+
+
 def is_connected() -> bool:
     """Return whether the client still waits for the response to the current request."""
     ended = _request_ended.get()
@@ -67,6 +81,8 @@ class Pages(ASGIHandler):
     def __init__(self) -> None:
         self.load_middleware(is_async=False)
         self._threads = ThreadPoolExecutor(THREADS, "page")
+        self._staff_threads = ThreadPoolExecutor(STAFF_THREADS, "staff")
+        self._login_threads = ThreadPoolExecutor(LANE, "login")
         self.shares = read_shares.ReadShares()
 
     async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
@@ -109,7 +125,14 @@ class Pages(ASGIHandler):
     async def _run(self, request: HttpRequest) -> HttpResponseBase:
         loop, context = asyncio.get_running_loop(), copy_context()
         context.run(read_shares.current.set, self.shares)
-        return await loop.run_in_executor(self._pool(request), context.run, self._answer, request, monotonic())
+        queued = monotonic()
+
+        def respond() -> tuple[HttpResponseBase, float]:
+            return context.run(self._answer, request, queued), monotonic()
+
+        response, finished = await loop.run_in_executor(self._pool(request), respond)
+        loop_waits.note(monotonic() - finished)
+        return response
 
     def resolve_request(self, request: HttpRequest) -> ResolverMatch:
         """Use the cached route. Raises Resolver404."""
@@ -118,10 +141,15 @@ class Pages(ASGIHandler):
 
     def _pool(self, request: HttpRequest) -> ThreadPoolExecutor:
         route = route_of(request)
-        return _lanes.get(route.func, self._threads) if route else self._threads
+        if route and route.func in _lanes:
+            return _lanes[route.func]
+        if route and route.url_name == "login":
+            return self._login_threads
+        return self._staff_threads if route_policy(route).permission == Permission.TEACH else self._threads
 
     def _answer(self, request: HttpRequest, queued: float) -> HttpResponseBase:
-        page_waits.note(monotonic() - queued)
+        if (route := route_of(request)) and route.func not in _arrival_views and route.url_name != "login":
+            page_waits.note(monotonic() - queued)
         set_script_prefix(request.META["SCRIPT_NAME"])
         close_old_connections()
         with positions.published_as(browser_key(request)):

@@ -48,7 +48,7 @@ def test_lasting_strain_is_an_overload_until_the_instance_has_been_calm_for_a_wh
         pytest.param([(Sample(40, 3), 300)], id="a few heavy clusters"),
         pytest.param([(Sample(9, 9, requests=60, page_wait=9), 300)], id="a small instance on a busy machine"),
         pytest.param([(Sample(40, 0, requests=2, page_wait=9), 300)], id="a few slow requests"),
-        pytest.param([(Sample(40, 15, requests=60, page_wait=0.7), 300)], id="just below the thresholds"),
+        pytest.param([(Sample(40, 11, requests=60, page_wait=0.45), 300)], id="just below the thresholds"),
     ],
 )
 def test_this_is_no_overload(phases):
@@ -60,7 +60,7 @@ def test_short_breaks_do_not_end_an_episode():
 
 
 def test_less_strain_keeps_an_overload_than_starts_one():
-    assert overloaded_at((STRAINED, 48), (Sample(40, 15), 120))[-1] == 165
+    assert overloaded_at((STRAINED, 48), (Sample(40, 8), 120))[-1] == 165
 
 
 def test_an_overload_before_a_restart_is_forgotten():

@@ -1,14 +1,18 @@
 """Over capacity, the console warns the instructor and new students wait in line. The test moves the wall clock."""
 
 import re
+from collections import deque
 
 import pytest
 from django.test import Client
 
-from core.models import AssignmentWork, Cluster, RoleState, ServerLoad, WaitingStudent
+from core.lib.instance.waits import Waits
+from core.models import AssignmentWork, Cluster, Exam, GradeChange, RoleState, ServerLoad, WaitingStudent
+from core.simulator.engine.capacity import Sample
+from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.roles import ROLES
 from core.simulator.processes import load_monitor
-from core.teaching.classroom import roster, student_views
+from core.teaching.classroom import roster, student_views, waiting
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runs.activities import LabActivity
 from core.web.common.guards.attempts import Tries
@@ -24,7 +28,10 @@ class Lecture:
 
     def __init__(self, monkeypatch):
         self.wall = stop_wall_clock()
-        monkeypatch.setattr(load_monitor, "page_waits", load_monitor.PageWaits())
+        for name in ("page_waits", "lock_waits", "loop_waits"):
+            monkeypatch.setattr(load_monitor, name, Waits())
+        monkeypatch.setattr(load_monitor, "_samples", deque([Sample(10, 10)] * 4))  # the next one confirms strain
+        monkeypatch.setattr(waiting, "CORES", 2)
         monkeypatch.setattr(LabActivity, "start", start_with_a_bare_row)
         self.room = roster.open_class(lab_named("why-three"))
         self.path = f"/me/assignments/{self.room.pk}/wait"
@@ -81,13 +88,15 @@ def test_the_console_warns_while_clocks_are_slow(lecture):
     assert lecture.warning() == ""
 
 
-def test_pages_that_wait_for_a_thread_are_an_overload_too(lecture):
+@pytest.mark.parametrize("waits", ["page_waits", "lock_waits", "loop_waits"])
+def test_waits_in_a_web_process_are_an_overload_too(lecture, waits):
     Cluster.objects.update(nodes_until=None)
     lecture.run(16)
     assert not ServerLoad.objects.exists()
     for _ in range(7):
         for seconds in (0, 0, 0, 0, 6):
-            load_monitor.page_waits.note(seconds)
+            load_monitor.page_waits.note(0)
+            getattr(load_monitor, waits).note(seconds)
         lecture.run(8)
     assert "respond late" in lecture.warning()
     assert "Slow clocks" not in lecture.warning()
@@ -107,7 +116,7 @@ def test_a_new_student_waits_and_keeps_name_and_place(lecture, monkeypatch):
     monkeypatch.setattr(student_views, "_tries", Tries(1))
     for _ in range(2):
         page = bob.get(lecture.path)
-        assert (page.status_code, page["Retry-After"]) == (202, "2")
+        assert (page.status_code, page["Retry-After"]) == (202, "20")
         assert "<strong>&lt;b&gt;Bob</strong>" in page.text
         assert (lecture.place(ada), lecture.place(bob)) == (1, 2)
         lecture.run(24)
@@ -123,21 +132,22 @@ def test_students_get_in_one_at_a_time_in_their_order_of_arrival(lecture):
     assert not load_monitor.is_overloaded()
     browsers["Cy"] = lecture.join("Cy")  # does not pass those who wait
     admitted = {}
-    for second in range(2, 10, 2):
+    for second in range(2, 12, 2):
         lecture.wall.time += 2
         for name in reversed(browsers):
             if lecture.place(browsers[name]) == 0:
                 admitted.setdefault(name, second)
-    assert admitted == {"Ada": 2, "Bob": 4, "Cy": 6}
+    assert admitted == {"Ada": 6, "Bob": 8, "Cy": 10}
+    lecture.wall.time += 1
     lecture.join("Dora", status=302)
 
 
 def test_a_student_who_has_left_delays_the_others_by_one_turn_and_keeps_the_place(lecture):
     lecture.run(56)
     ada, bob, cy = (lecture.join(name) for name in ("Ada", "Bob", "Cy"))
-    lecture.wall.time += 24.5
+    lecture.wall.time += 28
     assert [lecture.place(bob), lecture.place(cy)] == [0, 2]
-    lecture.run(8)  # new strain stops the line
+    lecture.run(128)  # new strain stops the line
     assert [lecture.place(cy), lecture.place(ada), lecture.place(cy)] == [1, 1, 2]
 
 
@@ -170,3 +180,91 @@ def test_the_instructor_lets_one_class_in_for_a_while(lecture):
     assert Client().post("/join/", {"code": other.code, "name": "Cy"}).status_code == 303
     lecture.run(608)
     lecture.join("Dora")
+
+
+def test_three_strained_samples_stop_admission(lecture):
+    load_monitor._samples.clear()
+    lecture.run(16)
+    lecture.join("Ada", status=302)
+    lecture.run(8)
+    lecture.join("Bob")
+
+
+def test_a_background_tab_keeps_its_place_and_polls_rarely_write(lecture, django_assert_max_num_queries):
+    lecture.run(56)
+    ada, bob = lecture.join("Ada"), lecture.join("Bob")
+    lecture.run(56)
+    with django_assert_max_num_queries(40) as queries:
+        lecture.place(ada)
+    assert {query["sql"].split()[0] for query in queries} == {"SELECT"}
+    for _ in range(4):
+        lecture.run(64)
+        assert (lecture.place(bob), lecture.place(ada)) == (2, 1)
+
+
+def test_a_suspended_cluster_resumes_in_its_turn(lecture, monkeypatch):
+    ada, own = lecture.join("Ada", status=302), Cluster.objects.exclude(student=None)
+    monkeypatch.setattr(suspension, "touch", lambda cluster: own.update(asleep=None))
+    own.update(asleep=lecture.wall.time)
+    lecture.run(56)
+    assert ada.get(f"/clusters/{own.get().name}/lab/")["Location"] == lecture.path
+    lecture.join("Ada", ada)
+    assert own.get().asleep
+    lecture.wall.time += 30
+    assert (lecture.place(ada), own.get().asleep) == (0, None)
+
+
+def test_a_student_at_work_opens_the_next_assignment_at_once(lecture):
+    ada = lecture.join("Ada", status=302)
+    Cluster.objects.update(touched=lecture.wall.time)
+    lecture.run(56)
+    second = lecture.room.course.assignments.create(lab="services")
+    assert ada.post(f"/me/assignments/{second.pk}/open")["Location"].endswith("/lab/")
+
+
+def wait_for(lecture, seconds, **fields):
+    """Open a new assignment under strain, and poll again after `seconds`."""
+    lecture.run(56)
+    dates = {name: lecture.wall.time + fields[name] for name in ("due", "closes") if name in fields}
+    assignment = lecture.room.course.assignments.create(**fields | dates)
+    ada = lecture.join("Ada", status=302)
+    path = ada.post(f"/me/assignments/{assignment.pk}/open")["Location"]
+    lecture.wall.time += seconds
+    ada.get(path)
+    return assignment.students.get()
+
+
+@pytest.mark.parametrize("left", [60, 1800])
+def test_waiting_costs_no_time_in_an_exam_that_closes(lecture, left):
+    wait_for(lecture, 120, kind="exam", lab="cka", closes=left - 60)
+    assert Exam.objects.get().seconds_left(lecture.wall.time) == left
+    assert GradeChange.objects.get().note == "waited for a busy server"
+
+
+def test_a_due_date_that_passes_during_the_wait_moves(lecture):
+    work = wait_for(lecture, 100, lab="services", due=0, closes=3600)
+    assert work.extension == work.classroom.due + 120
+
+
+@pytest.mark.parametrize("due", [-120, 86_400])
+def test_a_missed_or_distant_due_date_stays(lecture, due):
+    work = wait_for(lecture, 100, lab="services", due=due)
+    assert (bool(work.cluster), work.extension) == (True, None)
+
+
+def test_a_closed_waiting_page_does_not_keep_an_assignment_open(lecture):
+    work = wait_for(lecture, 3600, lab="services", closes=60)
+    assert (work.cluster, work.extension) == (None, None)
+
+
+def test_a_class_behind_one_address_joins_within_a_minute(lecture):
+    lecture.run(56)
+    for number in range(70):
+        lecture.join(f"student {number}")
+
+
+def test_a_start_holds_a_slot(lecture, monkeypatch):
+    free = []
+    monkeypatch.setattr(LabActivity, "start", lambda *arguments: free.append(waiting._starts._value))
+    lecture.join("Ada", status=302)
+    assert free == [waiting.STARTS_MAX - 1]

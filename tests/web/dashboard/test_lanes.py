@@ -12,18 +12,31 @@ from core.web.common.pages import THREADS, Pages, is_connected
 from tests.support.machine import eventually
 
 
-def test_the_teacher_does_not_wait_behind_the_class(rf: RequestFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    pages, judged, step = Pages(), Event(), reverse("lab-step", args=["ada"])
+@pytest.mark.parametrize(
+    ("busy", "other"),
+    [
+        (reverse("lab-step", args=["ada"]), "/me/"),
+        ("/join/", "/me/"),
+        ("/me/assignments/1/wait", "/me/"),
+        ("/me/", "/class/"),
+        ("/me/", "/class/ABCDE/do/admit"),
+        ("/me/", "/login/"),
+    ],
+)
+def test_a_page_does_not_wait_behind_the_class(
+    rf: RequestFactory, monkeypatch: pytest.MonkeyPatch, busy, other
+) -> None:
+    pages, judged = Pages(), Event()
 
     def slowly(request: HttpRequest, queued: float) -> HttpResponse:
-        if request.path == step:
+        if request.path == busy:
             judged.wait()
         return HttpResponse(request.path)
 
     async def lesson() -> None:
-        desks = [asyncio.create_task(pages.get_response_async(rf.get(step))) for _ in range(2 * THREADS)]
+        desks = [asyncio.create_task(pages.get_response_async(rf.get(busy))) for _ in range(2 * THREADS)]
         try:
-            await asyncio.wait_for(asyncio.create_task(pages.get_response_async(rf.get("/class/"))), 20)
+            await asyncio.wait_for(asyncio.create_task(pages.get_response_async(rf.get(other))), 20)
             assert not any(desk.done() for desk in desks)
         finally:
             judged.set()

@@ -11,6 +11,7 @@ from core.web.common.guards.attempts import Tries
 @pytest.fixture(autouse=True)
 def nobody_was_here(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(student_views, "_tries", Tries(60))
+    monkeypatch.setattr(student_views, "_joins", Tries(600))
     monkeypatch.setattr(roster, "_guesses", Tries(10))
     monkeypatch.setattr(rate_limits, "rates", Rates())
     monkeypatch.setattr(rate_limits, "allowances", rate_limits.Allowances())

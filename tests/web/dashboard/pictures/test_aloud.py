@@ -506,6 +506,7 @@ def test_waiting_in_line(visit: Visit, album_machine: Machine) -> None:
         teacher.see("#overload .admission strong")
         teacher.judge("the warning of an overload")
         teacher.page.click("#overload button")
+        late.page.wait_for_url("**/lab/", wait_until="commit")  # at its next poll
         late.see("#lab-on")
 
 
@@ -514,8 +515,9 @@ def overloaded(machine: Machine) -> Iterator[None]:
     """Store an episode of strain that outlasts the block."""
     with closing(sqlite3.connect(machine.data / DATABASE, timeout=60, isolation_level=None)) as database:
         database.execute(
-            "REPLACE INTO core_serverload (id, strained_since, strained_at, running, slow, page_wait, admitted_at)"
-            " VALUES (1, 0, ?, 10, 10, 2, 0)",
+            "REPLACE INTO core_serverload"
+            " (id, strained_since, strained_at, running, slow, page_wait, admitted_at, allowance)"
+            " VALUES (1, 0, ?, 10, 10, 2, 0, 0)",
             [time.time() + 3600],
         )
         try:
