@@ -3,8 +3,9 @@
 import { CLOCK, FAULT, RECONCILE, RUNTIME, WRITE } from '../events.gen.js';
 
 // bench/lab_page.py imitates these pauses.
-const PAUSE = { query: 150, change: 800, traffic: 3000, failure: 4000, max: 8000, steady: 10_000 }; // milliseconds between requests
+const PAUSE = { query: 150, change: 800, traffic: 3000, failure: 4000, max: 8000, steady: 15_000 }; // milliseconds between requests
 const BACKOFF = 12; // the pause is at least this many times as long as the last response took
+const PROMPT_REPEATS = 5; // requests after a change, for a document that can change without a batch
 const WINDOW = 11; // virtual seconds by which a failed call has left the document, and rates have settled
 const FLOW_ENDS = 17; // virtual seconds without a count, by which the rate of a flow is zero
 const RATES_EXPIRE = 35; // virtual seconds after the last request, by which the document has no rates left
@@ -33,6 +34,13 @@ export class Schedule {
   /** @type {Map<string, number>} The virtual time at which each flow and failed call leaves the document. */
   calls = new Map();
   changedAt = -Infinity;
+  repeats = 0;
+
+  /** The document can change without a batch. That becomes less likely as the last change gets older. */
+  repeat() {
+    this.repeats += 1;
+    this.invalidate(this.repeats > PROMPT_REPEATS ? 'steady' : 'traffic');
+  }
 
   /** @param {keyof typeof PAUSE} reason */
   invalidate(reason) {
@@ -50,6 +58,7 @@ export class Schedule {
     if (counts || journal.some(isAction) || journal.some(isOnNode) || this.calls.size > known || ended.length) {
       this.pause = Math.min(this.pause, PAUSE.traffic, PAUSE.change * Math.max(1, this.requests));
       this.changedAt = now;
+      this.repeats = 0;
     }
     for (const [id] of ended) this.calls.delete(id);
     if (traffic) this.invalidate(now < this.changedAt + WINDOW ? 'traffic' : 'steady');

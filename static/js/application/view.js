@@ -107,7 +107,7 @@ export class ApplicationView {
     const content = await loadDocument(this.root.dataset.url ?? '', this.query).catch(() => null);
     document.getElementById('application-loading')?.remove();
     this.schedule.end(began, performance.now());
-    if (content?.is_changing) this.schedule.invalidate('traffic');
+    if (content?.is_changing) this.schedule.repeat();
     if (!content) {
       this.schedule.invalidate('failure');
       this.bar.setNotes(tr('The server is not responding. Retrying…'));

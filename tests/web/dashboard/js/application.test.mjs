@@ -221,7 +221,19 @@ test('a rollout, a lasting failure and steady traffic cost only a few documents'
   const load = () => ({ traffic: [{ edges: [['', '', 'Service/default/web', 5]], edge_details: [[0, 'ok']] }] });
   assert.deepEqual(requestsDuring(rollout), [0, 1, 3, 5.5, 8.5]);
   assert.deepEqual(requestsDuring(failure), [0, 5, 51]);
-  assert.deepEqual(requestsDuring(load), [0, 3, 6, 9, 12, 22, 32, 42, 52]);
+  assert.deepEqual(requestsDuring(load), [0, 3, 6, 9, 12, 27, 42, 57]);
+});
+
+test('a document that can change without a batch is requested less often until the next change', () => {
+  const schedule = new Schedule();
+  const nextPause = () => {
+    schedule.pause = Infinity;
+    schedule.repeat();
+    return schedule.pause / 1000;
+  };
+  assert.deepEqual(Array.from({ length: 7 }, nextPause), [3, 3, 3, 3, 3, 15, 15]);
+  schedule.onBatch({ now: 0, counts: [[0, 1, 0]] });
+  assert.equal(nextPause(), 3);
 });
 
 test('a field and its line in the editor find each other', () => {
