@@ -115,6 +115,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
     "holds_download": "core.teaching.labs.runs.downloads.holds_download",
+    "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
     "lab_progress": "core.teaching.labs.learn.overview.Overview",
     "student_home": "core.teaching.classroom.student_views.home_url",
 }

@@ -29,10 +29,12 @@ class CoreConfig(AppConfig):
         return super().get_model(RENAMED_MODELS.get(model_name.lower(), model_name), require_ready)
 
     def ready(self) -> None:
-        """Register the engine's hooks, and return a deleted cluster's disk space, whichever code deletes it."""
+        """Register the engine's hooks, and the receivers that free a deleted cluster's disk space and announce changes."""
+        from core.models.changes import connect_signals
         from core.models.space import reclaim_after_delete
 
         post_delete.connect(reclaim_after_delete, sender="core.Cluster")
+        connect_signals()
         hooks.find_kit = _find_kit
         hooks.read_fault_records = _read_fault_records
         hooks.host_calls["kubectl/step"] = _step_kubectl

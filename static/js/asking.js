@@ -35,9 +35,9 @@ export class Asking {
     this.eagerUntil = now + EAGER;
   }
 
-  /** Whether to send a request now; if so, call `end` when it is done. The timer runs only while the feed `isLive`. */
-  begin(now, isLive = false) {
-    const isStale = isLive && now >= (this.answered ?? this.asked) + FALLBACK;
+  /** Whether to send a request now; if so, call `end` when it is done. The timer runs only if `needsPoll`. */
+  begin(now, needsPoll = false) {
+    const isStale = needsPoll && now >= (this.answered ?? this.asked) + FALLBACK;
     if (!(this.hasNews || isStale) || now < this.due) return false;
     Object.assign(this, { hasNews: false, asked: now, answered: null });
     return true;

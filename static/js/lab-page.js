@@ -3,6 +3,7 @@
 import { showProgram } from './lab-code.js';
 import './lab-presentation.js';
 import { affects, ANY_CHANGE, Asking } from './asking.js';
+import { hasNotices, needsPoll } from './notices/page.js';
 import { showControls } from './panes/controls.js';
 import { showStep } from './panes/page.js';
 import { listenForOrders } from './sorting.js';
@@ -15,18 +16,25 @@ const article = () => column.querySelector('article');
 let { place, layout, standing, triggers = '' } = article().dataset;
 const asking = new Asking(performance.now());
 
-document.addEventListener('told', () => triggers === ANY_CHANGE && asking.hear());
+document.addEventListener('told', () => triggers === ANY_CHANGE && !hasNotices() && asking.hear());
+document.addEventListener('feed:notice', ({ detail }) => detail.includes('step') && asking.hear());
 document.addEventListener('feed:batch', ({ detail }) => affects(detail, triggers) && asking.hear());
 document.addEventListener('feed:snapshot', () => asking.hear());
 document.addEventListener('deed', () => asking.hurry(performance.now()));
 setInterval(async () => {
-  if (document.hidden || !asking.begin(performance.now(), document.body.dataset.link === 'live')) return;
+  if (document.hidden || !asking.begin(performance.now(), document.body.dataset.link === 'live' && needsPoll('step'))) return;
   try {
     await window.htmx.ajax('GET', column.dataset.step, { source: column, target: column, swap: 'innerMorph' });
   } finally {
     asking.end(performance.now());
   }
 }, 100);
+
+/** The server sends a notice when the step no longer has the digest of this response. */
+function reportStep(response) {
+  const detail = `step ${triggers === ANY_CHANGE ? 'volatile' : 'tracked'} ${response.headers.get('Step-Digest') ?? ''}`;
+  document.dispatchEvent(new CustomEvent('feed:send', { detail }));
+}
 
 function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
@@ -73,6 +81,7 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
   if (article().dataset.standing !== standing) document.dispatchEvent(new Event('step:standing'));
   ({ place, layout, standing, triggers = '' } = article().dataset);
   if (triggers !== before) asking.hear(); // a batch may have arrived before this response
+  if (detail?.ctx?.target === column && detail.ctx.response?.status === 200) reportStep(detail.ctx.response);
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);
   showNews(isNew);

@@ -5,7 +5,7 @@ const RETRY = [400, 800, 1600, 3000, 5000];
 const RETRY_IN_EXAM = 10_000; // a whole class may have a tab of its homework open
 
 export class Feed {
-  /** `on`: {snapshot(json), batch(json), report(json), link(state, examUrl)} with state 'live', 'silent', 'lost', 'gone', 'shut', 'exam'. */
+  /** `on`: {snapshot(json), batch(json), report(json), notice(parts), link(state, examUrl)} with state 'live', 'silent', 'lost', 'gone', 'shut', 'exam'. */
   constructor(snapshotUrl, socketPath, on) {
     this.snapshotUrl = snapshotUrl;
     this.socketPath = socketPath;
@@ -44,7 +44,8 @@ export class Feed {
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     this.number = null;
     this.dialled = performance.now();
-    this.socket = new WebSocket(`${scheme}://${location.host}${this.socketPath}?since=${this.at.join('.')}${this.on.report ? '&reports=1' : ''}`);
+    const extras = `${this.on.report ? '&reports=1' : ''}${this.on.notice ? '&notices=1' : ''}`;
+    this.socket = new WebSocket(`${scheme}://${location.host}${this.socketPath}?since=${this.at.join('.')}${extras}`);
     this.socket.onmessage = (event) => this.receive(JSON.parse(event.data));
     this.socket.onopen = () => document.hidden && this.tellPresence();
     this.socket.onclose = () => this.again(() => this.connect());
@@ -52,7 +53,11 @@ export class Feed {
 
   /** A cluster at whose picture nobody looks may fall asleep; it wakes when somebody does again. */
   tellPresence() {
-    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(document.hidden ? 'hidden' : 'here');
+    this.send(document.hidden ? 'hidden' : 'here');
+  }
+
+  send(text) {
+    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(text);
   }
 
   receive(message) {
@@ -64,6 +69,7 @@ export class Feed {
     this.pulse.hear(performance.now());
     if (message.t === 'tick') return this.on.link('live');
     if (message.t === 'report') return this.on.report(message.report);
+    if (message.t === 'notice') return this.on.notice(message.parts);
     if (this.number !== null && message.n > this.number + 1) return this.restart(); // something was lost on the way
     this.number = message.n;
     this.at = [Math.max(this.at[0], message.at[0]), Math.max(this.at[1], message.at[1])];

@@ -65,6 +65,11 @@ export const past = new Past({ snapshot, replay }, {
 });
 export const room = new TimeRoom(page, { past, play, inspector, isLive, say }, timeline);
 
+function onNotice(parts) {
+  page.toggleAttribute('data-notices', true);
+  document.dispatchEvent(new CustomEvent('feed:notice', { detail: parts }));
+}
+
 const feed = new Feed(`${snapshot}?compact`, socket, {
   snapshot(json) {
     page.dataset.link = 'live';
@@ -83,6 +88,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
   },
   report: (json) => reports.receive(json),
+  notice: document.querySelector('[data-notice="step"]') && onNotice,
   link(link, examUrl) {
     if (examUrl) document.querySelector('#closed-book a').href = examUrl;
     if (page.dataset.link === link) return;
@@ -91,6 +97,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     play.redraw('nodes', 'apiserver', 'controllers', 'top');
   },
 });
+document.addEventListener('feed:send', ({ detail }) => feed.send(detail));
 
 /** A moment of the past stands still, however fast the cluster's clock ran then. */
 const still = (json) => ({ ...json, status: { ...json.status, clock: { speed: 0, paused: false } } });

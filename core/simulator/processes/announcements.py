@@ -15,11 +15,13 @@ import redis
 from channels.layers import get_channel_layer  # type: ignore[import-untyped]
 
 from core.journal import Announcement, notify_listeners
+from core.models import changes
 
 logger = logging.getLogger(__name__)
 
 LAYER = GROUP = "announcements"
-MOVED = "clusters.changed"  # the type of the only message
+MOVED = "clusters.changed"  # the type of the message about commits in clusters
+SUBJECT_CHANGED = "subject.changed"  # see `core.models.changes`
 AGAIN_SECONDS = 0.5  # between two attempts to join the group
 SEND_SECONDS = 2.0  # the longest that an announcement waits for Redis
 
@@ -44,8 +46,15 @@ class Announcer:
 
     def send(self, announcements: list[Announcement]) -> None:
         """Send one message to the group. Raises RedisError or TimeoutError."""
+        self._run(to_message(announcements, self._sender))
+
+    def send_subject(self, subject: str) -> None:
+        """Send the subject of a change outside a cluster. Raises RedisError or TimeoutError."""
+        self._run({"type": SUBJECT_CHANGED, "sender": self._sender, "subject": subject})
+
+    def _run(self, message: dict[str, Any]) -> None:
         self._loop = self._loop or SendingLoop()
-        self._loop.run_until_complete(self._send(to_message(announcements, self._sender)))
+        self._loop.run_until_complete(self._send(message))
 
     async def _send(self, message: dict[str, Any]) -> None:
         layer = get_channel_layer(LAYER)
@@ -83,6 +92,8 @@ async def listen(me: str) -> None:
         if message.get("type") == MOVED and message["sender"] != me:  # one's own listeners were told at the commit
             for said in from_message(message):
                 notify_listeners(said)
+        elif message.get("type") == SUBJECT_CHANGED and message["sender"] != me:
+            changes.deliver(message["subject"])
 
 
 _listening: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Task[None]] = WeakKeyDictionary()

@@ -11,6 +11,8 @@ import logging
 import os
 from collections import defaultdict
 from collections.abc import Iterable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from time import monotonic
 
 import redis
@@ -19,6 +21,7 @@ from django.conf import settings
 from core.journal import Announcement, on_commit
 from core.lib.instance.broker import SWEEP_MARK
 from core.lib.kube.resources import CHATTER
+from core.models import changes
 from core.simulator.processes.announcements import Announcer, listen_on_this_loop
 from core.simulator.processes.placement import Placement
 from core.simulator.processes.publisher import Commits, Publisher
@@ -48,6 +51,8 @@ class Wakeups:
         self.name = f"{os.getpid()}:{monotonic()}"  # of this process, in its announcements
         self._announcer = Announcer(self.name)
         self._publisher = Publisher(self._send)
+        self._subject_announcer = Announcer(self.name)
+        self._subject_thread = ThreadPoolExecutor(1, thread_name_prefix="changes")
 
     def publish(self, announcement: Announcement) -> None:
         """After a commit: soon wake the cluster's worker, and tell the other processes."""
@@ -62,6 +67,18 @@ class Wakeups:
             self._announcer.send([said for said, _ in commits])
         except Exception as error:  # the publisher's thread has to survive it
             self._away(error)
+
+    def publish_subject(self, subject: str) -> None:
+        """After a commit outside a cluster: soon tell the other processes."""
+        with suppress(RuntimeError):  # Python is exiting
+            self._subject_thread.submit(self._send_subject, subject)
+
+    def _send_subject(self, subject: str) -> None:
+        if monotonic() >= self._away_until:
+            try:
+                self._subject_announcer.send_subject(subject)
+            except (redis.RedisError, OSError) as error:
+                self._away(error)
 
     def wake(self, cluster_id: int) -> None:
         """Have a worker drive the cluster soon; many wake-ups before it does are one. Raises RedisError."""
@@ -140,6 +157,7 @@ def line() -> Wakeups:
     if _line is None:
         _line = Wakeups(settings.REDIS_URL)
         on_commit(_line.publish)
+        changes.publishers.append(_line.publish_subject)
     return _line
 
 

@@ -7,6 +7,7 @@ from django.db.models import F, QuerySet
 
 from core.lib.language import tr
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, Week
+from core.models.changes import announce_change
 from core.simulator.engine.loop.control import pause, resume
 from core.teaching.classroom import courses, pinning, runs
 from core.teaching.labs.exams import timing
@@ -104,6 +105,7 @@ def freeze(assignment: Assignment, *, frozen: bool) -> None:
     assignment.save(update_fields=["frozen"])
     is_paused = frozen and assignment.closed is None
     timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
+    announce_change(assignment)
     for work in assignment.students.all():
         for cluster in work.clusters():
             (pause if frozen else resume)(cluster)

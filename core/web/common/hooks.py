@@ -5,6 +5,7 @@ dashboard imports no labs. An implementation is imported on first use.
 """
 
 from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any
 
 from django.conf import settings
@@ -45,6 +46,11 @@ def lab_progress(request: HttpRequest) -> object | None:
 def student_home(enrollment: Enrollment, cluster: Cluster | None) -> str:
     """Return the URL that a student gets in place of the home page, or an empty string."""
     return str(_hook("student_home", lambda enrollment, cluster: "")(enrollment, cluster))
+
+
+def lab_page_watcher() -> Callable[[Any, int], AbstractContextManager[None]]:
+    """Return the function that sends notices to a feed's consumer about a cluster, while its context is open."""
+    return _hook("lab_page_watcher", lambda consumer, cluster_id: nullcontext())
 
 
 def _hook(name: str, default: Callable[..., Any]) -> Callable[..., Any]:

@@ -1,6 +1,6 @@
 """Reports that the database does not accept writes: a banner on every page, and a 503 for every command.
 
-The banner polls every few seconds, so it does not depend on the WebSocket.
+The banner polls every few seconds, except on a lab page whose feed delivers notices.
 """
 
 import os

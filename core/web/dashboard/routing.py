@@ -16,6 +16,7 @@ from core.web.common.policies import (
     route,
 )
 from core.web.dashboard.incident_feed.consumer import ReportingConsumer
+from core.web.dashboard.notice_consumer import NoticeConsumer
 
 TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a message can carry a manifest or a file
 
@@ -52,7 +53,7 @@ shell = lazy_consumer("core.web.dashboard.terminal.container_shell.ContainerShel
 TERMINAL = replace(WORK, is_terminal=True)
 
 SOCKETS = [
-    route("ws/clusters/<slug:name>/", ReportingConsumer.as_asgi(), "feed", LOOK),
+    route("ws/clusters/<slug:name>/", NoticeConsumer.as_asgi(), "feed", LOOK),
     route("ws/clusters/<slug:name>/terminal/", terminal, "terminal", TERMINAL),
     route("ws/clusters/<slug:name>/workstation/", workstation, "workstation", TERMINAL),
     route("ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", shell, "shell", TERMINAL),

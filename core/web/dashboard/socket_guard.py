@@ -1,6 +1,7 @@
 """The permission check for WebSockets: at the handshake, and again while the socket is open.
 
 After a share link is revoked, a user logs out or a student leaves, messages pass for at most `RECHECK_SECONDS`.
+If the announcement of that change arrives (`core.models.changes`), the next message is checked.
 During a student's exam, the feeds of other work close. Its terminals only wait, so that they keep unsaved files.
 """
 
@@ -12,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 from importlib import import_module
+from math import inf
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -23,6 +25,7 @@ from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest
 from django.urls import ResolverMatch, reverse
 
+from core.models import changes
 from core.models.exam_pause import is_in_locked_exam
 from core.models.running_exams import RunningExam
 from core.web.common.access.links import COOKIE, embedded_link_at, link_at
@@ -69,9 +72,15 @@ def guarded(application: Application) -> Any:
         socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
         guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
         guarded_scope["current_visitor"] = lambda: socket.rechecked_visitor or visitor
-        await application(guarded_scope, socket.receive, socket.send)
+        with changes.listening(_subjects(scope, visitor), socket.expire_check):
+            await application(guarded_scope, socket.receive, socket.send)
 
     return CookieMiddleware(guard)
+
+
+def _subjects(scope: Scope, visitor: Visitor) -> list[str]:
+    session = changes.session_subject(scope["cookies"].get(settings.SESSION_COOKIE_NAME, ""))
+    return [session, *(changes.subject_of(row) for row in (visitor.user, visitor.enrollment, visitor.link) if row)]
 
 
 async def _announce_exam(exam: RunningExam, scope: Scope, receive: Receive, send: Send) -> None:
@@ -120,6 +129,10 @@ class GuardedSocket:
         if await self._may_pass():
             with suppress(Disconnected):  # daphne raises it while a socket closes, and reports the disconnect afterward
                 await self.ends[1](message)
+
+    def expire_check(self) -> None:
+        """Check the permission again before the next message."""
+        self.checked_at = -inf
 
     async def is_still_allowed(self) -> bool:
         """Repeat the permission check if it is due, and close the socket if it fails."""

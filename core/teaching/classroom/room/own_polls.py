@@ -7,6 +7,7 @@ from django.db import transaction
 from django.db.models import QuerySet, prefetch_related_objects
 
 from core.models import Course, Enrollment, OwnPoll, Vote
+from core.models.changes import announce_change
 from core.models.prepared import prepared
 from core.teaching.classroom import courses
 from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
@@ -44,12 +45,14 @@ def set_phase(poll: OwnPoll, phase: str) -> None:
         if phase != Phase.CLOSED:
             _replace_polls(poll.course, "")
         OwnPoll.objects.filter(pk=poll.pk).update(phase=phase)
+        announce_change(poll)
 
 
 def project_step(course: Course, step_id: str) -> None:
     """Close the active poll, and show the poll of a step of the current lab. With an empty `step_id`, show no poll."""
     with courses.locked(course):
         _replace_polls(course, step_id)
+        announce_change(course)
 
 
 def _replace_polls(course: Course, step_id: str) -> None:

@@ -55,7 +55,7 @@ from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
 from core.teaching.labs.steps import Diagnose
 from core.web.common.access import staff
-from core.web.common.access.visitor import visitor_of
+from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.pages import in_a_lane
 from core.web.common.security import HtmxHttpRequest
@@ -126,11 +126,18 @@ def step(request: HttpRequest, name: str) -> HttpResponse:
     run = _run_of(_cluster(request, name))
     digest = step_state.cached_digest(run)
     if digest is None or (response := get_conditional_response(request, tag := _etag(request, digest))) is None:
-        session, state, digest = step_state.check(run, is_read_only=_is_read_only(request, run.cluster))
+        session, state, digest = step_state.check(run, is_read_only=_is_read_only(visitor_of(request), run.cluster))
         tag = _etag(request, digest)
         response = get_conditional_response(request, tag) or column(request, session, state=state)
     response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
+    response.headers["Step-Digest"] = digest
     return response
+
+
+def step_digest(cluster: Cluster, visitor: Visitor) -> str:
+    """Return the `Step-Digest` that `step` would send. Raises Http404 if the cluster has no lab run."""
+    run = _run_of(cluster)
+    return step_state.cached_digest(run) or step_state.check(run, is_read_only=_is_read_only(visitor, cluster))[2]
 
 
 def _cluster(request: HttpRequest, name: str) -> Cluster:
@@ -236,11 +243,11 @@ def session_of(cluster: Cluster) -> LabSession:
 
 def _viewed_session(request: HttpRequest, name: str) -> LabSession:
     run = _run_of(cluster_named(name))
-    return LabSession(run, lab_of(run), is_read_only=_is_read_only(request, run.cluster))
+    return LabSession(run, lab_of(run), is_read_only=_is_read_only(visitor_of(request), run.cluster))
 
 
-def _is_read_only(request: HttpRequest, cluster: Cluster) -> bool:
-    return cluster.guest and visitor_of(request).is_read_only(cluster.name)
+def _is_read_only(visitor: Visitor, cluster: Cluster) -> bool:
+    return cluster.guest and visitor.is_read_only(cluster.name)
 
 
 def _run_of(cluster: Cluster) -> LabRun:

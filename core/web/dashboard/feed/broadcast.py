@@ -87,6 +87,7 @@ class Broadcast:
         self._reader = FeedReader(server)
         self._follower = server.tail.follow(changed=dispatcher.changed)
         self._number = 0
+        self.changed_at = -inf  # when the last batch was read
         self.read_after = 0.0  # if its last batch was far more expensive than the others
         self._sent_at = time.monotonic()
         self._retry_at = 0.0  # after a failure; infinite once the cluster is gone
@@ -137,6 +138,7 @@ class Broadcast:
             self._retry_at = time.monotonic() + POLL
             return None
         self._number += 1
+        self.changed_at = time.monotonic()
         return text
 
     def send(self, text: str) -> None:

@@ -1,0 +1,76 @@
+"""Reads the rows that the parts of lab pages show. The number of queries does not depend on the number of pages."""
+
+from collections.abc import Collection
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+
+from core.models import AssignmentWork, ExamTask, LabRun, OwnPoll, Vote
+
+Row = dict[str, Any]
+
+RUN = "lab", "edition", "step", "steps", "fog", "has_teacher_faults", "cluster__topology"
+TASK = "is_flagged", "is_dropped", "awarded", "exam__ended"
+TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
+WORD = "shown", "classroom__frozen", "classroom__course__closed"
+GRADING = (
+    "override",
+    "is_excused",
+    "extension",
+    "enrollment__word",
+    "classroom__told",
+    "classroom__revealed",
+    "classroom__due",
+    "classroom__closes",
+    "classroom__holds_debriefs",
+    "classroom__debriefs_open",
+)
+
+
+class PageKey(NamedTuple):
+    """The cluster of a lab page, and the work if its student has opened the page."""
+
+    cluster_id: int
+    work_id: int | None
+
+
+def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[str, Any]]:
+    """Return a value for each part of each page, which changes when the part is out of date."""
+    clusters = [key.cluster_id for key in keys]
+    runs = _by("cluster", LabRun.objects.filter(cluster__in=clusters), *RUN)
+    tasks = _by("run__cluster", ExamTask.objects.filter(run__cluster__in=clusters), *TASK, *TIMER)
+    own = AssignmentWork.objects.filter(pk__in=[key.work_id for key in keys if key.work_id])
+    works = _by("pk", own, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING)
+    courses = {work["classroom__course"] for work in works.values()}
+    active = OwnPoll.objects.filter(course__in=courses).exclude(phase=OwnPoll.Phase.CLOSED)
+    polls = _by("course", active, "pk", "phase", "question", "choices", "correct")
+    votes = _by("enrollment", Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]), "choice")
+
+    versions = {}
+    for key in keys:
+        step: Row = dict(runs.get(key.cluster_id, {}))
+        parts: dict[str, Any] = {"step": step}
+        if task := tasks.get(key.cluster_id):
+            step |= _only(task, TASK)
+            parts["timer"] = _timer(task)
+        if work := works.get(key.work_id):
+            step |= _only(work, GRADING)
+            step["is_debrief_due"] = wall >= (work["classroom__debriefs_open"] or 0)
+            parts["word"] = _only(work, WORD), work["classroom__mirrored"] == key.work_id
+            parts["ballot"] = polls.get(work["classroom__course"]), votes.get(work["enrollment"])
+        versions[key] = parts
+    return versions
+
+
+def _timer(task: Row) -> tuple[object, ...]:
+    """During a pause, each heartbeat moves the deadline, but the time that is left stays."""
+    stopped = task["exam__stopped_seconds"] if task["exam__is_paused"] else 0
+    return task["exam__ended"], task["exam__is_paused"], round(task["exam__deadline"] - stopped)
+
+
+def _by(key: str, rows: QuerySet[Any], *fields: str) -> dict[Any, Row]:
+    return {row[key]: row for row in rows.values(key, *fields)}
+
+
+def _only(row: Row, fields: tuple[str, ...]) -> Row:
+    return {name: row[name] for name in fields}
