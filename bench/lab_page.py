@@ -1,12 +1,13 @@
 """The traffic of an open lab page: its files, the feed, the requests that follow a change, and its timers."""
 
+import asyncio
 import os
 import re
 import threading
 import time
 from dataclasses import dataclass, field
 from html import unescape
-from math import inf
+from math import ceil, inf
 from typing import Any
 from urllib.parse import urlencode, urljoin
 
@@ -14,13 +15,17 @@ from websockets.asyncio.client import ClientConnection
 
 from bench.connection import HttpError
 from bench.page_files import FileCache, Imports
+from bench.page_scripts import read_scripts
 from bench.sockets import Sockets
 from bench.student import EAGER, PROMPT, RARELY, STEP_SHARE
 from bench.visitor import Browser
 
 HTMX = {"HX-Request": "true"}
-POLLED = re.compile(r'hx-get="([^"]+)"\s+hx-trigger="(?=load|every)(load)?(?:, )?(?:every (\d+)s)?')
-STEP_PAUSE, STEP_FALLBACK = 0.9, 5.0  # seconds, as in static/js/asking.js
+POLLED = re.compile(
+    r'(?:data-notice="(\w+)"\s+)?hx-get="([^"]+)"\s+hx-trigger="(?=load|every)(load)?(?:, )?(?:every (\d+)s)?'
+)
+STEP_PAUSE = 0.9  # seconds, as in static/js/asking.js
+REPORT_URGENT, REPORT_PAUSE, REPORT_BACKOFF = 0.5, 3.0, 8  # of a tree whose feed has no reports
 DOCUMENT_PAUSE, DOCUMENT_PAUSE_MAX = 0.8, 3.0  # as in static/js/application/schedule.js
 LEVEL = os.environ.get("LESSON_LEVEL")  # replaces that of the lab's steps
 ACTIONS = {"write", "fault"}  # journal kinds
@@ -40,6 +45,7 @@ class Poll:
     period: float
     pause: float = 0.0
     has_news: bool = False
+    part: str = ""  # its name in a notice
     ended: float = field(default_factory=time.monotonic)
     seconds: list[float] = field(default_factory=list)
 
@@ -51,8 +57,8 @@ class Poll:
 def polls_of(html: str) -> list[Poll]:
     """Return the requests that htmx sends by itself."""
     return [
-        Poll(unescape(path), float(period or inf), has_news=bool(on_load))
-        for path, on_load, period in POLLED.findall(html)
+        Poll(unescape(path), float(period or inf), has_news=bool(on_load), part=part)
+        for part, path, on_load, period in POLLED.findall(html)
     ]
 
 
@@ -66,6 +72,9 @@ class LabPage:
         self.rollouts_seen: dict[int, float] = {}  # the Deployment's revision → when the feed first had its ReplicaSet
         self.rollouts_ready: dict[int, float] = {}
         self.replicas = inf  # of a complete rollout
+        self.requests = 0  # that the page has sent by itself, so without files, page loads and forms
+        self.polls: list[Poll] = []
+        self._feed: ClientConnection | None = None
         self._triggers: set[str] = set()
         self._acted = -inf
         self._wake = threading.Event()
@@ -83,14 +92,18 @@ class LabPage:
         """Load the page and its files, follow the feed, and send the requests that the page starts with."""
         self.html = self.browser.look(self.path).text
         self.files.load_page(self.html)
-        self.step = Poll(f"{self.path}step", STEP_FALLBACK, has_news=True)
+        self._script = next(path for path in self.files.in_page if path.endswith("/stage-page.js"))
+        self.scripts = read_scripts(self.browser.url, self._script.rpartition("/")[0])
+        self.step = Poll(f"{self.path}step", self.scripts.step_fallback, has_news=True, part="step")
         self.report = Poll(self.path.removesuffix("lab/") + "outlook.json", inf, has_news=True)
         timeline = Poll(attribute(self.html, "data-timeline"), inf, has_news=True)
         self.document = Poll("", inf)  # it has a path while the Application view is shown
         self._present(self.html)
-        self.polls = [*polls_of(self.html), timeline, self.report, self.step, self.document]
+        self.polls = []
+        self._add([*polls_of(self.html), timeline, self.report, self.step, self.document])
         snapshot = self.browser.look(attribute(self.html, "data-snapshot") + "?compact").json()
-        feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}&reports=1"
+        feed = f"{attribute(self.html, 'data-socket')}?since={'.'.join(map(str, snapshot['at']))}"
+        feed += "".join(f"&{option}=1" for option in self.scripts.feed_options)
         self.sockets.open(self.browser.url, feed, self.browser.cookie_header, self._on_batch)
         for poll in [poll for poll in self.polls if poll.has_news]:
             self._poll(poll)
@@ -118,6 +131,20 @@ class LabPage:
         self._is_closed = True
         self._wake.set()
 
+    def _add(self, polls: list[Poll]) -> None:
+        """With notices, a timer skips its requests until the part has reached its maximum age."""
+        for poll in polls:
+            if poll.part and "notices" in self.scripts.feed_options and poll.period < inf:
+                age = self.scripts.max_ages.get(poll.part)
+                poll.period = ceil(age / poll.period) * poll.period if age else inf
+        self.polls += polls
+
+    def _report_step(self) -> None:
+        if self._feed:
+            kind = "volatile" if "*" in self._triggers else "tracked"
+            message = f"step {kind} {self.browser.polled_headers['Step-Digest']}"
+            asyncio.run_coroutine_threadsafe(self._feed.send(message), self.sockets.loop)
+
     def _poll(self, poll: Poll) -> None:
         text = self._send(poll)
         took = poll.seconds[-1]
@@ -127,20 +154,26 @@ class LabPage:
             if text:
                 self._triggers = set(attribute(text, "data-triggers").split())
                 self._present(text)
+            self._report_step()
+        elif poll is self.report and "reports" not in self.scripts.feed_options:
+            poll.pause = max(REPORT_PAUSE, min(2 * REPORT_PAUSE, REPORT_BACKOFF * took))
+            poll.has_news |= bool(re.search(r'"problems": ?\[', text))
         elif poll is self.document:
             poll.pause = min(DOCUMENT_PAUSE_MAX, poll.pause + DOCUMENT_PAUSE)
             poll.has_news |= '"is_changing":true' in text
-        elif poll.period == inf:  # its response can start a timer
-            self.polls += polls_of(text)
+        elif poll.period == inf and (timers := polls_of(text)):  # its response replaces it
+            self.polls = [each for each in self.polls if each is not poll]
+            self._add(timers)
 
     def _present(self, html: str) -> None:
         """Show the view and the focus of the step in `html`."""
+        if not self.scripts.has_application_view:
+            return
         step = html[html.find("<article data-standing") :]
         level = LEVEL or attribute(step, "data-level")
         path = ""
         if level in ("application", "objects", "traffic") or (not level and self.document.path):
-            page = next(path for path in self.files.in_page if path.endswith("/stage-page.js"))
-            self.files.load([urljoin(page, "application/view.js")])
+            self.files.load([urljoin(self._script, "application/view.js")])
             focus = attribute(step, "data-focus") or attribute(step, "data-highlight")
             path = f"{self.path.removesuffix('lab/')}application.json?{urlencode({'focus': focus.split()}, doseq=True)}"
         if path != self.document.path:
@@ -148,6 +181,7 @@ class LabPage:
 
     def _send(self, poll: Poll) -> str:
         began, poll.has_news = time.monotonic(), False
+        self.requests += 1
         try:
             return self.browser.poll(poll.path, **HTMX).decode()
         finally:
@@ -157,6 +191,11 @@ class LabPage:
     async def _on_batch(self, socket: ClientConnection, batch: dict[str, Any]) -> None:
         if batch.get("t") in ("reset", "gone", "shut"):
             self.errors.append(ConnectionError(f"the feed ended with {batch['t']!r}"))
+        if batch.get("t") == "notice":
+            self._feed = socket
+            for poll in self.polls:
+                poll.has_news |= poll.part in batch["parts"]
+            self._wake.set()
         if "at" not in batch:
             return
         now, due = time.monotonic(), [poll.due for poll in self.polls]
@@ -170,7 +209,10 @@ class LabPage:
         if has_action := bool(changed & ACTIONS):
             self._acted = now
             self.document.pause = 0
-        self.step.has_news |= has_action or bool(self._triggers & {"*", *changed})
+            self.report.pause = REPORT_URGENT
+        self.step.has_news |= has_action or bool(self._triggers & (changed if self._feed else {"*", *changed}))
+        if "reports" not in self.scripts.feed_options:
+            self.report.has_news |= has_action or bool(batch.get("counts") or batch.get("troubled"))
         is_on_node = "runtime" in changed or any(each.get("loop") == "pod-workers" for each in batch.get("journal", ()))
         self.document.has_news |= bool(self.document.path and (has_action or is_on_node or batch.get("counts")))
         if due != [poll.due for poll in self.polls]:

@@ -73,6 +73,7 @@ class Browser(requests.Session):
             headers["If-None-Match"] = tag
         reply = self.polling.request("GET", path, headers=headers | {"Cookie": self.cookie_header})
         self.tags[path] = reply.headers["ETag"]
+        self.polled_headers = reply.headers
         return reply.body
 
     def press(self, path: str, **fields: Any) -> str:

@@ -1,5 +1,7 @@
 """The lesson benchmark works, and its students send the requests that a real browser sends."""
 
+import re
+from collections import Counter
 from math import isfinite
 from urllib.parse import urlsplit
 
@@ -13,6 +15,7 @@ from bench.terminal import Terminal
 from bench.visitor import Browser
 from tests.support.chromium import chromium
 from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.idle_page import IdlePage
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -30,7 +33,9 @@ def test_a_short_lesson_measures_every_figure_that_has_a_budget(instance):
     assert [name for name in LESSON_BUDGETS if not isfinite(figures[name])] == []
 
 
-def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(instance):
+@pytest.fixture
+def joined(instance):
+    """Return a student who has loaded the page, the code of the class, and the paths of the student's sockets."""
     url = f"http://127.0.0.1:{instance.port}"
     instructor = Browser(url)
     instructor.look("/class/")
@@ -40,12 +45,25 @@ def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(instance)
         student.join(code, "Student 1")
         student.load()
         Terminal(student)
+        opened = [socket.request.path for socket in sockets.open_sockets]
     student.browser.close()
+    return student, code, opened
+
+
+def page_of(student, browser):
+    page, url = browser.new_page(), student.browser.url
+    page.context.add_cookies([{"name": c.name, "value": c.value, "url": url} for c in student.browser.cookies])
+    return page
+
+
+def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(joined):
+    student, code, expected_sockets = joined
+    url, opened = student.browser.url, []
     expected = comparable([*student.files.requested, *student.browser.tags])
     requested = []
     with chromium() as browser:
-        page = browser.new_page()
-        page.context.add_cookies([{"name": c.name, "value": c.value, "url": url} for c in student.browser.cookies])
+        page = page_of(student, browser)
+        page.on("websocket", lambda socket: opened.append(socket.url))
         page.on("request", lambda request: request.method == "GET" and requested.append(request.url))
         page.goto(f"{url}/join/{code}")
         page.goto(url + student.path)
@@ -54,7 +72,28 @@ def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(instance)
             page.wait_for_selector(f'#lab article[data-place="{place}"]')
         page.wait_for_selector(".xterm")
         eventually(lambda: page.evaluate("true") and comparable(requested) >= expected, 30)
+        eventually(lambda: page.evaluate("true") and routes_of(opened) >= routes_of(expected_sockets), 30)
     assert comparable(requested) == expected
+    assert routes_of(opened) == routes_of(expected_sockets)
+
+
+def test_an_idle_page_polls_as_rarely_as_a_student_unless_its_feed_is_lost(joined):
+    student, code, _ = joined
+    expected = {urlsplit(poll.path).path: 60 / poll.period for poll in student.polls if isfinite(poll.period)}
+    ballot = f"/me/poll/{code}/"
+    with chromium() as browser:
+        page = IdlePage(page_of(student, browser), student.browser.url + student.path)
+        page.requests_during(15)
+        idle = page.requests_during(60)
+        assert idle == Counter(expected)
+        assert idle.total() <= 8
+        assert page.requests_during(1, {"t": "notice", "parts": ["ballot"]})[ballot] == 1
+        page.requests_during(1, {"t": "shut"})
+        assert page.requests_during(10, None)[ballot] == 2
+
+
+def routes_of(sockets):
+    return {re.sub(r"^ws://[^/]+|(?<=since=)[\d.]+", "", url) for url in sockets}
 
 
 def comparable(urls):
