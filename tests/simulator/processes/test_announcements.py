@@ -7,8 +7,10 @@ import pytest
 from channels.layers import channel_layers, get_channel_layer
 
 from core.journal import Announcement, on_announcement
+from core.models import changes
 from core.simulator.processes import announcements
 from core.simulator.processes.announcements import GROUP, LAYER, from_message, listen_on_this_loop, to_message
+from core.simulator.processes.wakeups import Wakeups
 
 SAID = Announcement(7, 12, 34, frozenset({"pods", "nodes"}), topology=True)
 
@@ -34,6 +36,19 @@ async def test_what_others_say_is_passed_on_and_ones_own_is_not() -> None:
     await settled()
     unlisten()
     assert told == [SAID]
+
+
+async def test_a_changed_subject_reaches_its_listeners_in_another_process(settings: Any) -> None:
+    layer, sender, heard = get_channel_layer(LAYER), Wakeups(settings.REDIS_URL), []
+    listen_on_this_loop("me")
+    await settled()
+    assert layer.groups[GROUP]
+    with changes.listening(["class/1"], lambda: heard.append(1)):
+        for subject in ("class/1", "class/2"):
+            sender.publish_subject(subject)
+        sender._subject_thread.shutdown()
+        await settled()
+    assert heard == [1]
 
 
 async def test_a_process_joins_the_group_once_for_each_event_loop() -> None:
