@@ -259,4 +259,5 @@ def fields_of(target: Target) -> dict[str, str]:
 
 def with_context(error: ApiError, context: str) -> ApiError:
     """Return a copy of an error whose message starts with what kubectl was doing."""
-    return type(error)(f"{context}: {error.message}", code=error.code, reason=error.reason, details=error.details)
+    kind = next((each for each in (Conflict, Invalid) if isinstance(error, each)), ApiError)  # those that callers match
+    return kind(f"{context}: {error.message}", code=error.code, reason=error.reason, details=error.details)
