@@ -22,7 +22,7 @@ def decode_file(path: str, text: str, *, validates: bool) -> Iterator[Parsed | s
 
     A syntax error or a failed validation ends the file. kubectl still uses the objects before it, and the other files.
     """
-    parsed, faults = parse(text, needs_kind=False)
+    parsed, faults = parse(text, needs_kind=False, ends_lines=True)
     for each in parsed:
         if faults and each.spot.line > faults[0].line:
             break

@@ -102,15 +102,19 @@ def read(text: str, registry: Registry = BUILT_IN) -> list[Document]:
     return found
 
 
-def parse(text: str, *, needs_kind: bool = True) -> tuple[list[Parsed], list[LineError]]:
-    """Return the objects of a manifest, and the errors of the documents that cannot be parsed."""
+def parse(text: str, *, needs_kind: bool = True, ends_lines: bool = False) -> tuple[list[Parsed], list[LineError]]:
+    """Return the objects of a manifest, and the errors of the documents that cannot be parsed.
+
+    With `ends_lines`, the last line of each document ends with a line feed, as in kubectl. A block scalar includes it.
+    """
     if too_large := size_error(text):
         return [], [LineError(1, too_large)]
     found: list[Parsed] = []
     faults: list[LineError] = []
-    for before, piece in chain.from_iterable(starmap(_split_json, pieces(normalize_text(text)))):
+    end = "\n" if ends_lines else ""
+    for before, piece in chain.from_iterable(starmap(_split_json, pieces(normalize_text(text).removesuffix(end)))):
         try:
-            found += document(before, piece, needs_kind=needs_kind)
+            found += document(before, piece + end, needs_kind=needs_kind)
         except InvalidManifest as error:
             faults += error.faults
         if len(found) > DOCUMENTS_MAX:
