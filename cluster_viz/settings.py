@@ -128,7 +128,7 @@ _programs = programs.in_use(PROGRAM_CANDIDATES, DATA_DIR)
 # The kubectl that works in the page's terminal (core.terminal.kubectl.cli.binary); without one the verbs built in there do.
 KUBECTL = _programs["kubectl"]
 DIFF = _programs["diff"]  # for the real `kubectl diff`
-# Whether the built-in kubectl answers the common reads of a class (core.terminal.kubectl.cli.class_reads).
+# Whether the built-in kubectl answers a class's common reads and `apply` (core.terminal.kubectl.cli.verified_forms).
 BUILT_IN_READS = environment.is_on("CLUSTER_VIZ_BUILT_IN_READS")
 # The Helm of the page's terminal (core.terminal.kubectl.helm). Without one, the `helm` command says how to get it.
 HELM = _programs["helm"]

@@ -18,7 +18,7 @@ from core.lib.kube.customresources import CustomResource
 from core.lib.kube.errors import ApiError, NotAuthorized
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import Registry
-from core.lib.kube.requests import ADMIN, AUTHENTICATED, MASTERS, Request, User, client_cause
+from core.lib.kube.requests import ADMIN, AUTHENTICATED, MASTERS, Credential, Request, User, client_cause
 from core.lib.kube.resources import Resource
 from core.models import Cluster
 from core.simulator.engine.lifecycle.servers import server_by_name
@@ -101,6 +101,8 @@ class Client:
         request.user = impersonate(authorizer, self.user, asked, self.acting, self.groups)
         request.user_agent, request.cause = AGENT, client_cause(request.user)
         request.is_component = False
+        if self.is_exact:  # the journal shows the request as it would show that of the real kubectl
+            request.credential = Credential.TOKEN
         return request
 
     def send(self, request: Request) -> Obj:

@@ -88,6 +88,12 @@ async def run(process: Process, command: Command, backend: Backend | None = None
         user = await backend.call(partial(authenticate, client, command.credentials))
     if user is not None:
         client = replace(client, user=replace(user, is_instructor=client.user.is_instructor))
+    return await run_verb(backend, client, command)
+
+
+async def run_verb(backend: Backend, client: Client, command: Command) -> int:
+    """As `run`, with a client that is already authenticated."""
+    process = backend.process
     running = RunningVerb(await backend.call(partial(perform, client, command)))
     status = 0
     error: Exception | None = None

@@ -44,8 +44,8 @@ async def answer(process: Process, command: Command) -> int | None:
 
 def _run(process: Process, command: Command, form: Form) -> list[str]:
     """Return the pieces of the output. Raises Unverified."""
-    client = _client(process, command)
-    if not has_verified_arguments(form, command, client.registry) or is_in_locked_exam(process.cluster.name):
+    client = exact_client(process, command)
+    if not has_verified_arguments(form, command, client.registry):
         raise Unverified
     with closing(perform(client, command)) as output:
         pieces = _collect(output)
@@ -56,13 +56,14 @@ def _run(process: Process, command: Command, form: Form) -> list[str]:
     return pieces
 
 
-def _client(process: Process, command: Command) -> Client:
+def exact_client(process: Process, command: Command) -> Client:
+    """Return a client that stands in for the real kubectl. Raises Unverified."""
     try:
         client = Client.of(process.cluster, process.login)
         user = authenticate(client, command.credentials) if command.credentials else client.user
     except ApiError:
         raise Unverified from None
-    if client.entry.queue_wait:
+    if client.entry.queue_wait or is_in_locked_exam(process.cluster.name):
         raise Unverified
     return replace(client, user=user, is_exact=True)
 

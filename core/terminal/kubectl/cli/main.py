@@ -5,7 +5,7 @@ from functools import partial
 from django.conf import settings
 
 from core.lib.language import marked, tr
-from core.terminal.kubectl.cli import binary, builtin, class_reads
+from core.terminal.kubectl.cli import binary, builtin, class_apply, class_reads
 from core.terminal.kubectl.cli.allowlist import ALWAYS_BUILT_IN, VERBS
 from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.contexts import with_context
@@ -71,7 +71,8 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     command = await resolve(process, command, is_built_in=is_built_in)
     if lists_system_pods(command) and not process.cluster.is_kubeadm:
         await process.write_error(f"cluster-viz: {tr(NO_SYSTEM_PODS)}\n".encode())
-    status = None if is_built_in else await within(SECONDS, class_reads.answer(process, command))
+    answer = class_apply.answer if command.verb == "apply" else class_reads.answer
+    status = None if is_built_in else await within(SECONDS, answer(process, command))
     if status is not None:
         return status
     prints_address = command.verb == "cluster-info" and not command.names  # the real kubectl would print the host's

@@ -1,9 +1,11 @@
 """The commands for which the built-in kubectl prints exactly what the real one prints.
 
 `tests/terminal/kubectl/cli/test_verified_forms.py` generates commands from FORMS, and runs each with both programs.
+`test_class_apply.py` does so for APPLY.
 """
 
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from core.lib.kube.registry import Registry
@@ -42,6 +44,12 @@ FORMS = (
     Form("describe", "", DESCRIBED, "namespace selector"),
     Form("logs", "", WORKLOADS, "namespace selector container tail previous timestamps prefix as"),
 )
+APPLIED = (
+    f"{WORKLOADS} daemonsets cronjobs services ingresses networkpolicies configmaps secrets namespaces serviceaccounts "
+    "persistentvolumes persistentvolumeclaims storageclasses horizontalpodautoscalers poddisruptionbudgets "
+    "priorityclasses resourcequotas limitranges roles rolebindings clusterroles clusterrolebindings"
+)
+APPLY = Form("apply", "", APPLIED, "filename namespace as")
 
 NAME = r"[a-z0-9][a-z0-9.:-]*"
 LABEL = r"[a-zA-Z0-9][\w./-]*"
@@ -50,6 +58,7 @@ JSON_PATH = r"\{(\.\w+(\[(\d{1,4}|\*)\])?)+\}"
 VALUES = {
     # flag → the pattern of its value; any other flag is a switch
     "namespace": NAME,
+    "filename": "-",  # stands for the files that `inputs.py` has read
     "container": NAME,
     "as": NAME,
     "selector": SELECTOR,
@@ -60,7 +69,7 @@ VALUES = {
 }
 
 
-def form_of(command: Command) -> Form | None:
+def form_of(command: Command, forms: Sequence[Form] = FORMS) -> Form | None:
     """Return the form that has a command's verb, output format and flags."""
     if command.rest or not _matches(NAME, command.default_namespace):
         return None
@@ -68,7 +77,7 @@ def form_of(command: Command) -> Form | None:
         if len(values) > 1 or not _matches(VALUES.get(flag, "true"), values[0]):
             return None
     output = command.value("output").partition("=")[0]
-    for form in FORMS:
+    for form in forms:
         if (form.verb, form.output) == (command.verb, output) and {*command.flags} <= {"output", *form.flags.split()}:
             return form
     return None

@@ -50,9 +50,10 @@ class Comparison:
         self.cluster = copy(cluster)
         self.cluster.guest = True  # not in the database, so the real kubectl meets no rate limit
         self.files: dict[str, bytes] = {}
+        self.stdin = b""
 
     async def run(self, line: str, **changed: object) -> str:
-        process = FakeProcess(self.cluster, shlex.split(line), files=self.files)
+        process = FakeProcess(self.cluster, shlex.split(line), files=self.files, stdin=self.stdin)
         with override_settings(**changed):
             status = await kubectl(process)
         stdout, stderr = (data.decode(errors="backslashreplace") for data in (process.stdout, process.stderr))
