@@ -1,15 +1,20 @@
 """In every form that a class's terminal answers itself, the real kubectl prints the same bytes and exit status."""
 
+import json
 from collections.abc import Iterator
 
 import pytest
 
+from bench import lesson
+from bench.manifests import deployment
 from core.kubernetes.apiserver.access.kubeconfig import issue_token
 from core.simulator.engine.clock import wall_time
 from core.simulator.faults import act
+from core.terminal.kubectl.cli.verbs.pods import rank
 from core.terminal.kubectl.cli.verified_forms import FORMS, VALUES, Form
 from core.terminal.kubectl.threads import in_thread
 from tests.support.terminal.kubectl.cli.comparison import comparing, varied_world
+from tests.support.world import World
 
 pytestmark = [pytest.mark.slow, pytest.mark.system]
 
@@ -148,6 +153,27 @@ async def test_outages_match(world, targets):
     async with comparing(world) as both:
         assert "[exit 1]" in await both.built_in("logs crash")
         await both.assert_same([*READS, "describe node worker-1"])
+
+
+def world_after_rollouts() -> World:
+    """Roll out until two Pods become ready in the same second, and the older one has the later name."""
+    world = World("lab", workers=2, profile="classroom")
+    world.create("deployments.apps", deployment(3, image="nginx:1.27"))
+    for turn in range(60):
+        world.run(20.13)
+        first, second, _ = sorted(world.all("pods", "default"), key=rank)
+        is_younger = first["metadata"]["creationTimestamp"] > second["metadata"]["creationTimestamp"]
+        if is_younger and rank(first) == rank(second):
+            return world
+        world.patch("deployments.apps", "default", "bench", {"spec": {"template": {"spec": {"hostname": f"h{turn}"}}}})
+    raise AssertionError("no rollout produced such Pods")
+
+
+async def test_the_commands_of_the_lesson_benchmark_are_built_in(transactional_db, wall_clock):
+    async with comparing(await in_thread(world_after_rollouts)) as both:
+        await both.assert_same([line.removeprefix("kubectl ") for line in lesson.READS])
+        both.stdin = json.dumps(deployment(3, image="nginx:1.28")).encode()
+        assert "configured" in await both.built_in("apply -f -")
 
 
 async def test_everything_else_starts_the_real_kubectl(world):

@@ -77,6 +77,7 @@ def selected_pods(call: Invocation) -> Generator[str | None, None, list[Obj]]:
         raise Failed(NOT_FOUND.format(message=error.message, namespace=call.namespace)) from None
     if call.command.has("all-pods"):
         return pods
+    pods = sorted(pods, key=lambda pod: (rank(pod), pod["metadata"]["creationTimestamp"]))
     call.client.unverified_if(not _is_clear_choice(pods))
     if pods[1:]:
         yield Notice(f"Found {len(pods)} pods, using pod/{key_of(pods[0]).name}\n")
@@ -94,7 +95,7 @@ def _tie_breakers(pod: Obj) -> tuple[object, ...]:
     """Return what kubectl weighs differently from `rank` when it chooses the Pod of a workload."""
     restarts = [each.get("restartCount") for each in at(pod, "status", "containerStatuses", default=())]
     unready_since = None if is_ready(pod) else at(condition(pod, "Ready"), "lastTransitionTime")
-    return is_deleting(pod), phase_of(pod), unready_since, pod["metadata"]["creationTimestamp"], *restarts
+    return is_deleting(pod), phase_of(pod), unready_since, *restarts
 
 
 def print_logs(call: Invocation, sources: list[tuple[Obj, str]]) -> Output:
