@@ -20,8 +20,9 @@ from core.terminal.kubectl.errors import Unverified
 
 METADATA = {"name", "namespace", "labels", "annotations", "creationTimestamp"}
 DECIMAL = re.compile(r"\d{1,3}\.\d{0,2}[1-9]")  # Go formats other floats differently, such as 1.0 and 1e-05
-RARE_SYNTAX = re.compile(r"^(---(?! *$| +#)|\.\.\.|%|\{)|^ *\t|\\/|[\x85\u2028\u2029]|^[^\S\n ]", re.MULTILINE)
-RARE_SCALAR = re.compile(r"^:|\?|^[-+.\d].*_|^0[bB]")  # without quotes
+RARE_SYNTAX = re.compile(r"^(---(?! *$| +#)|\.\.\.|%|\{)|^ *[^\S\n ]|\\/", re.MULTILINE)
+RARE_CHARACTER = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufffe\uffff]")
+RARE_SCALAR = re.compile(r"^:|\?|^[-+.\d].*_|^0[bB]|^\+?(\d{19}|0[xXoO]\w{16})")  # without quotes
 
 
 def read_documents(text: str) -> list[Any]:
@@ -30,8 +31,10 @@ def read_documents(text: str) -> list[Any]:
         if text.lstrip().startswith("{"):  # kubectl then reads the whole file as JSON
             decoded = decode_body(text.encode(), "application/json", find_duplicates=True)
             documents = [] if decoded.warnings else [decoded.value]
+        elif RARE_SYNTAX.search(text) or RARE_CHARACTER.search(text):
+            raise Unverified
         else:
-            documents = [] if RARE_SYNTAX.search(text) else [_read_yaml(piece) for _, piece in pieces(text)]
+            documents = [_read_yaml(piece) for _, piece in pieces(text)]
     except (ApiError, yaml.YAMLError, ValueError):
         raise Unverified from None
     if not documents:

@@ -76,6 +76,8 @@ LEFT_TO_THE_REAL_ONE = [
     '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "labels": {"a": "b", "a": "c"}}}',
     "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
     "apiVersion: v1\nkind: List\nitems: []",
+    f"{MAP}data: {{{2**63}: a}}",
+    f"{MAP}---\n# \x01",
     "# only a comment",
     "- a list",
 ]
