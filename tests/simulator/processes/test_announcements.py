@@ -47,6 +47,7 @@ async def test_a_changed_subject_reaches_its_listeners_in_another_process(settin
         for subject in ("class/1", "class/2"):
             sender.publish_subject(subject)
         sender._subject_thread.shutdown()
+        sender._subject_announcer._loop.close()
         await settled()
     assert heard == [1]
 
