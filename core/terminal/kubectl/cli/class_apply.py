@@ -27,7 +27,6 @@ from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.errors import Refused, Unverified
 from core.terminal.kubectl.manifest.documents import DOCUMENTS_MAX
 from core.terminal.kubectl.process import Process
-from core.terminal.kubectl.target import Target
 from core.terminal.kubectl.threads import in_thread
 
 MANIFESTS_MAX = 128 << 10  # characters; the real kubectl parses larger input outside the web process
@@ -35,9 +34,7 @@ MANIFESTS_MAX = 128 << 10  # characters; the real kubectl parses larger input ou
 
 async def answer(process: Process, command: Command) -> int | None:
     """Apply the manifests and return the exit status, or return None if the command needs the real kubectl."""
-    if not (settings.BUILT_IN_READS and process.cluster.guest and form_of(command, [APPLY])):
-        return None
-    if command.names or not command.text or len(command.text) > MANIFESTS_MAX:
+    if not (settings.BUILT_IN_READS and process.cluster.guest and form_of(command, (APPLY,))):
         return None
     try:
         client = await in_thread(partial(_check, process, command))
@@ -52,9 +49,9 @@ async def answer(process: Process, command: Command) -> int | None:
 def _check(process: Process, command: Command) -> Client:
     """Return the client that applies the manifests. Raises Unverified."""
     client = exact_client(process, command)
+    client.unverified_if(command.names or not command.text or len(command.text) > MANIFESTS_MAX)
     server = client.entry.server
-    server.cache.catch_up()
-    client.unverified_if(server.has_webhooks or needs_admission(server.cache))  # kubectl retries their status 429
+    client.unverified_if(needs_admission(server.cache) or server.has_webhooks)  # kubectl retries their status 429
     client.unverified_if(is_closed_by_exam(process.cluster.pk, wall_time()))
     documents = [document for manifest in command.manifests for document in read_documents(manifest.text)]
     client.unverified_if(len(documents) > DOCUMENTS_MAX)
@@ -65,8 +62,8 @@ def _check(process: Process, command: Command) -> Client:
     return client
 
 
-def _target(command: Command, document: Any) -> Target:
-    """Return the object that a document describes. Raises Unverified."""
+def _target(command: Command, document: Any) -> tuple[Resource, str, str]:
+    """Return the resource, namespace and name of a document. Raises Unverified."""
     row = isinstance(document, dict) and find_by_kind(str(document.get("apiVersion")), str(document.get("kind")))
     if not row or row.stored_as or row.plural not in APPLY.kinds.split() or not is_verified_object(row, document):
         raise Unverified
@@ -75,12 +72,11 @@ def _target(command: Command, document: Any) -> Target:
     has_valid_path = all(re.fullmatch(NAME, part or "") for part in (namespace, name))
     if not has_valid_path or command.value("namespace", namespace) != namespace:
         raise Unverified
-    return Target(row, namespace if row.namespaced else "", name)
+    return row, namespace if row.namespaced else "", name
 
 
 def _can_patch(row: Resource, stored: Obj) -> bool:
-    last_applied = annotations_of(stored).get(LAST_APPLIED)
-    if last_applied is not None:
+    if (last_applied := annotations_of(stored).get(LAST_APPLIED)) is not None:
         original = read_documents(last_applied)[0] if last_applied.startswith("{") else {}
         if not is_verified_object(row, original):
             return False

@@ -1,11 +1,9 @@
 """The commands for which the built-in kubectl prints exactly what the real one prints.
 
 `tests/terminal/kubectl/cli/test_verified_forms.py` generates commands from FORMS, and runs each with both programs.
-`test_class_apply.py` does so for APPLY.
 """
 
 import re
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from core.lib.kube.registry import Registry
@@ -49,7 +47,7 @@ APPLIED = (
     "persistentvolumes persistentvolumeclaims storageclasses horizontalpodautoscalers poddisruptionbudgets "
     "priorityclasses resourcequotas limitranges roles rolebindings clusterroles clusterrolebindings"
 )
-APPLY = Form("apply", "", APPLIED, "filename namespace as")
+APPLY = Form("apply", "", APPLIED, "filename namespace as")  # compared in test_class_apply.py
 
 NAME = r"[a-z0-9][a-z0-9.:-]*"
 LABEL = r"[a-zA-Z0-9][\w./-]*"
@@ -69,7 +67,7 @@ VALUES = {
 }
 
 
-def form_of(command: Command, forms: Sequence[Form] = FORMS) -> Form | None:
+def form_of(command: Command, forms: tuple[Form, ...] = FORMS) -> Form | None:
     """Return the form that has a command's verb, output format and flags."""
     if command.rest or not _matches(NAME, command.default_namespace):
         return None

@@ -1,6 +1,7 @@
 """Recognizes the manifests that the built-in kubectl parses and merges exactly as the real one does. No I/O."""
 
 import re
+from contextlib import suppress
 from copy import deepcopy
 from typing import Any
 
@@ -27,16 +28,13 @@ RARE_SCALAR = re.compile(r"^:|\?|^[-+.\d].*_|^0[bB]|^\+?(\d{19}|0[xXoO]\w{16})")
 
 def read_documents(text: str) -> list[Any]:
     """Return the documents of a file. Raises Unverified for a syntax error, a duplicate key or rare syntax."""
-    try:
+    documents = []
+    with suppress(ApiError, yaml.YAMLError, ValueError):
         if text.lstrip().startswith("{"):  # kubectl then reads the whole file as JSON
             decoded = decode_body(text.encode(), "application/json", find_duplicates=True)
             documents = [] if decoded.warnings else [decoded.value]
-        elif RARE_SYNTAX.search(text) or RARE_CHARACTER.search(text):
-            raise Unverified
-        else:
+        elif not (RARE_SYNTAX.search(text) or RARE_CHARACTER.search(text)):
             documents = [_read_yaml(piece) for _, piece in pieces(text)]
-    except (ApiError, yaml.YAMLError, ValueError):
-        raise Unverified from None
     if not documents:
         raise Unverified
     return documents
@@ -64,10 +62,9 @@ def is_verified_object(row: Resource, obj: Obj) -> bool:
         return False
     if any(None in each.values() for each in metadata.values() if isinstance(each, dict)):
         return False
-    try:
+    with suppress(ApiError):
         return not conform(row, deepcopy(obj)) and is_mergeable(obj, definition_of(row))
-    except ApiError:
-        return False
+    return False
 
 
 def is_mergeable(value: Any, schema: Definition) -> bool:

@@ -55,18 +55,16 @@ def _list_patch(
     name: str, original: list[Any], modified: list[Any], current: list[Any] | None, field: Definition
 ) -> Obj:
     key = merge_key_of(field)
+    if current is None and (key is None or len(_by_key(modified, key)) < len(modified)):
+        return {name: modified}  # a new list can repeat a key, such as a port for TCP and UDP
     if key is None:
-        if current is None:
-            return {name: modified}
         parts = {
-            name: [item for item in modified if item not in current],
+            name: [item for item in modified if item not in (current or [])],
             f"$deleteFromPrimitiveList/{name}": [item for item in original if item not in modified],
             f"$setElementOrder/{name}": modified if modified != current else [],
         }
         return {directive: items for directive, items in parts.items() if items}
     before, desired, stored = (_by_key(items, key) for items in (original, modified, current or []))
-    if current is None and len(desired) < len(modified):
-        return {name: modified}  # a new list can repeat a key, such as a port for TCP and UDP
     if not all(isinstance(item, dict) and key in item for item in modified):
         return {name: modified}  # the API server reports the missing key
     schema, retains = field.get("items", {}), "retainKeys" in _strategies(field)
