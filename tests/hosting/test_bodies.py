@@ -14,6 +14,7 @@ from django.test import Client
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from cluster_viz import asgi
+from core.lib.instance.usage import SharedCounts
 from core.models import Cluster
 from core.simulator.engine.history import forks
 from core.teaching.classroom import roster
@@ -121,7 +122,8 @@ async def test_student_gets_the_editors_limit_in_each_class(settings):
 
 
 async def test_uploads_share_one_budget(monkeypatch):
-    monkeypatch.setattr(asgi.pages, "reserved", body_limits.UPLOADS_MAX - MIB)
+    monkeypatch.setattr(asgi.pages, "reserved", SharedCounts("bodies"))
+    asgi.pages.reserved.add(None, body_limits.UPLOADS_MAX - MIB)
     assert (await request("POST", "/api/clusters/a/file", GZIP, bytes(2 * MIB))).status == 503
     assert (await request("POST", "/api/clusters/a/file", GZIP, bytes(MIB))).status == 400
 
