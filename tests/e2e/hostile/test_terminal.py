@@ -20,7 +20,8 @@ from channels.testing import WebsocketCommunicator
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.models import ApiToken, Cluster
+from core.kubernetes.apiserver.access import command_tokens
+from core.models import Cluster
 from core.terminal.kubectl.cli import main, sandbox
 from core.terminal.kubectl.cli.allowlist import PATH_FLAGS, VERBS
 from core.terminal.kubectl.cli.grammar import flags_of, parse_command
@@ -315,7 +316,6 @@ def test_every_flag_that_sounds_like_a_path_is_resolved() -> None:
 
 @in_cluster
 async def test_the_sandbox_and_its_token_end_with_the_command(cluster: Cluster, recorder: Recorder) -> None:
-    tokens = await ApiToken.objects.acount()
     process = FakeProcess(cluster, ["get", "forever"])
     running = asyncio.ensure_future(kubectl(process))
     await process.wait_for(b"\n")
@@ -325,13 +325,13 @@ async def test_the_sandbox_and_its_token_end_with_the_command(cluster: Cluster, 
     assert {path.name for path in home.rglob("*")} == {"config", "programs", "tmp"}
     assert call.environment["PATH"] == f"{home}/programs"
     assert "/clusters/lab" in call.read("config")
-    assert await ApiToken.objects.acount() == tokens + 1
+    assert len(command_tokens.digests()) == 1
     running.cancel()
     await asyncio.gather(running, return_exceptions=True)
     with pytest.raises(ProcessLookupError):
         os.kill(int(process.stdout), 0)
     assert not home.exists()
-    assert await ApiToken.objects.acount() == tokens
+    assert not command_tokens.digests()
 
 
 @in_cluster

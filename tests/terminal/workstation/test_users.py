@@ -4,10 +4,11 @@ import time
 
 import pytest
 
+from core.kubernetes.apiserver.access import command_tokens
 from core.kubernetes.apiserver.http.identity import Identities
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.lib.kube.errors import Unauthorized
-from core.models import ApiToken, Cluster
+from core.models import Cluster
 from core.terminal.kubectl.cli import sandbox
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.credentials import OWN_TOKEN
@@ -133,10 +134,16 @@ def test_the_real_port_rejects_a_key_from_the_simulated_openssl(key):
 
 def test_a_real_kubectl_gets_a_token_for_the_selected_user_and_none_of_the_flags(tmp_path, monkeypatch):
     recorder = Recorder(tmp_path / "kubectl")
-    monkeypatch.setattr(sandbox, "revoke_token", lambda token: None)  # so that the row outlives the command
+    tokens, close = [], sandbox.Sandbox.close
+
+    def read_token_and_close(self):
+        tokens.extend(map(command_tokens.find, command_tokens.digests()))
+        close(self)
+
+    monkeypatch.setattr(sandbox.Sandbox, "close", read_token_and_close)
     with learner_at(World(workers=0), kubectl=str(recorder.program)) as shell:
         shell.run("kubectl get pods --insecure-skip-tls-verify --token $(builtin kubectl create token default)")
         assert shell.run("kubectl get pods --token wrong").status == 1
     assert [call.args for call in recorder.calls()] == [["get", "pods"]]
-    token = ApiToken.objects.latest("pk")
+    (token,) = tokens
     assert (token.username, "system:masters" in token.groups) == ("system:serviceaccount:default:default", False)

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from django.db.models import QuerySet
 
 from core.journal.actors import TEACHER, author
-from core.kubernetes.apiserver.access import bound_objects, clientcertificates
+from core.kubernetes.apiserver.access import bound_objects, clientcertificates, command_tokens
 from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.kubernetes.apiserver.access.tokens import ISSUER, BadToken, RejectedToken, verify
 from core.kubernetes.apiserver.store.watchcache import WatchCache
@@ -55,10 +55,10 @@ def _tokens(cluster_id: int, digest: str) -> QuerySet[ApiToken]:
 
 
 def static_token(credentials: Credentials) -> User | None:
-    """Return the user of an unexpired kubeconfig token (`ApiToken`), or None. Tokens are compared by their digests."""
+    """Return the user of an unexpired token of a kubeconfig or a command, or None. Only digests are compared."""
     digest = hashlib.sha256(credentials.token.encode()).hexdigest()
-    row = next(iter(_tokens(credentials.cluster.pk, digest)), None)
-    if row is None or row.expires <= credentials.wall:
+    row = next(iter(_tokens(credentials.cluster.pk, digest)), None) or command_tokens.find(digest)
+    if row is None or row.cluster_id != credentials.cluster.pk or row.expires <= credentials.wall:
         return None
     groups = tuple(str(group) for group in row.groups)
     is_instructor = credentials.token.startswith(INSTRUCTOR_PREFIX) and author(credentials.cluster, "") == TEACHER
@@ -75,7 +75,9 @@ def home_of(authorization: str, certificate: str = "") -> str:
     if scheme.lower() != "bearer" or len(token) > TOKEN_MAX:
         return ""
     digest = hashlib.sha256(token.strip().encode()).hexdigest()
-    return ApiToken.objects.filter(digest=digest).values_list("cluster__name", flat=True).first() or ""
+    row = command_tokens.find(digest)
+    clusters = Cluster.objects.filter(pk=row.cluster_id) if row else Cluster.objects.filter(tokens__digest=digest)
+    return clusters.values_list("name", flat=True).first() or ""
 
 
 def service_account_token(credentials: Credentials) -> User | None:

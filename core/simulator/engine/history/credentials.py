@@ -15,7 +15,7 @@ from typing import Any
 
 from django.db import transaction
 
-from core.kubernetes.apiserver.access import clientcertificates, tokens
+from core.kubernetes.apiserver.access import clientcertificates, command_tokens, tokens
 from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.kubernetes.runtime.built.manifest import digest_of
 from core.lib.kube.objects import Obj
@@ -78,7 +78,7 @@ class _Redaction:
 
     @cached_property
     def _digests(self) -> set[str]:
-        return set(ApiToken.objects.values_list("digest", flat=True))
+        return set(ApiToken.objects.values_list("digest", flat=True)) | command_tokens.digests()
 
     def _replace_word(self, word: str) -> str:
         word = JWT.sub(lambda found: self._cached_jwt(*found.groups()), word)

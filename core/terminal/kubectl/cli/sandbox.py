@@ -15,7 +15,7 @@ import shutil
 import signal
 import tempfile
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import asynccontextmanager, suppress
+from contextlib import ExitStack, asynccontextmanager, suppress
 from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -25,7 +25,8 @@ from django.conf import settings
 from django.db import DatabaseError
 
 from core.journal.actors import STUDENT
-from core.kubernetes.apiserver.access.kubeconfig import issue_token, kubeconfig_with, revoke_token
+from core.kubernetes.apiserver.access import command_tokens
+from core.kubernetes.apiserver.access.kubeconfig import kubeconfig_with
 from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.lib.instance.usage import SharedCounts
 from core.lib.kube.requests import User
@@ -153,22 +154,19 @@ class Sandbox(BaseSandbox):
     def __init__(self, cluster: Cluster, user: User, namespace: str = "default", acting: User | None = None) -> None:
         """The program authenticates as `acting`, by default as `user`, who is at the terminal."""
         super().__init__(cache_directory(cluster.pk))
-        acting = acting or user
-        self.token = issue_token(
-            cluster, acting.name, acting.groups, WallClock().wall(), is_instructor=user.name != STUDENT
-        )
-        config = yaml.safe_load(
-            kubeconfig_with(cluster, user.name, self.token, api_url(), authority_pem(settings.DATA_DIR))
-        )
-        config["contexts"][0]["context"]["namespace"] = namespace
-        self.write_kubeconfig(config)
+        token = command_tokens.issue(cluster.pk, acting or user, WallClock().wall(), is_instructor=user.name != STUDENT)
+        with ExitStack() as stack:
+            stack.enter_context(self.folder)
+            self.token = stack.enter_context(token)
+            authority = authority_pem(settings.DATA_DIR)
+            config = yaml.safe_load(kubeconfig_with(cluster, user.name, self.token, api_url(), authority))
+            config["contexts"][0]["context"]["namespace"] = namespace
+            self.write_kubeconfig(config)
+            self._resources = stack.pop_all()
 
     def close(self) -> None:
         """Revoke the token and delete the directory."""
-        try:
-            revoke_token(self.token)
-        finally:
-            self.folder.cleanup()
+        self._resources.close()
 
 
 async def end_program(child: ChildProcess, copies: Sequence["asyncio.Task[None]"]) -> None:
