@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Executor, ThreadPoolExecutor
 from contextvars import ContextVar
 from typing import TypeVar
 
@@ -14,11 +14,12 @@ T = TypeVar("T")
 
 THREADS_MAX = 40  # enough for the commands of a whole class at once
 POOL = ThreadPoolExecutor(THREADS_MAX, thread_name_prefix="kubectl")
+WRITE_POOL = ThreadPoolExecutor(THREADS_MAX, thread_name_prefix="kubectl-write")  # may all wait for the write lock
 IS_INLINE = ContextVar("is_inline", default=False)
 """Set while the engine runs kubectl for a container, without threads or an event loop."""
 
 
-async def compute(function: Callable[[], T]) -> T:
+async def compute(function: Callable[[], T], threads: Executor = POOL) -> T:
     """Call a slow function outside the event loop, in the caller's language."""
     if IS_INLINE.get():
         return function()
@@ -28,14 +29,14 @@ async def compute(function: Callable[[], T]) -> T:
         with speaking(code):
             return function()
 
-    return await asyncio.get_running_loop().run_in_executor(POOL, run)
+    return await asyncio.get_running_loop().run_in_executor(threads, run)
 
 
-async def in_thread(function: Callable[[], T]) -> T:
+async def in_thread(function: Callable[[], T], threads: Executor = POOL) -> T:
     """As `compute`, for a function that uses the database."""
 
     def run() -> T:
         close_old_connections()
         return function()
 
-    return await compute(run)
+    return await compute(run, threads)

@@ -100,6 +100,7 @@ class KubernetesApplication:
         self.readers = readers or ThreadPoolExecutor(READERS, "api-read")
         self.writers = writers or ThreadPoolExecutor(WRITERS, "api-write")
         self.patient = writers or ThreadPoolExecutor(PATIENT, "api-patient")
+        self.patient_writers = writers or ThreadPoolExecutor(PATIENT, "api-patient-write")
         self.router = Router(lookup, wall, self.readers)
         self.write_queues = WriteQueues(self.router)
         self.inflight = SharedCounts("api-inflight")  # cluster → requests
@@ -220,7 +221,7 @@ class KubernetesApplication:
         threads = self.readers if incoming.method in READING else self.writers
         directory = self.router.directory
         if not directory.is_prompt(name) or directory.has_webhooks(name, for_read=incoming.method in READING):
-            threads = self.patient
+            threads = self.patient if incoming.method in READING else self.patient_writers
         if len(incoming.body) > BULKY:
             threads = self.bulky
         self.inflight.add(name, 1)
@@ -229,7 +230,9 @@ class KubernetesApplication:
             if threads is not self.writers or incoming.method in READING:
                 return await loop.run_in_executor(threads, self.router.answer, incoming)
             found = await self.write_queues.answer(name, incoming, threads)
-            return await loop.run_in_executor(self.patient, found.finish) if isinstance(found, Continuation) else found
+            if isinstance(found, Continuation):
+                return await loop.run_in_executor(self.patient_writers, found.finish)
+            return found
         except Exception:
             log.exception("%s %s failed", incoming.method, incoming.raw_path)
             return of_error(ApiError("an unexpected error occurred; see the server log for details"))

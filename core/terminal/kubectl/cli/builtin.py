@@ -19,14 +19,18 @@ from core.simulator.processes.streams.attributed import open_stream_as
 from core.terminal.kubectl.cli.binary import needs_server
 from core.terminal.kubectl.cli.grammar import Command
 from core.terminal.kubectl.cli.invocation import ErrorNotice, Failed, Notice, Output, Step
-from core.terminal.kubectl.cli.verbs.table import perform
+from core.terminal.kubectl.cli.verbs.table import find_command, perform
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.credentials import authenticate
 from core.terminal.kubectl.process import Process
-from core.terminal.kubectl.threads import POOL, in_thread
+from core.terminal.kubectl.threads import POOL, WRITE_POOL, in_thread
 
 T = TypeVar("T")
 
+READS = (
+    *("api-resources", "api-versions", "cluster-info", "describe", "events", "explain", "get", "logs"),
+    *("rollout history", "rollout status", "top node", "top pod", "version", "wait"),
+)
 BAD_TIMEOUT = (
     "error: Invalid timeout value. Timeout must be a single integer in seconds, "
     "or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)"
@@ -37,6 +41,7 @@ class Backend:
     """Connects a verb to a running cluster. Tests subclass it to use virtual time."""
 
     is_insecure = False  # whether the client accepts any certificate of the API server
+    threads = POOL
 
     def __init__(self, process: Process) -> None:
         self.process = process
@@ -47,7 +52,7 @@ class Backend:
 
     async def call(self, function: Callable[[], T]) -> T:
         """Run a function that blocks on the database."""
-        return await in_thread(function)
+        return await in_thread(function, self.threads)
 
     async def sleep(self, client: Client, seconds: float) -> None:
         """Wait for virtual seconds."""
@@ -94,6 +99,8 @@ async def run(process: Process, command: Command, backend: Backend | None = None
 async def run_verb(backend: Backend, client: Client, command: Command) -> int:
     """As `run`, with a client that is already authenticated."""
     process = backend.process
+    if needs_server(command) and find_command(command)[0] not in READS:
+        backend.threads = WRITE_POOL
     running = RunningVerb(await backend.call(partial(perform, client, command)))
     status = 0
     error: Exception | None = None

@@ -1,6 +1,7 @@
 """One of many on a machine cannot starve the others: a student who floods, and a neighbour who is answered in time."""
 
 import asyncio
+import threading
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -11,7 +12,8 @@ from django.db import connections
 
 from core.kubernetes.apiserver.access.kubeconfig import issue_token
 from core.kubernetes.apiserver.http import rates
-from core.kubernetes.apiserver.http.application import INFLIGHT_MAX, KubernetesApplication
+from core.kubernetes.apiserver.http.application import INFLIGHT_MAX, PATIENT, KubernetesApplication
+from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.rates import Rates
 from core.models import Cluster, limits
 from core.models.limits import GUEST
@@ -96,6 +98,27 @@ def test_who_waits_for_a_quorum_holds_up_no_neighbour(
     with ThreadPoolExecutor(1) as application.patient:
         asyncio.run(both())
         application.patient.submit(connections.close_all)
+
+
+@pytest.mark.parametrize("is_cached", [True, False])
+def test_waiting_writes_leave_threads_for_reads(is_cached):
+    application, has_read = KubernetesApplication(None, lambda: WALL), threading.Event()
+
+    def answer(incoming):
+        if incoming.method == "GET":
+            has_read.set()
+        return has_read.wait(30)
+
+    application.router.answer = answer
+    application.router.answer_all = lambda batch: [answer(each) for each in batch]
+    application.router.directory.is_prompt = lambda name: is_cached
+    methods = ["POST"] * PATIENT + ["GET"]
+    requests = [Incoming(method, f"/clusters/c{at}{MAPS}".encode(), b"", []) for at, method in enumerate(methods)]
+
+    async def send_all():
+        return await asyncio.gather(*map(application.answer, requests))
+
+    assert asyncio.run(send_all()) == [True] * len(requests)
 
 
 def test_tokens_come_back_with_time(cluster: Cluster) -> None:

@@ -6,7 +6,7 @@ from functools import partial
 
 from core.kubernetes.apiserver.access.attributes import Attributes
 from core.kubernetes.apiserver.access.impersonation import impersonate
-from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.application import READING, KubernetesApplication
 from core.kubernetes.apiserver.http.directory import Entry
 from core.kubernetes.apiserver.http.identity import Identities
 from core.kubernetes.apiserver.http.incoming import Incoming
@@ -26,7 +26,7 @@ from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.credentials import authenticate
 from core.terminal.kubectl.http_connection import HttpConnection
 from core.terminal.kubectl.process import Process
-from core.terminal.kubectl.threads import POOL, in_thread
+from core.terminal.kubectl.threads import POOL, WRITE_POOL, in_thread
 
 REQUESTS_MAX = 2  # that one proxy has in the shared threads
 REJECTED_PATH = re.compile(r"api/v1/namespaces/[^/]+/pods/[^/]+/(exec|attach)")
@@ -69,8 +69,9 @@ class ProxyApplication(KubernetesApplication):
 
     async def answer(self, incoming: Incoming) -> Answer:
         """Return the response to a request."""
+        threads = POOL if incoming.method in READING else WRITE_POOL
         async with self._slots:
-            return await in_thread(partial(self._router.answer, incoming))
+            return await in_thread(partial(self._router.answer, incoming), threads)
 
 
 class ProxyRouter(Router):
