@@ -9,6 +9,11 @@ from core.models.prepared import prepared
 TASK_INFIX = "-task-"  # in the name of every task's cluster
 
 
+def is_exam_task(cluster: str) -> bool:
+    """Return whether the cluster with this name is a task of an exam."""
+    return bool(_timers(cluster))
+
+
 def is_in_paused_exam(cluster: str) -> bool:
     """Return whether the cluster with this name is a task of a running exam whose timer is paused."""
     return any(is_paused and ended is None for is_paused, ended in _timers(cluster))
@@ -28,10 +33,14 @@ def is_in_locked_exam(cluster: str) -> bool:
 
 def is_home_locked(home_id: int, wall: float) -> bool:
     """Return whether an exam that uses this home directory is paused, or is over but not copied yet."""
+    return any(exam.is_paused or not exam.seconds_left(wall) for exam in _open_exams(home_id))
+
+
+@prepared
+def _open_exams(home_id: int) -> QuerySet[Exam]:
     students = StudentHome.objects.filter(home=home_id).values("student")
     uses_home = Q(home=home_id) | Q(home=None, student__enrollment__in=students)
-    exams = Exam.objects.filter(uses_home, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
-    return any(exam.is_paused or not exam.seconds_left(wall) for exam in exams)
+    return Exam.objects.filter(uses_home, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
 
 
 @prepared

@@ -9,6 +9,7 @@ from django.dispatch import receiver
 
 from core.models.classroom import Enrollment
 from core.models.fields import JSONField
+from core.models.prepared import prepared
 
 
 class Home(models.Model):
@@ -22,6 +23,12 @@ class Home(models.Model):
 
     def __str__(self) -> str:
         return self.owner
+
+
+@prepared
+def homes_with_id(home_id: int) -> models.QuerySet[Home]:
+    """Return the home directory in a list, which is empty if it was deleted."""
+    return Home.objects.filter(pk=home_id)
 
 
 class StudentHome(models.Model):

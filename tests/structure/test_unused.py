@@ -67,6 +67,9 @@ NOT_READ = {
     "core/models/classroom.py: Classroom",
     "core/models/labs.py: Showing",
     "core/models/trials.py: Programme",
+    # released functions
+    "core/kubernetes/apiserver/access/kubeconfig.py: revoke_token",
+    "core/terminal/workstation/command_log.py: record_command",
     # released names of the journal
     "core/journal/sentences.py: programme",
     *(f"core/journal/sentences.py: {name}" for name in ("AGAIN", "ANEW", "MAKES_ROOM", "TOLD", "TURNED", "turned")),

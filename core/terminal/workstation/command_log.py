@@ -1,11 +1,16 @@
 """Records a learner's commands, for the debrief of a drill and for submissions. The learner cannot edit this log."""
 
+from collections import Counter
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db import DatabaseError
+from django.db.models import Count, QuerySet
 
 from core.models import Cluster, DrillEvent, LabRun, StudentCommand, StudentHome
+from core.models.prepared import prepared
+from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.terminal.workstation.pending_lines import CLUSTER_KEY, Line, read_with
 from core.terminal.workstation.screen import printable
@@ -15,36 +20,77 @@ STUDENT_COMMANDS_MAX = 2000  # of any other cluster, which can last for a term
 LENGTH_MAX = 2000  # characters of one command, with its continuation lines
 
 
+def record_command(cluster_id: int, line: str, *, is_continuation: bool, home_id: int = 0) -> None:
+    """Log a line at once, without a batch."""
+    entry = resolve(with_log_entry(Line(home_id, cluster_id, is_continuation, WallClock().wall()), line))
+    with turn():
+        store([entry])
+
+
 def with_log_entry(line: Line, text: str) -> Line:
-    """Mark a line for the log: in a drill until its debrief, and otherwise if the cluster's student has entered it."""
-    if not (line.is_continuation or text.strip()):
+    """Mark a line for the log. If the database does not respond, the line stays unresolved."""
+    if line.is_continuation or text.strip():
+        log_text = printable(text[:LENGTH_MAX]).encode(errors="replace").decode()
+        line = replace(line, log_text=log_text, is_unresolved=True)
+    with suppress(DatabaseError):
+        return resolve(line)
+    return line
+
+
+def resolve(line: Line) -> Line:
+    """Choose the log: a drill's until its debrief, and otherwise the cluster's if its student has entered the line."""
+    if not line.is_unresolved:
         return line
-    logged = replace(line, log_text=printable(text[:LENGTH_MAX]).encode(errors="replace").decode())
-    drills = LabRun.objects.filter(cluster_id=line.cluster, events__kind=DrillEvent.Kind.INJECTION)
-    if run := drills.only("fog").first():
-        cluster = Cluster.read(line.cluster)
-        return (
-            replace(logged, run=run.pk, time=WallClock().now(cluster), revision=cluster.revision) if run.fog else line
-        )
-    is_student = StudentHome.objects.filter(home=line.home, student__students__cluster=line.cluster).exists()
-    return logged if is_student else line
+    line, drills = replace(line, is_unresolved=False), _drills(line.cluster)
+    if drills and drills[0].fog:
+        with suppress(Cluster.DoesNotExist):
+            cluster = Cluster.read(line.cluster)
+            return replace(line, run=drills[0].pk, time=WallClock().now(cluster), revision=cluster.revision)
+    return line if not drills and _student_homes(line.home, line.cluster) else replace(line, log_text=None)
 
 
-def store(line: Line) -> None:
-    """Add a line to its log, if it has one."""
-    rows = _rows(line.cluster, line.run)
-    if row := _row_with(line, rows.count(), rows.last() if line.is_continuation else None):
-        row.save()
+def store(lines: list[Line]) -> None:
+    """Add resolved lines to their logs."""
+    in_drills = DrillEvent.objects.filter(kind=DrillEvent.Kind.COMMAND)
+    _append(in_drills, "run", [(line.run, line) for line in lines if line.run])
+    _append(StudentCommand.objects.all(), "cluster", [(line.cluster, line) for line in lines if not line.run])
 
 
 def commands_of(cluster_id: int, run_id: int | None = None) -> list[Any]:
     """Return the log of a student's cluster, or of a drill's run, including the lines that wait for their batch."""
     rows, lines = read_with(CLUSTER_KEY.format(cluster_id), lambda: list(_rows(cluster_id, run_id)))
-    for line in lines:
+    for line in map(resolve, lines):
         row = _row_with(line, len(rows), rows[-1] if rows else None) if line.run == run_id else None
         if row and not line.is_continuation:
             rows.append(row)
     return rows
+
+
+def _append(table: QuerySet[Any], column: str, lines: list[tuple[int, Line]]) -> None:
+    """Each line comes with the ID of its log, which `table` has in `column`."""
+    if not lines:
+        return
+    stored = table.filter(**{f"{column}__in": {log for log, _ in lines}})
+    counts = Counter(dict(stored.values_list(column).annotate(Count("pk"))))
+    changed: dict[tuple[int, int], Any] = {}  # by log and position
+    for log, line in lines:
+        last = (
+            (changed.get((log, counts[log])) or _rows(line.cluster, line.run).last()) if line.is_continuation else None
+        )
+        if row := _row_with(line, counts[log], last):
+            counts[log] += not line.is_continuation
+            changed[log, counts[log]] = row
+    table.bulk_create(changed.values(), update_conflicts=True, unique_fields=["pk"], update_fields=["text"])
+
+
+@prepared
+def _drills(cluster_id: int) -> QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster_id=cluster_id, events__kind=DrillEvent.Kind.INJECTION).only("fog")
+
+
+@prepared
+def _student_homes(home_id: int, cluster_id: int) -> QuerySet[StudentHome]:
+    return StudentHome.objects.filter(home=home_id, student__students__cluster=cluster_id)
 
 
 def _rows(cluster_id: int, run_id: int | None) -> QuerySet[Any]:

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from django.contrib.auth.models import User
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 
 from core.kubernetes.runtime.layers import BUILT_AT
 from core.lib.language import marked, tr
@@ -22,6 +22,8 @@ from core.linux.kernel.indexed_tree import IndexedTree
 from core.linux.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.linux.kernel.spec import Mount
 from core.models import Cluster, Enrollment, Exam, Home, HomeFile, StudentHome
+from core.models.homes import homes_with_id
+from core.models.prepared import prepared
 from core.terminal.kits.kit import Kit
 from core.terminal.kits.storage import load
 from core.terminal.kubectl.cli.kubeconfig import Kubeconfig
@@ -74,7 +76,8 @@ def home_of_exam(exam: Exam) -> int | None:
 def files_of_student(enrollment: Enrollment) -> dict[str, str]:
     """Return the content of a student's files in Base64, by path, for the export of personal data."""
     homes = Home.objects.filter(Q(students__student=enrollment) | Q(exam__student__enrollment=enrollment))
-    rows = HomeFile.objects.filter(home__in=homes, kind=FILE, kit=None).select_related("home").order_by("home", "path")
+    stored = HomeFile.objects.filter(home__in=homes, kind=FILE, kit=None).select_related("home")
+    rows = [*stored.order_by("home", "path"), *filter(None, (_current_history(home.pk) for home in homes))]
     return {_exported_path(row): b64encode(bytes(row.content) + bytes(row.zeros)).decode() for row in rows}
 
 
@@ -93,10 +96,23 @@ def kubeconfig_files(cluster: Cluster, login: str) -> Tree:
     }
 
 
-def store_history(home_id: int, lines: list[Line]) -> None:
-    """Add lines to the stored history. Lock the `Home` row first."""
-    if row := _extend_history(HomeFile.objects.filter(home=home_id, path=HISTORY).first(), lines):
-        row.save()
+def store_history(lines: list[Line]) -> None:
+    """Add lines to the stored histories. Lock their `Home` rows first."""
+    homes = {line.home for line in lines}
+    stored = {row.home_id: row for row in HomeFile.objects.filter(home__in=homes, path=HISTORY)}
+    rows = [_extend_history(stored.get(home), [line for line in lines if line.home == home]) for home in homes]
+    fields = ["content", "zeros", "modified"]
+    HomeFile.objects.bulk_create(filter(None, rows), update_conflicts=True, unique_fields=["pk"], update_fields=fields)
+
+
+def _current_history(home_id: int) -> HomeFile | None:
+    rows, lines = read_with(HOME_KEY.format(home_id), lambda: _stored_history(home_id))
+    return _extend_history(rows[0] if rows else None, lines)
+
+
+@prepared
+def _stored_history(home_id: int) -> QuerySet[HomeFile]:
+    return HomeFile.objects.filter(home=home_id, path=HISTORY)
 
 
 def _extend_history(row: HomeFile | None, lines: list[Line]) -> HomeFile | None:
@@ -171,11 +187,11 @@ class HomeDirectory:
     def reload(self) -> None:
         """Read the files, if another copy has changed them."""
         self.save()
-        revision = Home.objects.values_list("revision", flat=True).get(pk=self.id)
-        if revision != self._revision:
-            self._read_files(revision)
-        stored, lines = read_with(HOME_KEY.format(self.id), HomeFile.objects.filter(home=self.id, path=HISTORY).first)
-        if row := _extend_history(stored, lines):
+        if not (homes := homes_with_id(self.id)):
+            raise Home.DoesNotExist
+        if homes[0].revision != self._revision:
+            self._read_files(homes[0].revision)
+        if row := _current_history(self.id):
             self._tree[HISTORY] = self._inode_of(row)
             del self._tree.previous[HISTORY]
 

@@ -1,7 +1,7 @@
 """Stores pending lines. `Home.stored_lines` commits with them, so each is stored once, whichever process finds it."""
 
 import atexit
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 
 from django.db import DatabaseError, connection, transaction
 
@@ -16,31 +16,27 @@ PROCESSES_MAX = 32  # in `Home.stored_lines`
 def store(home_id: int | None = None) -> None:
     """Store the lines of this process, or only those of one home directory. Raises DatabaseError."""
     homes = {line.home for line in pending_lines.own(home_id)}
-    batch = {home: pending_lines.find(HOME_KEY.format(home)) for home in homes}
-    if not batch:
-        return
-    # On PostgreSQL, one transaction would lock the clusters of a whole class.
-    with transaction.atomic() if connection.vendor == "sqlite" else nullcontext():
-        for home, lines in batch.items():
-            _store_in_home(home, lines)
-    pending_lines.forget({line for lines in batch.values() for line in lines})
+    batches = [pending_lines.find(HOME_KEY.format(home)) for home in homes]
+    if connection.vendor == "sqlite":  # on PostgreSQL, one transaction would lock the clusters of a whole class
+        batches = [[line for lines in batches for line in lines]]
+    for lines in filter(None, batches):
+        _store([command_log.resolve(line) for line in lines])
+        pending_lines.forget(set(lines))
 
 
-@transaction.atomic(savepoint=False)
-def _store_in_home(home_id: int, lines: list[Line]) -> None:
-    """Lock clusters, then runs, then the home directory, as other writers do. Skip whatever was deleted."""
+@transaction.atomic
+def _store(lines: list[Line]) -> None:
+    """Lock clusters, then runs, then home directories, as other writers do. Skip whatever was deleted."""
     clusters = _lock(Cluster, {line.cluster for line in lines if line.log_text is not None and not line.run})
     runs = _lock(LabRun, {line.run for line in lines if line.run})
-    if (home := Home.objects.select_for_update().filter(pk=home_id).first()) is None:
-        return
-    lines = [line for line in lines if line.is_new(home.stored_lines)]
-    store_history(home_id, lines)
+    homes = Home.objects.select_for_update().in_bulk({line.home for line in lines})
+    lines = [line for line in lines if line.home in homes and line.is_new(homes[line.home].stored_lines)]
+    store_history(lines)
+    command_log.store([line for line in lines if (line.run in runs if line.run else line.cluster in clusters)])
     for line in lines:
-        if line.run in runs if line.run else line.cluster in clusters:
-            command_log.store(line)
-        home.stored_lines[line.process] = line.number
-    home.stored_lines = dict(sorted(home.stored_lines.items(), key=lambda item: item[1])[-PROCESSES_MAX:])
-    home.save(update_fields=["stored_lines"])
+        numbers = homes[line.home].stored_lines | {line.process: line.number}
+        homes[line.home].stored_lines = dict(sorted(numbers.items(), key=lambda item: item[1])[-PROCESSES_MAX:])
+    Home.objects.bulk_update(homes.values(), ["stored_lines"])
 
 
 def _lock(model: type[Cluster] | type[LabRun], ids: set[int]) -> set[int]:

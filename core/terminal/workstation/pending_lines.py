@@ -13,7 +13,7 @@ from typing import TypeVar
 
 import orjson
 
-from core.models import Home
+from core.models.homes import homes_with_id
 from core.simulator.engine.clock import wall_time
 from core.simulator.processes.shared_state import shared
 
@@ -33,6 +33,7 @@ class Line:
     wall: float
     history_text: str | None = None  # one character for each byte
     log_text: str | None = None
+    is_unresolved: bool = False  # a failed read has left open which log, if any, takes the line
     run: int | None = None  # of a drill, whose log has the virtual `time` and the `revision`
     time: float = 0.0
     revision: int = 0
@@ -93,12 +94,15 @@ def read_with(key: str, read: Callable[[], T]) -> tuple[T, list[Line]]:
     """Return what `read` finds in the database, and the lines that this lacks. Repeat it if a batch commits meanwhile."""
     if not (lines := find(key)):
         return read(), []
-    homes = Home.objects.filter(pk__in={line.home for line in lines}).values_list("pk", "stored_lines")
     while True:
-        stored = dict(homes.all())
+        stored = _stored_lines(lines)
         result = read()
-        if stored == dict(homes.all()):
+        if stored == _stored_lines(lines):
             return result, [line for line in lines if line.home in stored and line.is_new(stored[line.home])]
+
+
+def _stored_lines(lines: list[Line]) -> dict[int, dict[str, int]]:
+    return {home.pk: home.stored_lines for pk in {line.home for line in lines} for home in homes_with_id(pk)}
 
 
 def _members(lines: set[Line]) -> list[tuple[str, bytes]]:

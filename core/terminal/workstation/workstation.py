@@ -16,8 +16,8 @@ from core.lib.language import language, marked, speaking, tr
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.network.addresses import WEB_HOST
-from core.models import Cluster, Component, ExamTask, Home
-from core.models.exam_pause import TASK_INFIX, is_home_locked, is_in_locked_exam
+from core.models import Cluster, Component, Home
+from core.models.exam_pause import TASK_INFIX, is_exam_task, is_home_locked, is_in_locked_exam
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.processes.streams.attributed import open_stream_as
@@ -87,7 +87,8 @@ class Workstation:
         self._tasks: set[asyncio.Task[None]] = set()
         self._terminals = 0  # including those that are starting
         self._batches: asyncio.Task[None] | None = None
-        self._is_exam = self._has_new_lines = self._needs_batch = False
+        self._is_exam = TASK_INFIX in cluster.name  # until the database says otherwise
+        self._has_new_lines = self._needs_batch = False
         self.save_error = ""  # why the changes of the last slice were not stored
         self._not_stored = tr(NOT_STORED)
         self._read_only = tr(READ_ONLY)
@@ -183,20 +184,17 @@ class Workstation:
         await self._store_batch(pending_lines.own(self.home_id))
 
     def _record_line(self, text: str, is_continuation: bool, files: FileSystem | None = None) -> None:
-        def record() -> None:
-            line = pending_lines.Line(self.home_id, self.cluster.pk, is_continuation, WallClock().wall())
-            if TASK_INFIX in self.cluster.name and not self._is_exam:
-                self._is_exam = ExamTask.objects.filter(run__cluster=self.cluster.pk).exists()
-            with suppress(Cluster.DoesNotExist):
-                line = with_log_entry(line, text)
+        close_old_connections()
+        line = pending_lines.Line(self.home_id, self.cluster.pk, is_continuation, WallClock().wall())
+        line, is_writable = with_log_entry(line, text), not self._is_exam
+        with suppress(DatabaseError):  # the batch reports it
+            self._is_exam = TASK_INFIX in self.cluster.name and is_exam_task(self.cluster.name)
             is_writable = not is_home_locked(self.home_id, line.wall)
-            if files and is_writable and self._home.add_to_history(files, text, is_continuation=is_continuation):
-                line = replace(line, history_text=from_text(text))
-            if line.history_text is not None or line.log_text is not None:
-                pending_lines.add(line)
-                self._has_new_lines = self._needs_batch = True
-
-        self._use_database(record)
+        if files and is_writable and self._home.add_to_history(files, text, is_continuation=is_continuation):
+            line = replace(line, history_text=from_text(text))
+        if line.history_text is not None or line.log_text is not None:
+            pending_lines.add(line)
+            self._has_new_lines = self._needs_batch = True
 
     def _is_prompt_held(self) -> bool:
         is_held = self._is_exam and bool(pending_lines.own(self.home_id))

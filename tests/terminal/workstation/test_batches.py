@@ -2,6 +2,7 @@
 
 import asyncio
 import threading
+from base64 import b64decode
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from types import SimpleNamespace
@@ -14,15 +15,17 @@ from django.test.utils import CaptureQueriesContext
 from core.models import Cluster, DrillEvent, Enrollment, FrozenSubmission, Home, HomeFile, LabRun, StudentCommand
 from core.simulator.processes import shared_state
 from core.teaching.labs.drills.timeline import timeline_of
+from core.terminal.kubectl import client, threads
 from core.terminal.workstation import command_log, history, line_batches, pending_lines, runner, workstation
 from core.terminal.workstation.buckets import TokenBucket
 from core.terminal.workstation.events import Mode
-from core.terminal.workstation.home import HomeDirectory, home_of_student
+from core.terminal.workstation.home import HomeDirectory, files_of_student, home_of_student
 from tests.support.machine import eventually
 from tests.support.scaleout import redis_server
 from tests.support.teaching.classroom.assignments import Assigned, folder
 from tests.support.teaching.classroom.submissions import hand_in, one_task
 from tests.support.teaching.labs.custom_lab import home
+from tests.support.terminal.kubectl.programs import run
 from tests.support.terminal.workstation.learner import PATIENCE, PROMPT, Shell, learner_at
 from tests.support.world import World
 
@@ -44,6 +47,9 @@ def redis(monkeypatch):
         with closing(state._server):
             yield state._server
     assert not pending_lines.own()
+    if connection.vendor == "postgresql":  # only other threads use the pool
+        with ThreadPoolExecutor(1) as thread:
+            thread.submit(lambda: connection.close_pool()).result()
 
 
 @contextmanager
@@ -97,6 +103,10 @@ async def save_file(shell):
     await shell._wait(None)
 
 
+def mode_of(shell):
+    return shell.loop.run(shell.terminal.workstation.runner.call(shell.terminal._tty._advance)).mode
+
+
 def run_until(shell, condition):
     eventually(lambda: shell.loop.run(asyncio.sleep(0.01)) or condition())
 
@@ -122,6 +132,27 @@ def test_reads_complete_while_the_lock_is_held_and_other_terminals_wait_to_save(
         run_until(shell, lambda: all(each.done() for each in saves))
         assert HomeFile.objects.filter(path="/f").count() == len(writers)
         run_until(shell, lambda: "ls; cat note" in stored_history())
+
+
+def test_a_read_completes_while_a_whole_class_waits_to_write():
+    world, release = World(workers=0), threading.Event()
+    with learner_at(world) as shell:
+        batcher = client.Client.of(world.cluster).entry.batcher
+        submit, waiting = batcher.submit, []
+
+        def submit_later(request):
+            waiting.append(request)
+            assert release.wait(PATIENCE), "the read has waited for a write"
+            return submit(request)
+
+        with mock.patch.object(batcher, "submit", submit_later):
+            lines = [f"builtin create configmap c{number}" for number in range(threads.THREADS_MAX)]
+            writes = [shell.loop.get_loop().create_task(run(world.cluster, line)) for line in lines]
+            run_until(shell, lambda: len(waiting) == len(writes))
+            assert "kube-system" in shell.run("kubectl get namespaces").out
+            release.set()
+            run_until(shell, lambda: all(each.done() for each in writes))
+        assert {each.result()[1] for each in writes} == {0}
 
 
 def test_waiting_to_save_costs_no_processor_budget(monkeypatch):
@@ -156,6 +187,8 @@ def test_another_process_submits_the_commands_that_wait(redis):
         with in_another_process():
             hand_in(work)
             (directory := HomeDirectory(shell.home)).reload()
+            exported = files_of_student(Enrollment.objects.get())
+        assert history.commands_in(b64decode(exported["~/.bash_history"]).decode()) == commands
         assert [entry["text"] for entry in FrozenSubmission.objects.get().timeline] == commands
         assert directory.files()[history.HISTORY].data.endswith("pwd\n")
         assert logged() == [PROMPT, "echo \\"]
@@ -174,14 +207,51 @@ def test_a_line_counts_once_if_its_batch_commits_during_a_read_or_is_repeated():
 def test_in_an_exam_the_output_comes_at_once_and_the_prompt_after_the_commit():
     commands = DrillEvent.objects.filter(kind="command").order_by("pk").values_list("text", flat=True)
     with student_in("exam/cka") as (_, shell):
-        tty, call = shell.terminal._tty, shell.terminal.workstation.runner.call
         with write_lock():
             assert shell.run("echo one\necho two", until="one").out == "one\n"
-            assert shell.loop.run(call(tty._advance)).mode == Mode.BUSY
+            assert mode_of(shell) == Mode.BUSY
             with in_another_process():
                 assert timeline_of(LabRun.objects.get())[-1].text == "echo one"
         assert shell.wait() == ("two\n", 0)
         assert list(commands) == stored_history() == [PROMPT, "echo one", "echo two"]
+
+
+def test_an_exam_logs_a_line_that_was_entered_while_reads_failed(monkeypatch):
+    monkeypatch.setattr(workstation, "RETRY_SECONDS", 0.01)
+    with student_in("exam/cka") as (_, shell):
+        with mock.patch("django.db.backends.utils.CursorWrapper.execute", side_effect=OperationalError):
+            shell.run("echo one", until="one")
+            assert mode_of(shell) == Mode.BUSY
+        assert shell.wait().status == 0
+        assert DrillEvent.objects.filter(kind="command", text="echo one").count() == 1
+
+
+def test_in_an_exam_the_prompt_of_a_node_waits_for_the_commit(monkeypatch):
+    monkeypatch.setattr(workstation, "RETRY_SECONDS", 0.01)
+    monkeypatch.setattr(workstation, "is_exam_task", lambda name: True)
+    monkeypatch.setattr(command_log, "_student_homes", lambda home, cluster: [home])
+    with learner_at(World("exam-task-1", workers=1)) as shell:
+        shell.run("ssh worker-1")
+        with mock.patch.object(command_log, "store", side_effect=OperationalError):
+            shell.run("expr 40 + 2\nexpr 50 + 3", until="42")
+            run_until(shell, lambda: shell.terminal._tty.remote.mode == Mode.COMMAND)
+            assert mode_of(shell) == Mode.RAW
+            assert [line.log_text for line in pending_lines.own()] == ["worker-1# expr 40 + 2"]
+        assert "53" in shell.wait().out
+        assert logged()[-2:] == ["worker-1# expr 40 + 2", "worker-1# expr 50 + 3"]
+
+
+def test_the_statements_of_a_batch_do_not_grow_with_its_lines(monkeypatch):
+    monkeypatch.setattr(command_log, "STUDENT_COMMANDS_MAX", 20)
+    with student_in("cluster/managed") as (_, shell):
+        with CaptureQueriesContext(connection) as first:
+            line_batches.store()
+        commands = [f": \\\n{number}" for number in range(18)] + [": last"]
+        shell.run("\n".join([*commands, ": too many"]))
+        with CaptureQueriesContext(connection) as second:
+            line_batches.store()
+        assert len(second) == len(first)
+        assert logged() == [PROMPT, *commands]
 
 
 def test_clusters_share_one_history_and_clearing_it_lasts():
