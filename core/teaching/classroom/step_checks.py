@@ -4,9 +4,10 @@ import logging
 from contextlib import suppress
 from copy import copy
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from core.models import AssignmentWork, Cluster, ExperimentRun, LabRun
+from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.pages import step_state
@@ -34,14 +35,19 @@ def check_active() -> None:
 
 def check_work(work: AssignmentWork) -> None:
     """Judge the current task and the experiment of a student's run, unless they have passed."""
-    runs = LabRun.objects.filter(cluster__student=work, cluster__student__classroom__kind__in=KINDS)
     with suppress(UnknownLab, LabRun.DoesNotExist, Cluster.DoesNotExist):
-        run = runs.select_related("cluster").get()
-        for position in _open_steps(run):
-            at_step = copy(run)
-            at_step.step = position
-            if step_state.cached_digest(at_step) is None:
-                step_state.check(at_step)
+        for run in _runs(work.pk):
+            for position in _open_steps(run):
+                at_step = copy(run)
+                at_step.step = position
+                at_step.cluster = Cluster.read(run.cluster_id)
+                if step_state.cached_digest(at_step) is None:
+                    step_state.check(at_step)
+
+
+@prepared
+def _runs(work_id: int) -> QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster__student=work_id, cluster__student__classroom__kind__in=KINDS)
 
 
 def _open_steps(run: LabRun) -> list[int]:
