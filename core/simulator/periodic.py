@@ -52,6 +52,7 @@ JOBS = {
     ),
     "step-checks": Job("core.teaching.classroom.step_checks.check_active", 15, (WEB,), is_leader_only=True),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
+    "activity": Job("core.simulator.engine.lifecycle.suspension.store_activity", 2, (WEB,)),
     "peers": Job("core.lib.instance.peers.refresh", 2, (WEB,)),
     "caches": Job("core.simulator.engine.memory.trim_caches", 10, (WEB, WORKER)),
     "memory": Job("core.simulator.engine.memory.give_back", 60, (WEB, WORKER)),

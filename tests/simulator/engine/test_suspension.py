@@ -47,6 +47,18 @@ def now(cluster):
     return WallClock().now(cluster)
 
 
+def test_a_web_process_defers_the_write_unless_the_cluster_is_nearly_idle(cluster, monkeypatch):
+    monkeypatch.setattr(suspension.peers, "instance", "web")
+    before = left_alone(cluster, 60).touched
+    servers.server_by_name("mine")
+    assert Cluster.read(cluster.pk).touched == before
+    suspension.store_activity()
+    assert Cluster.read(cluster.pk).touched > before
+    before = left_alone(cluster, suspension.GUESTS_SLEEP - 60).touched
+    servers.server_by_name("mine")
+    assert Cluster.read(cluster.pk).touched > before
+
+
 def test_guest_that_nobody_visits_sleeps_and_its_time_stands(cluster):
     assert left_alone(cluster, suspension.GUESTS_SLEEP - 5).asleep is None
     asleep = left_alone(cluster, suspension.GUESTS_SLEEP + 5)

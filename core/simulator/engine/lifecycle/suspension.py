@@ -18,6 +18,7 @@ from django.db.models import Max, QuerySet
 from core.journal import announce
 from core.journal.events import ClockSet
 from core.kubernetes.etcd import Group
+from core.lib.instance.peers import peers
 from core.models import Cluster, JournalEntry, Revision, RoleState
 from core.models.cluster import CLOCK_FIELDS
 from core.models.prepared import prepared
@@ -30,6 +31,8 @@ GUESTS_SLEEP = 600.0  # wall seconds without anybody; other clusters sleep only 
 NOTED_EVERY = 10.0  # wall seconds between two notes that somebody is here
 OFF = 30.0  # wall seconds without any drive after which the machine was off: the sweep wakes what is due every three
 
+_active: set[int] = set()  # the clusters that wait for `store_activity`
+
 
 def touch(cluster: Cluster) -> None:
     """Record activity, and resume the cluster if it is suspended. A read-only database is not an error."""
@@ -37,10 +40,20 @@ def touch(cluster: Cluster) -> None:
     with suppress(NotWritable):
         if cluster.asleep is not None:
             _turn(cluster, lambda row: row.asleep is not None, falls=False)
-        if wall - cluster.touched > NOTED_EVERY:
+        if peers.instance and NOTED_EVERY < wall - cluster.touched < idle_timeout(cluster) / 2:
+            _active.add(cluster.pk)  # in a web process, so that a read waits for no write
+        elif wall - cluster.touched > NOTED_EVERY:
             with turn():
                 Cluster.objects.filter(pk=cluster.pk).update(touched=wall)
             cluster.touched = wall
+
+
+def store_activity() -> None:
+    """Record the activity that `touch` has deferred."""
+    if cluster_ids := set(_active):
+        with suppress(NotWritable), turn():
+            Cluster.note(cluster_ids, touched=WallClock().wall())
+        _active.difference_update(cluster_ids)
 
 
 def keep_awake(cluster_id: int) -> None:
