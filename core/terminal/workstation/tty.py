@@ -29,17 +29,18 @@ BROKEN_BASHRC = marked("~/.bashrc ended the shell, so this shell has not read it
 class Tty:
     """Starts bash. Raises SystemCallError. `raw_reader` is the process that has asked for raw mode.
 
-    `on_line` gets each line that a shell reads at its prompt, and whether it continues a command, and the files that have
-    its history. The next prompt waits while `is_held` returns True.
+    `on_line` gets each line that a shell reads at its prompt, and whether it continues a command. For a local shell,
+    `on_local_line` can take its place and keep the history. The next prompt waits while `is_held` returns True.
     """
 
     def __init__(
         self,
         kernel: WorkstationKernel,
-        on_line: Callable[[str, bool, FileSystem | None], None],
+        on_line: Callable[[str, bool], None],
         is_held: Callable[[], bool] = lambda: False,
+        on_local_line: Callable[[str, bool, FileSystem], None] | None = None,
     ) -> None:
-        self.on_line, self._is_held = on_line, is_held
+        self.on_line, self._is_held, self._on_local_line = on_line, is_held, on_local_line
         self.kernel, self.task = kernel, kernel.task
         self.events: list[Event] = []
         self.has_editor = True  # whether its client can edit a file
@@ -186,7 +187,11 @@ class Tty:
             mode = Mode.CONTINUATION if prompt.is_continuation else Mode.COMMAND
             return ModeChanged(mode, with_colors(to_text(prompt.text)))
         text = self._take_line("", is_continuation=prompt.is_continuation, expands=True)
-        self.on_line(text, prompt.is_continuation, self.files)
+        if self._on_local_line:
+            self._on_local_line(text, prompt.is_continuation, self.files)
+        else:
+            history.add(self.files, text, is_continuation=prompt.is_continuation)
+            self.on_line(text, prompt.is_continuation)
         self._send(f"{text}\n")
         return BUSY
 

@@ -153,7 +153,7 @@ class Workstation:
                 raise TooManyTerminals
             self.reload_home()
             with speaking(code):
-                tty = Tty(self._kernel, self._record_line, self._is_prompt_held)
+                tty = Tty(self._kernel, self._record_line, self._is_prompt_held, self._record_line)
             if notice:
                 tty.notify(notice)
             return tty

@@ -254,6 +254,13 @@ def test_the_statements_of_a_batch_do_not_grow_with_its_lines(monkeypatch):
         assert logged() == [PROMPT, *commands]
 
 
+def test_a_tty_still_takes_the_released_callback(monkeypatch):
+    lines, tty = [], workstation.Tty
+    monkeypatch.setattr(workstation, "Tty", lambda kernel, *_: tty(kernel, lambda *line: lines.append(line)))
+    with learner_at(World(workers=0)):
+        assert (lines, stored_history()) == ([(PROMPT, False)], [PROMPT])
+
+
 def test_clusters_share_one_history_and_clearing_it_lasts():
     with learner_at(World("one", workers=0)) as one, learner_at(World("two", workers=0)) as two:
         for shell, line in ((one, ": a"), (two, ": b"), (one, ": c")):

@@ -160,7 +160,7 @@ class Session(RemoteSession):
             self._start(self._send_input())
         elif kind == TYPED and (attachment := self.process.attachment) is not None:
             line = f"{self.login.node}# {value}" if value.strip() else ""
-            await self.process.host.runner.call(partial(attachment.tty.on_line, line, False, None))
+            await self.process.host.runner.call(partial(attachment.tty.on_line, line, False))
         else:
             await super()._handle(kind, value)
 
