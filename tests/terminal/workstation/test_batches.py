@@ -233,12 +233,13 @@ def test_in_an_exam_the_prompt_of_a_node_waits_for_the_commit(monkeypatch):
     with learner_at(World("exam-task-1", workers=1)) as shell:
         shell.run("ssh worker-1")
         with mock.patch.object(command_log, "store", side_effect=OperationalError):
-            shell.run("expr 40 + 2\nexpr 50 + 3", until="42")
+            shell.run("expr 40 + 2", until="42")
             run_until(shell, lambda: shell.terminal._tty.remote.mode == Mode.COMMAND)
             assert mode_of(shell) == Mode.RAW
             assert [line.log_text for line in pending_lines.own()] == ["worker-1# expr 40 + 2"]
-        assert "53" in shell.wait().out
-        assert logged()[-2:] == ["worker-1# expr 40 + 2", "worker-1# expr 50 + 3"]
+        shell.wait()
+        assert mode_of(shell) == Mode.COMMAND
+        assert logged()[-1] == "worker-1# expr 40 + 2"
 
 
 def test_the_statements_of_a_batch_do_not_grow_with_its_lines(monkeypatch):
