@@ -8,10 +8,13 @@ import threading
 import time
 from collections.abc import Callable
 
+from django.conf import settings
+
 from core.journal import Announcement, on_announcement
 from core.kubernetes.apiserver.processing.evaluation import ThrottledEvaluation
 from core.kubernetes.apiserver.processing.webhook_calls import StoredDispatcher
 from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store.earlier_changes import fill_window
 from core.models import Cluster
 from core.simulator.engine import memory
 from core.simulator.engine.clock import WallClock, wall_time
@@ -43,6 +46,8 @@ def server_of(cluster_id: int) -> ApiServer:
                 kubelets=Kubelets(cluster_id, clock.now),
                 followed=lambda: suspension.keep_awake(cluster_id),
             )
+            if (settings.WEB_PROCESSES or 1) > 1:
+                fill_window(server.cache)
             server.webhooks = StoredDispatcher(server.group, may_block=True)
             server.evaluation = ThrottledEvaluation(server.cluster_id)
             for listener in _listeners:
