@@ -20,6 +20,7 @@ from math import ceil, inf
 from typing import Any, TypeVar
 
 import orjson
+from django.conf import settings
 from django.db import close_old_connections, connection
 
 from core.journal.tail import POLL
@@ -186,7 +187,8 @@ class Dispatcher:
                     await self.changed.wait()
             self.changed.clear()
             began, active = time.monotonic(), self.broadcasts
-            slowdown, cost, has_sent = pacing.slowdown(len(active)), 0.0, False
+            slowdown = pacing.slowdown(len(active) * (settings.WEB_PROCESSES or 1))  # the others have about as many
+            cost, has_sent = 0.0, False
             if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
                 try:
                     costs, has_sent = await self._read_round(due, slowdown, detail)
