@@ -19,7 +19,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name="waitingstudent",
             name="arrived",
-            field=models.FloatField(help_text="wall-clock start of the wait, moved forward by any absence", null=True),
+            field=models.FloatField(help_text="wall-clock start of the wait, which an absence resets", null=True),
         ),
         migrations.AlterField(
             model_name="serverload",

@@ -228,6 +228,7 @@ class AssignmentWork(models.Model):
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
     shown = models.CharField(max_length=8, choices=Shown, default=Shown.UNNAMED)
     extension = models.FloatField(null=True, help_text="wall-clock seconds; replaces the assignment's due date")
+    waited_minutes = models.PositiveIntegerField(default=0, help_text="spent in line; added to both deadlines")
     active_seconds = models.FloatField(default=0, help_text="time for which the run's page was in use")
     reported_seconds = models.FloatField(null=True, help_text="time spent, if the activity measures it")
     points = models.FloatField(default=0, help_text="the best score so far, whether or not it is handed in")

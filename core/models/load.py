@@ -39,7 +39,7 @@ class WaitingStudent(models.Model):
     """A student who waits for a cluster (`core.teaching.classroom.waiting`). The ID gives the order of arrival."""
 
     student = models.OneToOneField(AssignmentWork, on_delete=models.CASCADE, related_name="+")
-    arrived = models.FloatField(null=True, help_text="wall-clock start of the wait, moved forward by any absence")
+    arrived = models.FloatField(null=True, help_text="wall-clock start of the wait, which an absence resets")
     polled = models.FloatField(help_text="approximate wall-clock time of the waiting page's last request")
 
     def __str__(self) -> str:

@@ -46,6 +46,7 @@ class Work(NamedTuple):
     is_excused: bool = False
     needs_review: bool = False
     point_history: Any = ()
+    waited_minutes: int = 0
 
     @classmethod
     def of(cls, row: object) -> "Work":
@@ -56,6 +57,10 @@ class Work(NamedTuple):
     def seconds(self) -> float:
         """The time spent so far."""
         return self.active_seconds if self.reported_seconds is None else self.reported_seconds
+
+    def deadline(self, date: float) -> float:
+        """Return the student's own version of an assignment's date. An extension counts only while it is later."""
+        return max(date, self.extension or date) + 60 * self.waited_minutes
 
 
 class Status(StrEnum):
@@ -203,9 +208,7 @@ def grade_of(work: Work, due: float | None, now: float) -> Grade:
 
 
 def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
-    """An extension counts only while it is later than the assignment's due date."""
-    if due is not None and work.extension is not None:
-        due = max(due, work.extension)
+    due = None if due is None else work.deadline(due)
     seconds = None if work.joined is None else work.seconds
     history = work.point_history or [(each["time"], each["points"]) for each in work.submissions]
     if not history:

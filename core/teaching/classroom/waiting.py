@@ -60,12 +60,11 @@ def retry_after(place: int) -> int:
 
 
 def arrival_of(work: AssignmentWork, now: float) -> float:
-    """Return `now` less the time that the student has waited with the page open."""
+    """Return since when the waiting page has been open, or else `now`. A student cannot save up earlier waits."""
     entry = _entry_of(work)
-    if entry is None or entry.arrived is None:
+    if entry is None or entry.arrived is None or now - entry.polled >= AWAY_AFTER:
         return now
-    silence = now - entry.polled
-    return entry.arrived + silence if silence >= AWAY_AFTER else entry.arrived
+    return entry.arrived
 
 
 def leave(work: AssignmentWork) -> None:
@@ -73,8 +72,9 @@ def leave(work: AssignmentWork) -> None:
     if entry := _entry_of(work):
         with turn(), transaction.atomic():
             now = WallClock().wall()
-            extend_deadline(work, arrival_of(work, now), now)
-            entry.delete()
+            arrived = arrival_of(work, now)
+            if entry.delete()[0]:  # only one of two concurrent requests deletes the row
+                extend_deadline(work, arrived, now)
 
 
 def is_waiting(work: AssignmentWork) -> bool:
@@ -95,6 +95,8 @@ def admit_all(course: Course) -> None:
 
 
 def _is_at_work(work: AssignmentWork, now: float) -> bool:
+    if work.attempt > 1 and work.cluster_id is None:  # the new cluster replaces that of the last attempt
+        return True
     running = Cluster.objects.filter(student__enrollment=work.enrollment_id, asleep=None)
     return running.filter(touched__gt=now - AT_WORK_FOR).exists() or bool(running_exams([work.enrollment_id], now))
 

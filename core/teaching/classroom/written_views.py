@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 from core.lib.language import decimal, tr, trn
 from core.models import ArchivedRun, Assignment, AssignmentWork, Course, LabRun
 from core.teaching.classroom import assignments, grade_changes
-from core.teaching.classroom.grades import minutes_late
+from core.teaching.classroom.grades import Work, minutes_late
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.numbers import read_number
@@ -36,7 +36,7 @@ class Row(NamedTuple):
     def is_late(self) -> bool:
         """Whether the student wrote this text after the due date. Its points count from the first answer."""
         due = self.work.classroom.due
-        return due is not None and minutes_late(self.answer.answered, max(due, self.work.extension or due)) > 0
+        return due is not None and minutes_late(self.answer.answered, Work.of(self.work).deadline(due)) > 0
 
     @property
     def key(self) -> str:

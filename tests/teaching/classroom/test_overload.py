@@ -12,9 +12,12 @@ from core.simulator.engine.capacity import Sample
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.roles import ROLES
 from core.simulator.processes import load_monitor
-from core.teaching.classroom import roster, student_views, waiting
+from core.teaching.classroom import courses, roster, student_views, waiting
+from core.teaching.classroom.grades import Work, grade_of
+from core.teaching.classroom.submissions import closing
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runs.activities import LabActivity
+from core.teaching.labs.runs.policy import policy_of
 from core.web.common.guards.attempts import Tries
 from tests.support.wall_clock import stop_wall_clock
 
@@ -238,23 +241,66 @@ def wait_for(lecture, seconds, **fields):
 def test_waiting_costs_no_time_in_an_exam_that_closes(lecture, left):
     wait_for(lecture, 120, kind="exam", lab="cka", closes=left - 60)
     assert Exam.objects.get().seconds_left(lecture.wall.time) == left
-    assert GradeChange.objects.get().note == "waited for a busy server"
+    assert GradeChange.objects.get().action == GradeChange.Action.WAIT
 
 
 def test_a_due_date_that_passes_during_the_wait_moves(lecture):
     work = wait_for(lecture, 100, lab="services", due=0, closes=3600)
-    assert work.extension == work.classroom.due + 120
+    assert grade_of(Work.of(work), work.classroom.due, 0).due == work.classroom.due + 120
+    assert work.extension is None  # a week passes an extension on to its new exercises
+
+
+@pytest.mark.parametrize(("kind", "lab", "due"), [("exam", "cka", 600), ("lab", "services", -86_400)])
+def test_a_wait_forgives_no_more_lateness_than_its_length(lecture, kind, lab, due):
+    work = wait_for(lecture, 120, kind=kind, lab=lab, due=due, closes=1800)
+    assert grade_of(Work.of(work), work.classroom.due, 0).due == work.classroom.due + 120
+    assert policy_of(work).closes == work.classroom.closes + 60 + 120
+
+
+def test_ending_the_class_closes_the_work_of_a_student_who_waited(lecture):
+    work = wait_for(lecture, 100, lab="services", closes=1800)
+    courses.close(work.classroom.course)
+    assert policy_of(work).is_closed(lecture.wall.time)
+
+
+def test_work_that_closed_during_the_wait_is_frozen_again(lecture):
+    work = wait_for(lecture, 100, lab="services", closes=0)
+    AssignmentWork.objects.update(frozen_closing=work.classroom.closes + 60, cluster=None)
+    lecture.wall.time += 100
+    closing.freeze_due()
+    work.refresh_from_db()
+    assert work.frozen_closing == work.classroom.closes + 60 + 120
+
+
+def test_an_earlier_wait_does_not_open_a_closed_assignment(lecture):
+    lecture.run(56)
+    ada = lecture.join("Ada")
+    for _ in range(4):
+        lecture.run(64)
+        assert lecture.place(ada) == 1
+    lecture.wall.time += 86_400
+    lecture.room.course.assignments.update(closes=lecture.wall.time - 120)
+    ada.get(lecture.path)
+    assert AssignmentWork.objects.get().cluster is None
+
+
+def test_a_second_attempt_skips_the_line(lecture):
+    ada = lecture.join("Ada", status=302)
+    lecture.room.course.assignments.update(attempts=2)
+    lecture.run(56)
+    assert ada.post(f"/me/assignments/{lecture.room.pk}/open", {"after": 1})["Location"].endswith("/lab/")
+    assert AssignmentWork.objects.get().attempt == 2
 
 
 @pytest.mark.parametrize("due", [-120, 86_400])
 def test_a_missed_or_distant_due_date_stays(lecture, due):
     work = wait_for(lecture, 100, lab="services", due=due)
-    assert (bool(work.cluster), work.extension) == (True, None)
+    assert (bool(work.cluster), work.waited_minutes) == (True, 0)
 
 
 def test_a_closed_waiting_page_does_not_keep_an_assignment_open(lecture):
     work = wait_for(lecture, 3600, lab="services", closes=60)
-    assert (work.cluster, work.extension) == (None, None)
+    assert (work.cluster, work.waited_minutes) == (None, 0)
 
 
 def test_a_class_behind_one_address_joins_within_a_minute(lecture):

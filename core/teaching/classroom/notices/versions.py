@@ -17,6 +17,7 @@ GRADING = (
     "override",
     "is_excused",
     "extension",
+    "waited_minutes",
     "enrollment__word",
     "classroom__told",
     "classroom__revealed",

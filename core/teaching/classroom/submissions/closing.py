@@ -48,7 +48,7 @@ def wake() -> None:
 def _freeze_closed(assignment: Assignment, now: float) -> None:
     """The clusters that are in use go first."""
     usual = _closing_time(assignment, AssignmentWork())
-    works = assignment.students.exclude(joined=None).exclude(extension=None, frozen_closing=usual)
+    works = assignment.students.exclude(joined=None).exclude(extension=None, waited_minutes=0, frozen_closing=usual)
     for work in works.order_by(F("cluster__asleep").desc(nulls_first=True)):
         closing = _closing_time(assignment, work)
         if closing is not None and closing <= now and closing != work.frozen_closing:

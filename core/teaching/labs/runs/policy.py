@@ -18,7 +18,7 @@ DEBRIEF_HELD = phrase("Your instructor opens the debrief later.")
 
 
 class Grants(Protocol):
-    """What an instructor has granted one student. `AssignmentWork` describes the fields."""
+    """What one student has been granted. `AssignmentWork` describes the fields."""
 
     @property
     def extension(self) -> float | None:
@@ -31,6 +31,10 @@ class Grants(Protocol):
     @property
     def extra_minutes(self) -> int:
         """The student's own extra time."""
+
+    @property
+    def waited_minutes(self) -> int:
+        """The time in line by which the student's deadlines move."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,10 +87,11 @@ def policy_in(assignment: Assignment, grants: Grants) -> Policy:
     Ending the class closes exams and work with a deadline. Students can still finish the lab of a lecture.
     """
     is_graded = assignment.kind == "exam" or assignment.due is not None or assignment.closes is not None
-    ends = (assignment.closes and assignment.closes + MINUTE, assignment.closed if is_graded else None)
+    waited = MINUTE * grants.waited_minutes
+    ends = (assignment.closes and assignment.closes + MINUTE + waited, assignment.closed if is_graded else None)
     closes = min((end for end in ends if end is not None), default=None)
     if closes is not None and grants.extension is not None:
-        closes = max(closes, grants.extension + MINUTE)
+        closes = max(closes, grants.extension + MINUTE + waited)
     return Policy(
         closes,
         assignment.debriefs_open,
