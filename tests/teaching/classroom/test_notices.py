@@ -169,3 +169,13 @@ def test_a_timer_changes_with_a_pause_but_not_with_its_heartbeats(work):
     exams.update(heartbeat=exams.get().heartbeat - 10)
     timing.beat(exams)
     assert running != paused == read_versions([key], 0)[key]["timer"]
+
+
+def test_a_step_changes_with_the_flag_of_another_task(work):
+    run, tasks = LabRun.objects.get(), start_exam().tasks
+    tasks.create(number=1, seed=1, run=run)
+    tasks.create(number=2, seed=1)
+    key = PageKey(run.cluster_id, None)
+    before = read_versions([key], 0)[key]["step"]
+    tasks.filter(number=2).update(is_flagged=True)
+    assert read_versions([key], 0)[key]["step"] != before

@@ -3,14 +3,14 @@
 from collections.abc import Collection
 from typing import Any, NamedTuple
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet, Sum
 
 from core.models import AssignmentWork, ExamTask, LabRun, OwnPoll, Vote
 
 Row = dict[str, Any]
 
 RUN = "lab", "edition", "step", "steps", "fog", "has_teacher_faults", "cluster__topology"
-TASK = "is_flagged", "is_dropped", "awarded", "exam__ended"
+TASK = "flags", "is_dropped", "awarded", "exam__ended"
 TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
 WORD = "shown", "classroom__frozen", "classroom__course__closed"
 GRADING = (
@@ -39,7 +39,8 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     """Return a value for each part of each page, which changes when the part is out of date."""
     clusters = [key.cluster_id for key in keys]
     runs = _by("cluster", LabRun.objects.filter(cluster__in=clusters), *RUN)
-    tasks = _by("run__cluster", ExamTask.objects.filter(run__cluster__in=clusters), *TASK, *TIMER)
+    flags = Sum("exam__tasks__number", filter=Q(exam__tasks__is_flagged=True))  # a page shows those of all tasks
+    tasks = _by("run__cluster", ExamTask.objects.filter(run__cluster__in=clusters).annotate(flags=flags), *TASK, *TIMER)
     own = AssignmentWork.objects.filter(pk__in=[key.work_id for key in keys if key.work_id])
     works = _by("pk", own, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING)
     courses = {work["classroom__course"] for work in works.values()}
