@@ -179,3 +179,12 @@ def test_a_step_changes_with_the_flag_of_another_task(work):
     before = read_versions([key], 0)[key]["step"]
     tasks.filter(number=2).update(is_flagged=True)
     assert read_versions([key], 0)[key]["step"] != before
+
+
+async def test_ending_the_class_removes_its_ballot(work):
+    course = await Course.objects.aget()
+    await sync_to_async(open_poll)(course)
+    async with feed(work) as socket:
+        await notices(socket)
+        await sync_to_async(courses.close)(course)
+        assert "ballot" in await notices(socket)

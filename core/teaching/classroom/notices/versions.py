@@ -44,7 +44,7 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     own = AssignmentWork.objects.filter(pk__in=[key.work_id for key in keys if key.work_id])
     works = _by("pk", own, "enrollment", "classroom__course", "classroom__mirrored", *WORD, *GRADING)
     courses = {work["classroom__course"] for work in works.values()}
-    active = OwnPoll.objects.filter(course__in=courses).exclude(phase=OwnPoll.Phase.CLOSED)
+    active = OwnPoll.objects.filter(course__in=courses, course__closed=None).exclude(phase=OwnPoll.Phase.CLOSED)
     polls = _by("course", active, "pk", "phase", "question", "choices", "correct")
     votes = _by("enrollment", Vote.objects.filter(poll__in=[poll["pk"] for poll in polls.values()]), "choice")
 
