@@ -37,6 +37,7 @@ ENTRIES = {
     "core/moved/worker_roles.py",
     "core/web/common/access/sessions.py",  # SESSION_ENGINE
     "core/web/common/messages.py",  # MESSAGE_STORAGE
+    "core/teaching/classroom/notices/watcher.py",  # DASHBOARD_HOOKS
     "core/web/dashboard/urls.py",
     "core/teaching/classroom/urls.py",
     "core/teaching/campus/urls.py",
