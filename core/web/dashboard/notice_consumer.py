@@ -43,3 +43,4 @@ class NoticeConsumer(ReportingConsumer):
         await super().receive(text_data=text_data, bytes_data=bytes_data)
         if shown := SHOWN_STEP.fullmatch(text_data or ""):
             self.is_step_volatile, self.step_digest = shown[1] == "volatile", shown[2]
+            self.on_step()

@@ -9,7 +9,7 @@ import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
-from core.models import Cluster
+from core.models import Cluster, LabRun
 from core.web.common.access.rights import Permission
 from core.web.dashboard import outlook
 from core.web.dashboard.feed.broadcast import Subscriber
@@ -17,6 +17,7 @@ from core.web.dashboard.feed.consumers import ClusterConsumer
 from core.web.dashboard.incident_feed import consumer
 from core.web.dashboard.incident_feed.reporter import ROUTINE, URGENT, Reporter, Viewer, pause_after
 from core.web.dashboard.incident_feed.times import IncidentTimes
+from core.web.dashboard.notice_consumer import NoticeConsumer
 from core.web.dashboard.routing import websocket_application
 from core.web.dashboard.socket_guard import guarded
 from tests.support.analysis.why.outlook import inject, web_cluster
@@ -101,6 +102,25 @@ async def test_the_report_of_a_paused_cluster_does_not_expire():
             (message,), lifetime = await sync_to_async(reporter._read)([Viewer(Subscriber(), frozenset)])
         assert "scheduler" in message
         assert lifetime == expected
+
+
+async def test_the_report_of_a_paused_lab_expires_only_with_a_step_that_its_page_reports(monkeypatch):
+    world = await sync_to_async(web_cluster)()
+    await sync_to_async(inject)(world, "kill scheduler")
+    await LabRun.objects.acreate(cluster=world.cluster, lab="why-three")
+    await Cluster.objects.aupdate(paused=True)
+    reporter = Reporter(SimpleNamespace(server=SimpleNamespace(cluster_id=world.cluster.pk)))
+    reporter.task.cancel()
+    socket = NoticeConsumer()
+    socket.broadcast, socket.viewer = object(), Viewer(Subscriber(), frozenset)
+    monkeypatch.setitem(consumer._reporters, socket.broadcast, reporter)
+    reporter.viewers.add(socket.viewer)
+    for lifetime in (ROUTINE, inf):
+        with in_virtual_time(world):
+            await reporter._report()
+        assert reporter._pause == lifetime
+        await socket.receive("step tracked ")
+        assert reporter._pause == ROUTINE
 
 
 def test_heartbeats_and_successful_requests_need_no_report():

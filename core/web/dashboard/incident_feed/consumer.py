@@ -6,7 +6,7 @@ from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor
 from core.web.dashboard.feed.broadcast import Broadcast
 from core.web.dashboard.feed.consumers import HERE, ClusterConsumer
-from core.web.dashboard.incident_feed.reporter import URGENT, Reporter, Viewer
+from core.web.dashboard.incident_feed.reporter import ROUTINE, URGENT, Reporter, Viewer
 
 _reporters: dict[Broadcast, Reporter] = {}
 
@@ -31,6 +31,13 @@ class ReportingConsumer(ClusterConsumer):
         await super().receive(text_data, bytes_data)
         if self.broadcast and self.viewer and text_data == HERE:
             _reporters[self.broadcast].invalidate(URGENT)
+
+    def on_step(self) -> None:
+        """The page has loaded a lab's step, which can hide or reveal causes."""
+        if self.broadcast and self.viewer:
+            self.viewer.reports_steps = True
+            if '"problems":' in self.viewer.last_message:
+                _reporters[self.broadcast].invalidate(ROUTINE)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         """Stop the reporter after its last viewer. Channels does not call `disconnect` after an error."""

@@ -49,6 +49,7 @@ class Viewer:
     subscriber: Subscriber
     rights: Callable[[], frozenset[Permission]]
     last_message: str = ""
+    reports_steps: bool = False  # its page sends a message when the lab's step may have changed
 
 
 def pause_after(batch: Batch) -> float:
@@ -134,13 +135,14 @@ class Reporter:
                 each: report_of(as_seen(view, each), may_work=bool(each), track=times.track) for each in set(rights)
             }
         messages = {each: orjson.dumps({"t": "report", "report": report}).decode() for each, report in reports.items()}
-        return [messages[each] for each in rights], _lifetime(view, reports[rights[0]])
+        hears_steps = all(viewer.reports_steps for viewer in viewers)
+        return [messages[each] for each in rights], _lifetime(view, reports[rights[0]], hears_steps=hears_steps)
 
 
-def _lifetime(view: ClusterView, report: dict[str, Any]) -> float:
+def _lifetime(view: ClusterView, report: dict[str, Any], *, hears_steps: bool) -> float:
     if "problems" not in report:
         return inf
-    if view.cluster.paused and not hasattr(view.cluster, "run"):
+    if view.cluster.paused and (hears_steps or not hasattr(view.cluster, "run")):
         return inf
     if view.cluster.stands:  # no batch says that a lab's step has stopped hiding the causes
         return ROUTINE
