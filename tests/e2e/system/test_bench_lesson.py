@@ -87,6 +87,7 @@ def test_an_idle_page_polls_as_rarely_as_a_student_unless_its_feed_is_lost(joine
         idle = page.requests_during(60)
         assert idle == Counter(expected)
         assert idle.total() <= 8
+        assert re.fullmatch(r"step tracked \w{64}", page.page.evaluate("feedSocket.lastSent"))
         assert page.requests_during(1, {"t": "notice", "parts": ["ballot"]})[ballot] == 1
         page.requests_during(1, {"t": "shut"})
         assert page.requests_during(10, None)[ballot] == 2

@@ -27,6 +27,10 @@ window.WebSocket = class extends WebSocket {
     window.feedSocket = this;
     this.addEventListener('message', (event) => window.isDetached && event.stopImmediatePropagation());
   }
+  send(text) {
+    this.lastSent = text;
+    super.send(text);
+  }
 };
 """
 
