@@ -9,6 +9,7 @@ seconds after the admission. See decision 30.
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from math import inf
 
 from core.models import Cluster
 from core.simulator.engine import pacing
@@ -112,12 +113,15 @@ class Admission:
     admitted_at: float
     running: int
     cores: int
+    running_max: float = inf
 
     def tokens(self, place: int, wall: float) -> float:
         """Return the tokens for the line up to `place`. That student may start if there is one for each place.
 
         The tokens of those ahead do not count against the bucket's size, so students who have left cannot block the line.
         """
+        if self.running >= self.running_max:
+            return 0.0
         kept = self.allowance if self.admitted_at > self.episode.last else 0.0
         added = max(0.0, self._issued(wall) - self._issued(self.admitted_at))
         size = max(BURST * self.cores - self.running, BURST_MIN * self.cores)

@@ -13,9 +13,8 @@ from core.simulator.engine.loop.host import Host
 from core.simulator.processes.cpu_shares import CpuShares
 from core.simulator.processes.request_totals import share_counts
 from core.simulator.processes.role_states import owner, unnoted
+from core.simulator.processes.sizing import HOSTS_MAX
 from core.simulator.processes.streams.worker import Relay
-
-HOSTS_MAX = 256  # clusters whose caches one worker keeps: the largest class, and what else there is
 
 WALL_SHARE = 0.2  # of a slice's time, which therefore ends after five times its length at the latest
 STANDING = (

@@ -12,6 +12,9 @@ CAN_SHARE_PORTS = sys.platform == "linux"  # elsewhere, SO_REUSEPORT gives all c
 PROCESS_BYTES = 512 << 20  # of memory for each process, with the caches of its clusters
 WEB_FRACTION = 0.5  # of the processes of a shared instance, rounded up
 TWO_CORE_PROCESSES = 3  # a class saturates one web process while the worker leaves most of its core unused
+HOSTS_MAX = 256  # clusters whose caches one worker keeps; with more, it keeps reloading them
+HOSTS_RESERVED = 16  # of those, for staff and for students who skip the line
+EMPTY_BYTES, STUDENT_BYTES = 320 << 20, 7 << 20  # of all processes, in a lesson
 
 
 class Size(NamedTuple):
@@ -36,6 +39,13 @@ def size_for(
     web = max(1, min(most.web, ceil(processes * WEB_FRACTION))) if has_several_web else 1
     workers = max(1, min(most.workers, processes - web))
     return Size(web, workers)
+
+
+def running_max(workers: int, memory: float) -> float:
+    """Return the number of running clusters from which students wait, however fast the server responds."""
+    cached = max(workers, 1) * (HOSTS_MAX - HOSTS_RESERVED)
+    fitting = (max(memory, PROCESS_BYTES) - EMPTY_BYTES) / STUDENT_BYTES
+    return min(cached, fitting)
 
 
 def usable_cores(root: Path = Path("/")) -> int:

@@ -79,7 +79,7 @@ def resume(work: AssignmentWork) -> None:
     if work.cluster is None or work.cluster.asleep is None or work.classroom.kind == "exam":
         waiting.leave(work)
         return
-    with waiting.start_slot(work), suppress(NotWritable):
+    with suppress(NotWritable):
         if place := waiting.place_of(work):
             raise MustWait(place)
         suspension.touch(work.cluster)

@@ -5,11 +5,13 @@ All classes share one line, which is in the database, so any web process can ser
 
 import threading
 from contextlib import AbstractContextManager, nullcontext
+from math import inf
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import QuerySet
 
-from core.models import AssignmentWork, Cluster, Course, ServerLoad, WaitingStudent
+from core.models import AssignmentWork, Cluster, Course, RoleState, ServerLoad, WaitingStudent
+from core.models.prepared import prepared
 from core.models.running_exams import running_exams
 from core.models.turns import turn
 from core.simulator.engine.capacity import Admission
@@ -23,8 +25,9 @@ AWAY_AFTER = (
 )
 AT_WORK_FOR = 300.0  # wall seconds after the last use of a running cluster in which its student skips the line
 ADMIT_ALL_FOR = 600.0  # wall seconds for which an instructor lets a class skip the line
-STARTS_MAX = 2  # clusters that one web process starts or resumes at a time
+STARTS_MAX = 2  # clusters that one web process starts at a time
 CORES = sizing.usable_cores()
+MEMORY = sizing.usable_memory()
 
 _starts = threading.Semaphore(STARTS_MAX)
 
@@ -112,7 +115,15 @@ def _place(entry: WaitingStudent | None, now: float) -> int:
 
 def _admission(load: ServerLoad) -> Admission:
     running = Cluster.objects.filter(paused=False, asleep=None).count()
-    return Admission(load_monitor.episode_of(load), load.allowance, load.admitted_at, running, CORES)
+    memory = MEMORY if connection.vendor == "sqlite" else inf  # otherwise, the instance can have other hosts
+    running_max = sizing.running_max(len(_workers()), memory)
+    return Admission(load_monitor.episode_of(load), load.allowance, load.admitted_at, running, CORES, running_max)
+
+
+@prepared
+def _workers() -> QuerySet[RoleState, tuple[str]]:
+    driven = RoleState.objects.filter(cluster__paused=False, cluster__asleep=None).exclude(owner="")
+    return driven.values_list("owner").order_by().distinct()
 
 
 def _admit(work: AssignmentWork, entry: WaitingStudent | None) -> bool:

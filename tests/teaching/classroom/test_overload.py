@@ -11,7 +11,7 @@ from core.models import AssignmentWork, Cluster, Exam, GradeChange, RoleState, S
 from core.simulator.engine.capacity import Sample
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.roles import ROLES
-from core.simulator.processes import load_monitor
+from core.simulator.processes import load_monitor, sizing
 from core.teaching.classroom import courses, roster, student_views, waiting
 from core.teaching.classroom.grades import Work, grade_of
 from core.teaching.classroom.submissions import closing
@@ -314,3 +314,17 @@ def test_a_start_holds_a_slot(lecture, monkeypatch):
     monkeypatch.setattr(LabActivity, "start", lambda *arguments: free.append(waiting._starts._value))
     lecture.join("Ada", status=302)
     assert free == [waiting.STARTS_MAX - 1]
+
+
+def test_a_fast_server_admits_no_more_clusters_than_its_workers_can_keep(lecture, monkeypatch):
+    monkeypatch.setattr(sizing, "HOSTS_MAX", sizing.HOSTS_RESERVED + 10)
+    RoleState.objects.update(owner="first")
+    browser = lecture.join("Student 1")
+    lecture.wall.time += 60
+    assert lecture.place(browser) == 1
+    RoleState.objects.create(cluster=Cluster.objects.get(name="other-1"), role=next(iter(ROLES)), owner="second")
+    assert lecture.place(browser) == 0
+
+
+def test_a_small_server_admits_no_more_clusters_than_its_memory_holds():
+    assert [int(sizing.running_max(1, gib << 30)) for gib in (1, 2, 64)] == [100, 240, 240]
