@@ -8,6 +8,7 @@ from django.test import Client
 
 from core.lib.instance.waits import Waits
 from core.models import AssignmentWork, Cluster, Exam, GradeChange, RoleState, ServerLoad, WaitingStudent
+from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Sample
 from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.roles import ROLES
@@ -35,6 +36,7 @@ class Lecture:
             monkeypatch.setattr(load_monitor, name, Waits())
         monkeypatch.setattr(load_monitor, "_samples", deque([Sample(10, 10)] * 4))  # the next one confirms strain
         monkeypatch.setattr(waiting, "CORES", 2)
+        monkeypatch.setattr(capacity, "RATE", 0.75)  # each of the first turns then falls in its own poll
         monkeypatch.setattr(LabActivity, "start", start_with_a_bare_row)
         self.room = roster.open_class(lab_named("why-three"))
         self.path = f"/me/assignments/{self.room.pk}/wait"
