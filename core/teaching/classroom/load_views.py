@@ -33,5 +33,6 @@ def warning(request: HttpRequest, code: str) -> HttpResponse:
         "are_pages_slow": load.page_wait >= capacity.LOOP_WAIT * capacity.HYSTERESIS,
         "waiting": waiting.in_line(now).filter(student__classroom__course=course).count(),
         "admits_all_for": max(0.0, course.admits_all_until - now),
+        "poll_max": capacity.POLL_MAX,
     }
     return render(request, "classroom/load-warning.html", context)

@@ -330,3 +330,12 @@ def test_a_fast_server_admits_no_more_clusters_than_its_workers_can_keep(lecture
 
 def test_a_small_server_admits_no_more_clusters_than_its_memory_holds():
     assert [int(sizing.running_max(1, gib << 30)) for gib in (1, 2, 64)] == [100, 240, 240]
+
+
+def test_the_console_explains_why_admitted_students_still_wait(lecture):
+    lecture.run(56)
+    ada = lecture.join("Ada")
+    Client().post(f"/class/{lecture.room.code}/do/admit")
+    assert "continue within 20 seconds" in lecture.warning()
+    assert lecture.place(ada) == 0
+    assert "continue within" not in lecture.warning()
