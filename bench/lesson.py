@@ -144,11 +144,11 @@ def on_new_instance(folder: Path) -> Figures:
 
 
 def join_figures(machine: Machine, count: int = JOINS) -> Figures:
-    """Yield the CPU time of all processes for one join. A first student, who is not counted, fills the server's caches."""
+    """Yield the CPU time of all processes for one join. As many earlier students fill the caches of each web process."""
     url, imports = f"http://127.0.0.1:{machine.port}", Imports()
-    with _classes(instructor_of(machine), count + 1) as codes, Sockets() as sockets:
+    with _classes(instructor_of(machine), 2 * count) as codes, Sockets() as sockets:
         readings = []
-        for numbers in (range(1), range(1, count + 1)):
+        for numbers in (range(count), range(count, 2 * count)):
             for number in numbers:
                 page = LabPage(url, joining_address(url, number), sockets, imports)
                 page.join(codes[number // CLASS_SIZE], f"student {number}")
