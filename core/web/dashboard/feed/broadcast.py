@@ -187,8 +187,9 @@ class Dispatcher:
                     await self.changed.wait()
             self.changed.clear()
             began, active = time.monotonic(), self.broadcasts
-            slowdown = pacing.slowdown(len(active) * (settings.WEB_PROCESSES or 1))  # the others have about as many
-            cost, has_sent = 0.0, False
+            sharing = pacing.sharing_processes(len(active), settings.WEB_PROCESSES or 1)
+            total = len(active) * sharing
+            slowdown, cost, has_sent = pacing.slowdown(total), 0.0, False
             if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
                 try:
                     costs, has_sent = await self._read_round(due, slowdown, detail)
@@ -200,8 +201,8 @@ class Dispatcher:
                     await asyncio.sleep(POLL)
             for broadcast in active:
                 broadcast.tick(time.monotonic())
-            detail = pacing.detail_after(cost, len(active))
-            await asyncio.sleep(began + pacing.interval(cost, len(active), has_sent=has_sent) - time.monotonic())
+            detail = pacing.detail_after(cost * sharing, total)
+            await asyncio.sleep(began + pacing.interval(cost * sharing, total, has_sent=has_sent) - time.monotonic())
 
     async def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:
         """Divide the broadcasts among the threads. Return the CPU seconds of each batch, and whether any was sent."""
@@ -237,6 +238,7 @@ class Dispatcher:
             attended = {one.server.cluster_id for one in active if not all(each.is_hidden for each in one.subscribers)}
             try:
                 held = await in_thread(partial(scribe.write, watched, attended), _writer)
+                held *= pacing.sharing_processes(len(active), settings.WEB_PROCESSES or 1)
             except Exception:
                 logger.exception("could not record which clusters have an open dashboard")
                 await asyncio.sleep(POLL)

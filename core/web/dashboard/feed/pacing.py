@@ -10,10 +10,16 @@ INTERVAL_MIN, INTERVAL_MAX = 0.05, 1.0  # wall seconds from the start of a round
 FEW = 10  # broadcasts
 SHARE_OF_FEW, SHARE_OF_MANY = 0.25, 0.06  # of one core; many dashboards mean many API clients too
 OVERLOAD_SHARE = 0.12
+SHARING_MAX = 2  # web processes; a host with more also has more cores
 CLASS_SIZE, CLASS_INTERVAL = 40, 0.5  # broadcasts, and their longest interval; it grows in proportion for more
 EXPENSIVE = INTERVAL_MIN * SHARE_OF_FEW  # CPU seconds of one batch that would delay the next round
 WRITE_INTERVAL_MIN, WRITE_SHARE = 0.25, 0.04
 LATE_AFTER, LATE_SLOWDOWN = 0.25, 3  # wall seconds of a round; the factor for the polls in the rest of it
+
+
+def sharing_processes(broadcasts: int, processes: int) -> int:
+    """Return how many processes divide the shares. In a class, each has about as many broadcasts as this one."""
+    return min(processes, SHARING_MAX) if broadcasts * processes > FEW else 1
 
 
 def slowdown(broadcasts: int) -> float:
