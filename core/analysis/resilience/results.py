@@ -11,6 +11,7 @@ from typing import Any, Self
 from core.analysis.resilience.serialization import decoded
 
 VERSION = 1
+FIRST_BASELINE, BASELINE = 1, 2  # editions of the rules for nodes, users and availability
 
 
 class Verdict(StrEnum):
@@ -21,6 +22,17 @@ class Verdict(StrEnum):
     BLOCKED = "blocked"
     NOT_JUDGED = "not-judged"
     NOT_APPLICABLE = "not-applicable"
+
+
+class Impact(StrEnum):
+    """What a weakness costs, from worst to least. `UNAVOIDABLE` is the least that Kubernetes allows."""
+
+    DATA_LOSS = "data-loss"
+    NO_RECOVERY = "no-recovery"
+    OUTAGE = "outage"
+    BLOCKED = "blocked"
+    BRIEF_ERRORS = "brief-errors"
+    UNAVOIDABLE = "unavoidable"
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,6 +173,33 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
+class Finding:
+    """One weakness of one workload, with its worst run.
+
+    weakness  a stable key, such as `one-replica`
+    subject   the object to change, as `Kind/namespace/name`;  path  its field, such as `spec.replicas`
+    text      the weakness;  cost  what the run measured;  outcome  the result with `advice`, or why there is none
+    faults    all faults that show the weakness; the first gave `figures` and `experiment`
+    """
+
+    workload: str
+    weakness: str
+    impact: Impact
+    subject: str = ""
+    path: str = ""
+    file: str = ""
+    line: int = 0
+    text: str = ""
+    cost: str = ""
+    outcome: str = ""
+    faults: tuple[str, ...] = ()
+    figures: Figures = Figures()
+    is_worst_placement: bool = False
+    experiment: Experiment | None = None
+    advice: Advice | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Objective:
     """Limits for every row. An entry of `faults` replaces them for that fault. A row with a limit must be judged."""
 
@@ -210,6 +249,7 @@ class Options:
     advice: bool = True
     objective: Objective | None = None
     rates: dict[str, int] = field(default_factory=dict)
+    baseline: int = BASELINE
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,6 +266,8 @@ class Report:
     untested: tuple[Assumption, ...] = ()
     start_incident: Incident | None = None
     digest: dict[str, dict[str, str]] = field(default_factory=dict)
+    findings: tuple[Finding, ...] | None = None  # worst first; None in a report of an earlier release
+    extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; no objective counts them
 
     def to_json(self) -> dict[str, Any]:
         """Return the report as a value that can be written as JSON."""
@@ -237,6 +279,7 @@ class Report:
         if not isinstance(data, dict) or data.get("version") != VERSION:
             raise ValueError(f"not a resilience report of version {VERSION}")
         try:
+            data = data | {"options": {"baseline": FIRST_BASELINE} | data.get("options", ())}
             report: Self = decoded({name: value for name, value in data.items() if name != "version"}, cls)
         except (TypeError, RecursionError) as error:
             raise ValueError(f"not a resilience report: {error}") from None

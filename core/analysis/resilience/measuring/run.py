@@ -35,6 +35,8 @@ class Measurement:
     racing        the workloads that at some time had only terminating Pods to do their work
     replaced      the Pods from before the fault that are gone
     blockers      what keeps the drain or the rollout from finishing
+    workloads     the failures that each workload has caused itself, if any
+    lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
     """
 
     seconds: int = 0
@@ -48,6 +50,9 @@ class Measurement:
     blockers: tuple[str, ...] = ()
     incident: Incident | None = None
     flaw: str = ""
+    workloads: dict[str, Figures] = field(default_factory=dict)
+    lost_majority: tuple[str, ...] = ()
+    lost_data: tuple[str, ...] = ()
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
