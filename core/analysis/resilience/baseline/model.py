@@ -18,6 +18,7 @@ class Baseline:
     objects    those workloads, and the application's Services, PodDisruptionBudgets, autoscalers and claims
     nodes      the number of worker nodes, which can exceed the option
     rates      the requests per second of the Services that had no users of their own
+    calls      the Services that a workload's stand-in is assumed to call, by workload; the calls can form a cycle
     """
 
     checkpoint: Checkpoint
@@ -32,3 +33,4 @@ class Baseline:
     zones: int = 0
     redact: Redactor = field(default_factory=Redactor)
     rates: dict[str, int] = field(default_factory=dict)
+    calls: dict[str, tuple[str, ...]] = field(default_factory=dict)
