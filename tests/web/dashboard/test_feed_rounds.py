@@ -34,3 +34,8 @@ def test_a_late_round_polls_less_often(monkeypatch):
     monkeypatch.setattr(broadcast, "time", clock)
     read_round(monkeypatch, "sqlite", [Mock(read=lambda slowdown, _: slowdowns.append(slowdown))] * 3)
     assert slowdowns == [2, 2, 2 * pacing.LATE_SLOWDOWN]
+
+
+def test_web_processes_divide_the_share_only_in_a_class():
+    cases = [(50, 1), (3, 2), (50, 2), (50, 6)]
+    assert [pacing.sharing_processes(*case) for case in cases] == [1, 1, 2, 2]
