@@ -1,32 +1,48 @@
 """References from a Pod's settings to the Services that they name."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache, partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import Inputs, PodSource
 from core.analysis.references.model import Field, Kind, Path, Reference, State
-from core.analysis.references.names import CONFIGMAPS
+from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.kubernetes.controllers.network.endpointutil import selector_of
+from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.pod.projected import projected_volumes, sources_of
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.kube.secret_values import WORD
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import phrase
 
-NOT_HOST = re.compile(r"\b\w+://(?:[^\s/@]*@)?|/[\w.-]*")  # a URL's scheme, credentials and path
+NOT_HOST = re.compile(r"(?<![\w+])[\w+]++://(?:[^\s/@]*@)?|/[\w.-]*")  # a URL's scheme, credentials and path
+OTHER_SETTING = re.compile(
+    r"""(?:user|(?<!host)(?<!host_)(?<!service_)(?<!server_)name|pass|password|secret|key|_db|database|schema|namespace
+    |type|driver|engine|dialect|adapter|client|vendor|connection|mode|role|topic|profiles_active|\s-u)
+    ["']?[ :=]++["']?[\w-]++(?![.:+@=])  # such as POSTGRES_USER=postgres
+    |(?:origins?|no_proxy|allowed_hosts)["']?[ :=]++\S*  # addresses that the program does not call
+    |(?<![^\s=])\#.*""",
+    re.IGNORECASE | re.VERBOSE,
+)
+KEY = re.compile(r"""(?<![\w.-])[\w.-]++["']?(?: ?=|:(?![\w$]))""")
+HAS_ADDRESS = re.compile(r"//|\w[: ]\d\d|\.svc|host|addr|serv|url|endpoint|upstream|lookup", re.IGNORECASE)
 NOT_SERVICE = re.compile(r"^[\w-]+-\d+\.(?![\w-]+\.svc\b)|\.svc\b.*")
 ASSUMED = phrase("The Pod's configuration names this Service, so it probably calls it.")
 
 
 def assumed_calls(inputs: Inputs) -> Iterator[Reference]:
     """Yield the Services of other Pods that a Pod with an unknown image names. Such an image makes no calls here."""
+    return host_references(inputs, (each for each in inputs.pods if unknown_containers(each.pod)))
+
+
+def host_references(inputs: Inputs, pods: Iterable[PodSource], *, reads_secrets: bool = False) -> Iterator[Reference]:
+    """Yield the Services of other Pods that these Pods name."""
     services_in = cache(partial(_services_in, inputs))
-    for pod in (each for each in inputs.pods if unknown_containers(each.pod)):
+    for pod in pods:
         paths: dict[Field, Path] = {}
-        for path, text, _ in settings_of(inputs.view, pod):
-            for service in services_in(pod.root.namespace, text):
+        for path, name, text, _ in _settings(inputs.view, pod, reads_secrets=reads_secrets):
+            for service in services_in(pod.root.namespace, f"{name}={text}"):
                 selector = selector_of(service)
                 if not (selector and selector.items() <= labels_of(pod.pod).items()):
                     paths.setdefault(Field.of("services", service), path)
@@ -37,24 +53,39 @@ def assumed_calls(inputs: Inputs) -> Iterator[Reference]:
 
 def settings_of(view: ClusterView, pod: PodSource) -> Iterator[tuple[Path, str, bool]]:
     """Yield the path and text of each variable, command and mounted file, and whether it comes from a ConfigMap."""
-    uses: list[tuple[Path, Obj | None]] = []
+    return ((path, text, is_stored) for path, _, text, is_stored in _settings(view, pod, reads_secrets=False))
+
+
+def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iterator[tuple[Path, str, str, bool]]:
+    """Also yield the name of the variable or key, after the path."""
+    kinds = {CONFIGMAPS: "configMap"} | ({SECRETS: "secret"} if reads_secrets else {})
+    uses: list[tuple[Path, str, str, Obj | None]] = []
     for path, container in pod.containers():
         for index, variable in enumerate(container.get("env") or ()):
-            yield (*path, "env", index), variable.get("value") or "", False
-            uses.append(((*path, "env", index), (variable.get("valueFrom") or {}).get("configMapKeyRef")))
+            field, name, source = (*path, "env", index), variable["name"], variable.get("valueFrom") or {}
+            yield field, name, variable.get("value") or "", False
+            uses += [(field, name, resource, source.get(f"{kind}KeyRef")) for resource, kind in kinds.items()]
         for part in ("command", "args"):
-            yield (*path, part), " ".join(container.get(part) or ()), False
-        uses += [((*path, "envFrom"), each.get("configMapRef")) for each in container.get("envFrom") or ()]
+            yield (*path, part), "", " ".join(container.get(part) or ()), False
+        for source in container.get("envFrom") or ():
+            uses += [((*path, "envFrom"), "", resource, source.get(f"{kind}Ref")) for resource, kind in kinds.items()]
     origins = (each for volume in projected_volumes(pod.pod) for each in sources_of(volume))
-    uses += [(("spec", "volumes"), {"name": each.name}) for each in origins if each.resource == CONFIGMAPS]
-    for path, use in uses:
-        if use and (obj := view.objects.get(CONFIGMAPS, pod.root.namespace, use.get("name", ""))):
-            yield from (
-                (path, text, True) for key, text in (obj.get("data") or {}).items() if use.get("key", key) == key
-            )
+    uses += [
+        (("spec", "volumes"), "", each.resource, {"name": each.name}) for each in origins if each.resource in kinds
+    ]
+
+    def find(resource: str, name: str) -> Obj | None:
+        return view.objects.get(resource, pod.root.namespace, name)
+
+    for path, name, resource, use in uses:
+        if use and (values := source_values(resource, use | {"optional": True}, find)):
+            yield from ((path, name or key, text, True) for key, text in values.items() if use.get("key", key) == key)
 
 
 def _services_in(inputs: Inputs, namespace: str, text: str) -> list[Obj]:
     """A host is `service`, `service.namespace` or `pod-0.service`, with or without the cluster's domain."""
-    hosts = (NOT_SERVICE.sub("", word).partition(".") for word in dict.fromkeys(WORD.findall(NOT_HOST.sub(" ", text))))
+    lines = OTHER_SETTING.sub(" ", text).splitlines()
+    lines = [line for line in lines if len(lines) == 1 or HAS_ADDRESS.search(line)]  # a file has many other words
+    values = KEY.sub(" ", NOT_HOST.sub(" ", "\n".join(lines)))
+    hosts = (NOT_SERVICE.sub("", word).partition(".") for word in dict.fromkeys(WORD.findall(values)))
     return [service for name, _, home in hosts if (service := inputs.get("services", home or namespace, name))]

@@ -249,3 +249,24 @@ def test_a_host_port_that_is_in_use_is_broken():
     assert [(each.source.name, each.desired) for each in references(world) if each.is_problem] == [
         ("second", "8080/TCP")
     ]
+
+
+def test_a_word_that_is_no_host_names_no_service():
+    hosts = [
+        "DB_HOST=db",
+        "HOSTNAME=db",
+        "DATABASE=db:5432",
+        "DSN=user=a host=db",
+        "FILE=a: b\nhost: db",
+        "URL=db:$(P)",
+    ]
+    words = ["POSTGRES_USER=db", "DB_NAME=db", "URL=db+x://a", "CORS_ORIGIN=http://db", "FILE=# db:80\ndb: 10\nthe db"]
+    world = World(members=1, workers=1)
+    world.create("services", make_service("db").selects(app="db").port(80).obj())
+    settings = {f"pod-{index}": text for index, text in enumerate(hosts + words)}
+    for name, text in settings.items():
+        pod = make_pod(name).image("example.com/team/own:1")
+        pod.container["env"] = [dict(zip(("name", "value"), text.split("=", 1), strict=True))]
+        world.create("pods", pod.obj())
+    world.run(10)
+    assert {settings[each.source.name] for each in references(world, Kind.HOST)} == set(hosts)
