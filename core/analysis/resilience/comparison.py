@@ -3,8 +3,13 @@
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Report, Row
+from core.lib.language import noted
 
 COMPARED_OPTIONS = ("seed", "rate", "nodes", "zones")
+OTHER_BASELINE = noted(
+    "These reports have different baselines: their rules for nodes, users and availability differ. "
+    "A figure can change even if your manifests are the same."
+)
 
 
 class Change(NamedTuple):
@@ -14,6 +19,11 @@ class Change(NamedTuple):
     field: str
     before: str | None
     after: str | None
+
+
+def warnings(earlier: Report, later: Report) -> list[str]:
+    """Return why the figures of two reports are not comparable."""
+    return [OTHER_BASELINE] if earlier.options.baseline != later.options.baseline else []
 
 
 def paired_rows(earlier: Report, later: Report) -> list[tuple[Row | None, Row | None]]:

@@ -106,6 +106,8 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
     if later.is_complete:
         context["headline"] = presentation.headline(report)
         context["conditions"] = presentation.conditions(report)
+    if earlier:
+        context["comparison_warnings"] = comparison.warnings(earlier.report, report)
     if earlier and later.is_complete:
         fields = comparison.changed_fields(earlier.report, report)
         context["changes"] = [*comparison.changed_options(earlier.report, report), *fields]

@@ -32,5 +32,6 @@ def test_a_new_report_is_compared_with_the_released_one_and_has_its_fields():
     assert done.returncode == 0, done.stderr
     assert "250 failed" in done.stderr
     assert done.stderr.count("survived -> not run") == 2
+    assert "different baselines" in done.stderr
     released = json.loads(REPORT.read_text())
     assert set(field_paths(released)) - set(field_paths(json.loads(done.stdout))) == set()

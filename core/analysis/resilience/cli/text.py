@@ -4,7 +4,7 @@ import unicodedata
 from collections.abc import Iterable, Iterator
 
 from core.analysis.resilience import presentation
-from core.analysis.resilience.comparison import changed_fields, changed_options, paired_rows
+from core.analysis.resilience.comparison import changed_fields, changed_options, paired_rows, warnings
 from core.analysis.resilience.results import Advice, Assumption, Incident, Objective, Report, Row, Verdict
 
 COLUMNS = "{:<15}  {:>7}  {:>6}  {:>8}  {}"
@@ -109,6 +109,7 @@ def located(assumption: Assumption) -> str:
 
 def comparison(earlier: Report, later: Report) -> Iterator[str]:
     """Yield both results of each fault, and the inputs that differ."""
+    yield from warnings(earlier, later)
     for before, after in paired_rows(earlier, later):
         row = after or before
         assert row
