@@ -37,6 +37,7 @@ class Plan:
 
     placeholders  the workloads that read a Secret, a ConfigMap or a volume whose real content is unknown
     is_live       the cluster exists already, so what it lacks is really missing
+    routed        `namespace/name` of the backends of routes that are not deployed
     """
 
     documents: list[Document]
@@ -44,6 +45,7 @@ class Plan:
     untested: list[Assumption] = field(default_factory=list)
     placeholders: set[str] = field(default_factory=set)
     is_live: bool = False
+    routed: set[str] = field(default_factory=set)
 
     def of_kind(self, *kinds: str) -> list[Document]:
         """Return the documents of some kinds."""

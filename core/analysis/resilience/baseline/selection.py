@@ -27,6 +27,7 @@ WITHOUT_PODS = frozenset(
     | {"ManagedCertificate", "VirtualService", "DestinationRule", "ServiceEntry", "PeerAuthentication"}
 )
 """Well-known custom resources for which no operator creates Pods of the application."""
+BACKENDS = ("spec.rules.backendRefs", "spec.to", "spec.routes.services")  # Gateway API, OpenShift, Traefik
 HOOK = "helm.sh/hook"
 
 NO_OPERATOR = noted("{object} needs an operator that is not simulated. Any Pods that it would create are untested.")
@@ -58,6 +59,8 @@ def _is_served(plan: Plan, document: Document) -> bool:
         return False
     if document.kind in EXTENSIONS or document.kind in WITHOUT_PODS:
         plan.assume(document, "", NO_EFFECT)
+        backends = (each for path in BACKENDS for each in maps_at(document.obj, path))
+        plan.routed.update(f"{each.get('namespace', document.namespace)}/{each.get('name')}" for each in backends)
         return False
     if "." in group and group not in BUILT_IN.by_group:
         plan.untested.append(document.note(NO_OPERATOR.format(object=document.title)))

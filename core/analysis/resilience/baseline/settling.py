@@ -64,12 +64,14 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
     runner, plan = startup.runner, startup.plan
     services: list[str] = []
     rates: dict[str, int] = {}
+    calls: dict[str, tuple[str, ...]] = {}
     incident = _wait(startup)
     if incident is None:
         _delete_jobs(runner, plan)
         users = Users(startup, options)
         services = users.start()
         rates = users.rates()
+        calls = users.assumed_calls
         if users.broken and not services and not plan.untested:
             incident = Incident(users.broken[0].text)
         plan.untested += users.broken
@@ -96,6 +98,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         zones=len({labels_of(node).get(ZONE) for node in nodes}),
         redact=redact,
         rates=rates,
+        calls=calls,
     )
 
 

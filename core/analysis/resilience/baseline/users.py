@@ -1,23 +1,26 @@
-"""Sends users to each Service that is exposed, or that no simulated server calls.
+"""Sends users to the application's entry points.
 
-The calls of an unknown image are unknown, so the Services behind it get users of their own.
+The first baseline assumes no calls, and sends users to each Service that is exposed or that no simulated server calls.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
 
 from core.analysis.incidents.objects import selects
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.model import Kind
+from core.analysis.references.table import references_of
 from core.analysis.resilience.baseline.applying import patch, stored
+from core.analysis.resilience.baseline.entry_points import Service, assume_calls, entry_points
 from core.analysis.resilience.baseline.replicas import AUTOSCALERS
 from core.analysis.resilience.baseline.startup import Startup
-from core.analysis.resilience.manifests.model import Document, bad_input
-from core.analysis.resilience.results import Assumption, Options
+from core.analysis.resilience.manifests.model import bad_input
+from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
 from core.journal.events import Outcome
 from core.journal.traffic import counted_between
 from core.lib.kube.ingresses import INGRESSES, service_backends
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.pods import is_ready, workload_of
 from core.lib.kube.rates import RATE_MAX
 from core.lib.kube.services import has_virtual_ip
 from core.lib.kube.times import parse_timestamp
@@ -50,22 +53,6 @@ OWN_USERS = noted("{object} keeps the users that it already has.")
 SENT = noted("Users send requests to the first port of these Services, wait one second and never retry: {verbatim}.")
 
 
-@dataclass(slots=True)
-class Service:
-    """A Service with its ready Pods, and the requests that the report sends to it."""
-
-    document: Document
-    obj: Obj
-    pods: list[Obj]
-    path: str = "/"
-    rate: int = 0
-
-    @property
-    def name(self) -> str:
-        """`namespace/name`."""
-        return str(key_of(self.obj))
-
-
 class Users:
     """`broken` has a message for each Service that cannot work as it is defined."""
 
@@ -76,7 +63,10 @@ class Users:
         self.plan = plan
         self.options = options
         self.broken: list[Assumption] = []
-        self._called: set[str] = set()
+        self.assumed_calls: dict[str, tuple[str, ...]] = {}
+        self._callers: dict[str, set[str]] = defaultdict(set)  # the workloads that were seen to call each Service
+        self._is_first_baseline = options.baseline == FIRST_BASELINE
+        self._routed: set[str] = set()
         ready = sorted(filter(is_ready, runner.all("pods")), key=key_of)
         self._services = [
             Service(document, obj, [pod for pod in ready if selects(obj, pod)])
@@ -88,12 +78,16 @@ class Users:
         """Start the requests, and return the Services that get them. Raises BadInput, ApiError."""
         if not 1 <= self.options.rate <= RATE_MAX:
             raise bad_input(BAD_RATE.format(most=RATE_MAX))
+        if not self._is_first_baseline:
+            self.assumed_calls = dict(assume_calls(self.runner, self.plan, self._services))
+            routes = references_of(ClusterView.bare(self.runner.cluster), Kind.BACKEND)
+            self._routed = self.plan.routed | {f"{end.namespace}/{end.name}" for each in routes for end in each.found}
         named = self._named()
         usable = [each for each in named or self._services if self._is_usable(each)]
         kept = [] if named else list(filter(self._has_users, usable))
         for each in kept:
             self.plan.assume(each.document, "", OWN_USERS)
-        chosen = self._answering(usable if named else self._distinct(usable, kept))
+        chosen = self._answering(usable if named else self._distinct(usable, kept), kept)
         self._raise_rates(chosen)
         chosen = [each for each in chosen if each.rate]
         if chosen:
@@ -130,7 +124,8 @@ class Users:
         return [each for each in ingresses if any(backend.get("name") == name for _, backend in service_backends(each))]
 
     def _is_exposed(self, service: Service) -> bool:
-        return service.obj["spec"]["type"] != "ClusterIP" or bool(self._ingresses_of(service))
+        is_routed = service.name in self._routed or bool(self._ingresses_of(service))
+        return is_routed or service.obj["spec"]["type"] != "ClusterIP"
 
     def _has_users(self, service: Service) -> bool:
         loads = Fault.open(self.runner.cluster.pk).filter(kind=LOAD, target=f"service/{service.name}")
@@ -143,7 +138,7 @@ class Users:
             found.setdefault((each.obj["spec"]["ports"][0]["targetPort"], *map(key_of, each.pods)), each)
         return [each for each in found.values() if each not in kept]
 
-    def _answering(self, services: list[Service]) -> list[Service]:
+    def _answering(self, services: list[Service], kept: list[Service]) -> list[Service]:
         """Try a few requests, and return the Services that need users and answer them."""
         created = [parse_timestamp(each.obj["metadata"]["creationTimestamp"]) for each in self._services]
         self.runner.run(max(max(created, default=0) + DELAY_MIN - self.runner.now(), 0))
@@ -154,14 +149,31 @@ class Users:
                 each.path = _probe_path(each)
             self._send(retried, TRIAL_RATE)
             failures = self._trial()
-        if not self.options.services and any(each.name not in self._called for each in self._services if each.pods):
-            self._send([each for each in services if each.name in self._called and not self._is_exposed(each)], 0)
+        if not self.options.services:
+            self._send(self._internal(services, kept, failures), 0)
         for each in services:
             if each.rate and each.name in failures:
                 self._give_up(each, failures[each.name])
             elif each.rate and each.path != "/":
                 self.plan.assume(each.document, "", OTHER_PATH, path=each.path)
         return [each for each in services if each.rate]
+
+    def _internal(self, services: list[Service], kept: list[Service], failures: dict[str, set[str]]) -> list[Service]:
+        """Return the Services that need no users. A failing entry point or a wrong target port must still be reported."""
+        if self._is_first_baseline:
+            has_entry = any(each.name not in self._callers for each in self._services if each.pods)
+            return [
+                each for each in services if has_entry and each.name in self._callers and not self._is_exposed(each)
+            ]
+        calls = defaultdict(list)
+        for each in self._services:
+            assumed = (workload for workload, names in self.assumed_calls.items() if each.name in names)
+            for workload in (*assumed, *self._callers.get(each.name, ())):
+                calls[workload].append(each)
+        needed = entry_points([each for each in services if each.name not in failures], kept, calls, self._is_exposed)
+        needed += [each for each in entry_points(services, kept, calls, self._is_exposed) if each.name in failures]
+        refusing = {name for name, outcomes in failures.items() if outcomes == {Outcome.REFUSED}} - self._callers.keys()
+        return [each for each in services if each not in needed and each.name not in refusing]
 
     def _give_up(self, service: Service, outcomes: set[str]) -> None:
         self._send([service], 0)
@@ -210,12 +222,12 @@ class Users:
         since = self.runner.now() + LAG
         self.runner.run(LAG + TRIAL_SECONDS)
         self.runner.save()
-        servers = {str(key_of(pod)) for each in self._services for pod in each.pods}
+        servers = {str(key_of(pod)): workload_of(pod) for each in self._services for pod in each.pods}
         failures = defaultdict(set)
         for entry in counted_between(self.runner.cluster.pk, since, self.runner.now()):
             for path in entry.paths:
                 if path.client in servers:
-                    self._called.add(path.service)
+                    self._callers[path.service].add(servers[path.client])
                 elif not path.client and path.outcome != Outcome.SUCCESS:
                     failures[path.service].add(path.outcome)
         return failures
