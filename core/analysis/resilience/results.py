@@ -12,6 +12,7 @@ from core.analysis.resilience.serialization import decoded
 
 VERSION = 1
 FIRST_BASELINE, BASELINE = 1, 2  # editions of the rules for nodes, users and availability
+DEFAULT_NODES, NODES_MAX = -1, 20
 
 
 class Verdict(StrEnum):
@@ -238,11 +239,12 @@ class Options:
     """`rate` is the number of requests per second for each Service. Empty `services` or `faults` select the default.
 
     `rates` replaces it for some Services, so that the trial of a remedy gets the same load as the original.
+    By default, each zone has two `nodes`, so that a Pod with a zonal disk can move, and there are at least three.
     """
 
     seed: int = 1
     rate: int = 50
-    nodes: int = 3
+    nodes: int = DEFAULT_NODES
     zones: int = 3
     services: tuple[str, ...] = ()
     faults: tuple[str, ...] = ()
@@ -250,6 +252,12 @@ class Options:
     objective: Objective | None = None
     rates: dict[str, int] = field(default_factory=dict)
     baseline: int = BASELINE
+
+    def __post_init__(self) -> None:
+        if self.nodes == DEFAULT_NODES:
+            nodes = 3 if self.baseline == FIRST_BASELINE else max(2 * self.zones, 3)
+            object.__setattr__(self, "nodes", min(nodes, NODES_MAX))
+        object.__setattr__(self, "zones", min(self.zones, self.nodes))
 
 
 @dataclass(frozen=True, slots=True)

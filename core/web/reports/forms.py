@@ -1,8 +1,10 @@
 """Reads the form that starts a run."""
 
+from typing import Any
+
 from django.http import HttpRequest
 
-from core.analysis.resilience.results import Options
+from core.analysis.resilience.results import BASELINE, Options
 from core.lib.language import marked, tr
 
 UPLOAD_MAX = 4 << 20  # bytes of all files
@@ -21,23 +23,28 @@ class BadForm(ValueError):
     """The message says what to change, in the reader's language."""
 
 
-def options_of(request: HttpRequest) -> Options:
+def options_of(request: HttpRequest, baseline: int = BASELINE) -> Options:
     """Return the options. A field that is missing has its default. Raises BadForm."""
-    numbers = {}
+    numbers: dict[str, Any] = {}
     for name, (label, least, most) in NUMBERS.items():
-        text = request.POST.get(name, "").strip() or str(getattr(Options(), name))
+        if not (text := request.POST.get(name, "").strip()):
+            continue
         if not text.isdecimal() or len(text) > len(str(most)) or not least <= int(text) <= most:
             raise BadForm(
                 tr("{label}: enter a whole number from {least} to {most}", label=tr(label), least=least, most=most)
             )
         numbers[name] = int(text)
-    return Options(
-        seed=numbers["seed"],
-        rate=numbers["rate"],
-        nodes=numbers["nodes"],
-        zones=min(numbers["zones"], numbers["nodes"]),
-        advice="skip-advice" not in request.POST,
-    )
+    return Options(**numbers, advice="skip-advice" not in request.POST, baseline=baseline)
+
+
+def fields_of(options: Options, *, is_upload: bool) -> list[tuple[str, str, int, int, int | str]]:
+    """Return each field with its value from a run. The number of nodes stays empty unless the user chose it."""
+    values: dict[str, int | str] = {
+        name: min(max(getattr(options, name), least), most) for name, (_, least, most) in NUMBERS.items()
+    }
+    if not is_upload or options.nodes == Options(zones=options.zones, baseline=options.baseline).nodes:
+        values["nodes"] = ""
+    return [(name, *NUMBERS[name], value) for name, value in values.items()]
 
 
 def files_of(request: HttpRequest) -> dict[str, bytes]:

@@ -11,11 +11,12 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from core.analysis.resilience.results import Options, Report
+from core.analysis.resilience.results import BASELINE, Options, Report
 from core.lib.language import language, retold, tr
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, Requester
+from core.web.common import hooks
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.found import cluster_named
@@ -49,7 +50,7 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
     }
     if run:
         context |= _report_context(request, stored, run)
-    context |= _form_context(request, context["report"].options if run else Options())
+    context |= _form_context(request, context["report"].options if run else Options(), run)
     response = render(request, "resilience/run.html" if request.htmx else "resilience/page.html", context)
     response.headers["Content-Security-Policy"] = BOTH
     return response
@@ -61,7 +62,8 @@ def start(request: HttpRequest, name: str = "") -> HttpResponse:
     scope = _scope(request, name)
     try:
         files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
-        run = jobs.start(scope, _requester(visitor_of(request)), files, forms.options_of(request))
+        baseline = hooks.graded_baseline(scope.cluster) if scope.cluster else None
+        run = jobs.start(scope, _requester(visitor_of(request)), files, forms.options_of(request, baseline or BASELINE))
     except (forms.BadForm, JobFailed) as error:
         messages.error(request, retold(str(error)))
         return redirect(_url(scope.cluster))
@@ -169,13 +171,10 @@ def _report_context(request: HttpRequest, stored: list[ResilienceRun], run: Resi
     }
 
 
-def _form_context(request: HttpRequest, options: Options) -> dict[str, Any]:
+def _form_context(request: HttpRequest, options: Options, run: ResilienceRun | None) -> dict[str, Any]:
     return {
         "options": options,
-        "numbers": [
-            (name, label, least, most, min(max(getattr(options, name), least), most))
-            for name, (label, least, most) in forms.NUMBERS.items()
-        ],
+        "numbers": forms.fields_of(options, is_upload=bool(run and run.files)),
         "upload": {"bytes": forms.UPLOAD_MAX, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES},
         "clusters": visitor_of(request).clusters().filter(guest=False)[:CLUSTERS_MAX],
     }

@@ -1,5 +1,6 @@
 """The life of a run in the dashboard. The tests supply the results of its jobs."""
 
+import json
 import queue
 import threading
 
@@ -19,6 +20,7 @@ from core.web.reports.stored_baseline import StoredBaseline
 from tests.support.machine import eventually
 from tests.support.teaching.classroom.people import gather
 from tests.support.teaching.classroom.routes import is_refused
+from tests.support.upgrade.clusters import FIXTURES
 from tests.support.web.reports.samples import NODE, ONE_REPLICA, THREE_REPLICAS
 from tests.support.world import World
 
@@ -126,6 +128,25 @@ def test_a_run_is_compared_with_the_previous_one_of_its_files(client, children):
         assert "1 field changed" in client.get(PAGE + address).text
     for address in ("?run=2", "?run=3&with=", "?run=3&with=3"):
         assert "field changed" not in client.get(PAGE + address).text
+
+
+def test_a_stored_report_of_the_first_baseline_opens_and_is_compared_with_a_warning(client, children):
+    for _ in range(2):
+        upload(client)
+        children.send(ONE_REPLICA)
+    assert "different baselines" not in client.get(PAGE).text
+    ResilienceRun.objects.filter(number=1).update(report=json.loads((FIXTURES / "2f1a4656-report.json").read_text()))
+    assert 'max="12" value=""' in client.get(f"{PAGE}?run=1").text
+    for address in ("", "report.html?run=2"):
+        assert "different baselines" in client.get(PAGE + address).text
+
+
+@pytest.mark.parametrize(("field", "nodes"), [("", 4), ("3", 3)])
+def test_the_form_keeps_only_a_chosen_number_of_nodes(client, children, field, nodes):
+    upload(client, nodes=field, zones="2")
+    children.send([Assumption("bad")])
+    assert children.requests[0][1].nodes == nodes
+    assert f'max="12" value="{field}"' in client.get(PAGE).text
 
 
 def test_a_double_click_starts_one_run(client, children):

@@ -9,7 +9,7 @@ from core.analysis.resilience.baseline.applying import patch
 from core.analysis.resilience.baseline.plan import Plan, Template
 from core.analysis.resilience.baseline.replicas import replicas_of
 from core.analysis.resilience.manifests.model import bad_input
-from core.analysis.resilience.results import Assumption, Options
+from core.analysis.resilience.results import NODES_MAX, Assumption, Options
 from core.kubernetes.runtime.machine import capacity, counts_of
 from core.lib.kube.objects import Obj, clone, condition, key_of, labels_of
 from core.lib.kube.pods import resources_of
@@ -19,7 +19,6 @@ from core.lib.language import noted
 from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 
-NODES_MAX = 20
 USABLE = 0.7  # of a node; the rest is for the system, rollouts and gaps between Pods
 ORDINARY, LARGE = "worker", "large"
 JOIN_SECONDS = 5
@@ -81,9 +80,8 @@ def nodes_for(plan: Plan, options: Options) -> Nodes:
     """Return nodes that still hold all Pods after the loss of a zone. Raises BadInput."""
     if not 1 <= options.nodes <= NODES_MAX or options.zones < 1:
         raise bad_input(BAD_SHAPE.format(most=NODES_MAX))
-    zones = min(options.zones, options.nodes)
-    large = [Nodes(LARGE, count, zones) for count in range(options.nodes, NODES_MAX + 1)]
-    choices = [Nodes(ORDINARY, options.nodes, zones), *large]
+    large = [Nodes(LARGE, count, options.zones) for count in range(options.nodes, NODES_MAX + 1)]
+    choices = [Nodes(ORDINARY, options.nodes, options.zones), *large]
     return next((nodes for nodes in choices if _fits(plan.templates(), nodes)), large[-1])
 
 

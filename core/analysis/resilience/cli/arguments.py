@@ -9,7 +9,7 @@ from typing import Any
 from core.analysis.resilience.faults import chaos_mesh
 from core.analysis.resilience.faults.registry import FAULTS
 from core.analysis.resilience.manifests.model import Manifests, bad_input
-from core.analysis.resilience.results import Objective, Options
+from core.analysis.resilience.results import DEFAULT_NODES, Objective, Options
 from core.lib.kube.numbers import count, measure
 
 DEFAULTS = Options()
@@ -34,9 +34,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     repeated("--service", metavar="[NAMESPACE/]NAME", help="send users to this Service; repeatable")
     repeated("--fault", metavar="FAULT[,…]", help="run only these faults, such as `node,drain,rollout`")
     for name, (least, most, text) in NUMBERS.items():
-        default = getattr(DEFAULTS, name)
+        default = DEFAULT_NODES if name == "nodes" else getattr(DEFAULTS, name)
+        shown = "two for each zone, and at least 3" if name == "nodes" else default
         parse = partial(_integer, least, most)
-        add(f"--{name}", type=parse, default=default, metavar="N", help=f"{text} (default: {default})")
+        add(f"--{name}", type=parse, default=default, metavar="N", help=f"{text} (default: {shown})")
     repeated("--max-outage", type=_outage, metavar="[FAULT=]SECONDS", help="objective for the outage; repeatable")
     repeated(
         "--max-failed",
@@ -58,7 +59,7 @@ def options_of(arguments: dict[str, Any]) -> Options:
         seed=arguments["seed"],
         rate=arguments["rate"],
         nodes=arguments["nodes"],
-        zones=min(arguments["zones"], arguments["nodes"]),
+        zones=arguments["zones"],
         services=tuple(dict.fromkeys(arguments["service"])),
         faults=tuple(dict.fromkeys(faults)),
         advice=not arguments["no_advice"],

@@ -10,7 +10,7 @@ from tests.support.compare.resilience.recordings import DESIGNS
 
 def outcomes_of(design: str) -> dict[str, Outcome]:
     manifests = read_files({DESIGNS[design].name: DESIGNS[design].read_bytes()})
-    *_, report = analyze(manifests, Options(faults=tuple(FAULTS), advice=False), workers=1)
+    *_, report = analyze(manifests, Options(nodes=3, faults=tuple(FAULTS), advice=False), workers=1)
     assert isinstance(report, Report)
     return {row.fault: _outcome_of(row) for row in report.rows}
 

@@ -5,11 +5,13 @@ import threading
 from dataclasses import replace
 from functools import cache
 from queue import Queue
+from unittest.mock import Mock
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 
+from core.analysis.resilience.results import FIRST_BASELINE
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
 from core.simulator.engine.history import forks
 from core.simulator.jobs import positions
@@ -218,6 +220,10 @@ def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypa
     assert "A node is drained" in client.get(f"{learner.url}report.html").text
     (row,) = Client().get(f"/class/{classroom.code}/").context["ranking"]
     assert (row["best"], row["result"].is_met) == (2, True)
+
+    monkeypatch.setattr("core.web.reports.jobs.start", start := Mock(return_value=None))
+    client.post(reverse("report", args=[learner.cluster.name]) + "start", {"source": "cluster"})
+    assert start.call_args.args[-1].baseline == row["result"].report["options"]["baseline"] == FIRST_BASELINE
 
     queue = JobQueue()
     queue.add(Job(Request("report", Requester(f"student {student.enrollment_id}", is_limited=True)), None))

@@ -38,7 +38,7 @@ def _result(state: Checkpoint, first: Checkpoint, beginning: Beginning, step: Re
     copy = VirtualCluster.restore(state)
     if problems := guard_rails.before(copy.look(), beginning, step) or _remove_users(copy):
         return replace(refused, problems=problems)
-    options = Options(faults=tuple(step.max_outage), advice=False)
+    options = Options(faults=tuple(step.max_outage), advice=False, baseline=step.baseline)
     items = analyze(copy.state(), options, workers=1)
     baseline = next(item for item in items if isinstance(item, Baseline))
     if problems := _baseline_problems(baseline, first, beginning, step):

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from core.analysis.resilience.faults.registry import FAULTS
+from core.analysis.resilience.results import FIRST_BASELINE
 from core.lib.language import phrase
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import Must
@@ -29,6 +30,7 @@ class Resilience(Step):
 
     kind: ClassVar[str] = "resilience"
     word: ClassVar[str] = phrase("game day")
+    baseline: ClassVar[int] = FIRST_BASELINE  # authors have chosen their limits for its figures
 
     max_outage: Mapping[str, int]
     budget: ResourceBudget
