@@ -28,7 +28,7 @@ def rows(baseline: Baseline, options: Options, workers: int = WORKERS_MAX) -> Ge
     """Yield the row of each selected fault as soon as it is known. The result does not depend on `workers`."""
     if baseline.start_incident:
         return
-    application = survey(baseline.checkpoint, baseline.workloads)
+    application = survey(baseline.checkpoint, baseline.workloads, options, baseline.calls)
     known = (*FAULTS, *chaos_mesh.faults_of(baseline.chaos))
     faults = [fault for fault in known if not options.faults or fault.key in options.faults]
     table = [(fault, list(fault.targets(application))) for fault in faults]

@@ -1,6 +1,6 @@
 """Turns the runs of a fault into its row. A fault is survived only if every target is, beyond doubt. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from core.analysis.incidents.selection import selects
@@ -8,13 +8,19 @@ from core.analysis.resilience.faults.fault import Fault, about_images, listed
 from core.analysis.resilience.measuring.application import Application, Doubt, Target, label_of, name_of
 from core.analysis.resilience.measuring.run import Measurement
 from core.analysis.resilience.measuring.safeguards import has_pre_stop, is_probed
-from core.analysis.resilience.results import Row, Verdict
+from core.analysis.resilience.results import Figures, Row, Verdict
 from core.lib.kube.pods import workload_of
 from core.lib.language import noted
 
 SEVERITY = (Verdict.SURVIVED, Verdict.NOT_JUDGED, Verdict.BLOCKED, Verdict.FAILED)
 
-UNAVAILABLE = noted("Unavailable, although the users' requests may not show it: {names}.")
+FIRST_UNAVAILABLE = noted("Unavailable, although the users' requests may not show it: {names}.")
+UNAVAILABLE = noted("Partly or wholly down, judged by the state of the Pods: {names}.")
+NO_MAJORITY = noted("Without a majority of its members: {names}.")
+LOST_DATA = noted("The data of {names} is lost, because it is not on a persistent volume.")
+UNCERTAIN = noted("{names} may lose a primary or a majority. Failover is not simulated.")
+UNKNOWN_HOOK = noted("The preStop hook of {names} is not simulated, so its effect is unknown.")
+ASSUMED_CALL = noted("The report assumes that each request to {services} needs {service}.")
 INCOMPLETE = noted("Short of working Pods at the end: {names}.")
 UNHEALTHY = noted("Failing even without a fault: {names}.")
 UNPROBED = noted("No readiness probe checks the server, and the start time of {images} is unknown.")
@@ -26,6 +32,7 @@ NEEDS_FORCE = noted("Draining {node} needs --force, which deletes {pods} for goo
 
 def row_of(fault: Fault, application: Application, runs: Sequence[tuple[Target, Measurement]]) -> Row:
     """Return the row of the worst target. It also names what has blocked any other."""
+    runs = [run for run in runs if "/".join(run[0].name.split("/")[:3]) not in application.unrelated]
     if not runs:
         return Row(fault.key, fault.title, Verdict.NOT_APPLICABLE, reason=fault.without_targets)
     rows = [_row_for_target(fault, application, target, measured) for target, measured in runs]
@@ -52,13 +59,16 @@ def _severity(row: Row, rate: float) -> tuple[float, ...]:
 
 def _row_for_target(fault: Fault, application: Application, target: Target, measured: Measurement) -> Row:
     row = Row(fault.key, fault.title, Verdict.NOT_JUDGED, target.name, target.title)
+    if target.lost_s and not target.experiment:
+        return _assumed_loss(row, application, target)
     if doubt := _doubt(application, target, measured):
         return replace(row, reason=doubt.reason, images=doubt.images, unjudged=(doubt.reason,))
     without_outage = Verdict.BLOCKED if measured.blockers else Verdict.SURVIVED
+    has_failed = measured.figures.outage_s or _about(LOST_DATA, application, measured.lost_data)
     incident = measured.incident
     return replace(
         row,
-        verdict=Verdict.FAILED if measured.figures.outage_s else without_outage,
+        verdict=Verdict.FAILED if has_failed else without_outage,
         reason=_reason(application, target, measured),
         blockers=measured.blockers,
         figures=measured.figures,
@@ -70,6 +80,27 @@ def _row_for_target(fault: Fault, application: Application, target: Target, meas
     )
 
 
+def _assumed_loss(row: Row, application: Application, target: Target) -> Row:
+    """No simulated program calls the Service, so a run would only repeat the assumption."""
+    seconds = target.lost_s
+    outage = Figures(outage_s=seconds, recovery_s=seconds, outage_share=1.0)
+    counts = {name: round(application.rates[name] * seconds) for name in application.entries_to(target.ignored)}
+    names = listed(label_of(f"Service/{name}") for name in counts)
+    return replace(
+        row,
+        verdict=Verdict.FAILED,
+        reason=ASSUMED_CALL.format(services=names, service=label_of(f"Service/{target.ignored}")),
+        figures=replace(outage, requests=round(sum(application.rates.values()) * seconds), failed=sum(counts.values())),
+        services={name: replace(outage, requests=count, failed=count) for name, count in counts.items()},
+    )
+
+
+def _about(message: str, application: Application, names: Iterable[str]) -> str:
+    """Return the message about those of `names` that a row counts, if there are any."""
+    labels = [label_of(name) for name in names if name not in application.unrelated]
+    return message.format(names=listed(labels)) if labels else ""
+
+
 def _failures(measured: Measurement) -> str:
     """The incident's own title has the share of failures at one moment, which would contradict the row."""
     failing = [label_of(f"Service/{name}") for name, figures in measured.services.items() if figures.failed]
@@ -77,15 +108,20 @@ def _failures(measured: Measurement) -> str:
 
 
 def _doubt(application: Application, target: Target, measured: Measurement) -> Doubt | None:
+    if _about(LOST_DATA, application, measured.lost_data):
+        return None
+    has_other_cause = measured.blockers or measured.unavailable or measured.workloads.keys() - application.unrelated
+    if not has_other_cause and (reason := _about(UNKNOWN_HOOK, application, measured.unknown_hooks)):
+        return Doubt(reason)
     if measured.figures.outage_s:
         return target.doubt_if_failed
     if measured.flaw:
         return Doubt(measured.flaw)
     if measured.blockers:
         return None
-    if application.unhealthy:
-        return Doubt(_unhealthy(application))
-    racing = (image for name in measured.racing for image in application.stand_ins[name])
+    if reasons := _unknowns(application, measured):
+        return Doubt(reasons[0])
+    racing = (image for name in set(measured.racing) - application.unrelated for image in application.stand_ins[name])
     if doubt := about_images(noted("The result depends on the unknown start time of {images}."), racing):
         return doubt
     if target.doubt or measured.figures.requests or (target.stops_pods and application.watched):
@@ -96,7 +132,7 @@ def _doubt(application: Application, target: Target, measured: Measurement) -> D
 def _unsafe_replacement(application: Application, measured: Measurement) -> Doubt | None:
     for pod in application.own_pods:
         services = {name: each for name, each in application.services.items() if selects(each, pod)}
-        if name_of(pod) not in measured.replaced or not services:
+        if name_of(pod) not in measured.replaced or not services or workload_of(pod) in application.unrelated:
             continue
         images = application.stand_ins[workload_of(pod)]
         if images and not all(is_probed(each, pod) for each in services.values()):
@@ -109,12 +145,13 @@ def _unsafe_replacement(application: Application, measured: Measurement) -> Doub
 
 def _may_be_worse(application: Application, target: Target, measured: Measurement) -> tuple[str, ...]:
     """Return why the figures of an outage are only a lower bound, which cannot show that it is within a limit."""
-    reasons = measured.flaw, _unhealthy(application), target.doubt.reason if target.doubt else ""
+    reasons = measured.flaw, *_unknowns(application, measured), target.doubt.reason if target.doubt else ""
     return tuple(filter(None, reasons))
 
 
-def _unhealthy(application: Application) -> str:
-    return UNHEALTHY.format(names=listed(map(label_of, application.unhealthy))) if application.unhealthy else ""
+def _unknowns(application: Application, measured: Measurement) -> list[str]:
+    reasons = _about(UNHEALTHY, application, application.unhealthy), _about(UNCERTAIN, application, measured.uncertain)
+    return list(filter(None, reasons))
 
 
 def _reason(application: Application, target: Target, measured: Measurement) -> str:
@@ -124,6 +161,10 @@ def _reason(application: Application, target: Target, measured: Measurement) -> 
         return NEEDS_FORCE.format(node=target.drain, pods=listed(bare))
     if measured.blockers:
         return DRAIN_BLOCKED.format(node=target.drain, blockers=listed(measured.blockers))
-    if measured.figures.uncounted_s:
-        return UNAVAILABLE.format(names=listed(map(label_of, measured.unavailable)))
-    return INCOMPLETE.format(names=listed(map(label_of, measured.incomplete))) if measured.incomplete else ""
+    unavailable = FIRST_UNAVAILABLE if application.is_first_baseline else UNAVAILABLE
+    return (
+        _about(LOST_DATA, application, measured.lost_data)
+        or _about(NO_MAJORITY, application, measured.lost_majority)
+        or _about(unavailable, application, measured.unavailable if measured.figures.uncounted_s else ())
+        or _about(INCOMPLETE, application, measured.incomplete)
+    )

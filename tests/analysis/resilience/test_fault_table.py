@@ -4,13 +4,11 @@ import json
 from dataclasses import replace
 
 import pytest
-import yaml
 
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import deploy
 from core.analysis.resilience.faults.fault import Fault, experiment
 from core.analysis.resilience.injection import replay
-from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.measuring import run
 from core.analysis.resilience.measuring.application import Doubt, Target
 from core.analysis.resilience.measuring.copies import temporary_copy
@@ -18,32 +16,9 @@ from core.analysis.resilience.measuring.survey import survey
 from core.analysis.resilience.results import Figures, Objective, Options, Report, Row, Verdict
 from core.analysis.resilience.table import rows
 from core.analysis.resilience.verdicts import row_of
+from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
-
-PROBE = {"readinessProbe": {"tcpSocket": {"port": 8080}}}
-GRACEFUL = PROBE | {"lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}
-DESCRIPTION = 'ports = [8080]\n[[responses]]\npath = "/"\n'
-
-
-def workload(name, kind="Deployment", container=GRACEFUL, pod=None, **spec):
-    containers = [{"name": "main", "image": f"acme/{name}:1", "ports": [{"containerPort": 8080}], **container}]
-    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": containers, **(pod or {})}}
-    spec |= {"selector": {"matchLabels": {"app": name}}, "template": template}
-    return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
-
-
-def service(name, **spec):
-    spec |= {"selector": {"app": name}, "ports": [{"port": 80, "targetPort": 8080}]}
-    return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
-
-
-WEB = [workload("web", replicas=3), service("web")]
-
-
-def manifests(objects, **descriptions):
-    files = {f"image.{name}.toml": (DESCRIPTION + text).encode() for name, text in descriptions.items()}
-    return read_files({"app.yaml": yaml.safe_dump_all(json.loads(json.dumps(objects))).encode(), **files})
 
 
 def report_of(objects, faults, **descriptions):

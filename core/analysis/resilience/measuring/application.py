@@ -1,9 +1,10 @@
 """What a run without a fault has shown about the application, and the targets that faults choose in it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Experiment
+from core.analysis.resilience.stores import Store
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of
 
@@ -32,6 +33,7 @@ class Target:
     min_s, max_s   the run lasts at least `min_s`, and ends at `max_s` unless Pods are still being replaced
     doubt          turns "survived" into "not judged";  doubt_if_failed  does the same to "failed"
     ignored        the Service that the fault itself breaks, so that only its callers are judged
+    lost_s         for how long that Service is unreachable for assumed calls; this needs no experiment
     rollout        the workload whose rollout has to finish;  drain  the node that has to become empty
     stops_pods     the fault has missed its target if no Pod changes
     defect         it has also missed unless a Pod with this annotation and value starts
@@ -49,6 +51,7 @@ class Target:
     drain: str = ""
     stops_pods: bool = False
     defect: tuple[str, str] | None = None
+    lost_s: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +67,9 @@ class Application:
     stand_ins   the images whose program is not simulated, by workload;  unknown_callers  those that may make calls
     api_clients the unknown images that have permissions in the Kubernetes API
     unhealthy   what fails even without a fault, by `Kind/namespace/name`
+    backends    the workloads behind each Service
+    calls       the Services that each workload calls;  assumed  those with a call that is not simulated
+    unrelated   the workloads and Services that no row counts: idle ones, and those outside `Options.services`
     """
 
     workloads: dict[str, Obj]
@@ -84,11 +90,31 @@ class Application:
     unknown_callers: tuple[str, ...]
     api_clients: tuple[str, ...]
     unhealthy: tuple[str, ...]
+    is_first_baseline: bool = True
+    backends: dict[str, set[str]] = field(default_factory=dict)
+    calls: dict[str, set[str]] = field(default_factory=dict)
+    assumed: set[str] = field(default_factory=set)
+    unrelated: set[str] = field(default_factory=set)
+    stores: dict[str, Store] = field(default_factory=dict)
 
     @property
     def own_pods(self) -> list[Obj]:
         """The Pods of the application's workloads."""
         return [pod for pod in self.pods if workload_of(pod) in self.workloads]
+
+    def services_of(self, workload: str) -> set[str]:
+        """Return the Services that select a workload's Pods."""
+        return {name for name, workloads in self.backends.items() if workload in workloads}
+
+    def entries_to(self, service: str) -> list[str]:
+        """Return the other Services whose users need this one."""
+        return [name for name in sorted(self.rates) if name != service and service in self.reached_from(name)]
+
+    def reached_from(self, *entries: str) -> set[str]:
+        """Return these Services, and all that they call directly or indirectly."""
+        workloads = (each for name in entries for each in self.backends.get(name, ()))
+        added = {name for each in workloads for name in self.calls.get(each, ())}.difference(entries)
+        return self.reached_from(*entries, *added) if added else set(entries)
 
 
 def name_of(obj: Obj) -> str:

@@ -34,26 +34,35 @@ class PodState(NamedTuple):
 class Sample:
     """`pods` has the state of each Pod by UID. The Pods of the workloads in `listening` need an open port."""
 
-    def __init__(self, runner: Runner, listening: Collection[str]) -> None:
+    def __init__(self, runner: Runner, listening: Collection[str], previous: "Sample | None" = None) -> None:
         self._objects = runner.host.server.cache
         self.live_nodes = set(runner.host.tasks.disks)
         self.pods: dict[str, PodState] = {}
         sandboxes = sandboxes_of(runner)
+        self._by_workload: dict[str, list[PodState]] = {}
         for pod in runner.all("pods"):
             if not is_finished(pod):
                 workload = workload_of(pod)
                 is_up = _is_up(pod, sandboxes.get(name_of(pod)), must_listen=workload in listening)
-                self.pods[pod["metadata"]["uid"]] = PodState(pod, workload, is_ready(pod), is_up, is_deleting(pod))
+                state = PodState(pod, workload, is_ready(pod), is_up, is_deleting(pod))
+                self.pods[pod["metadata"]["uid"]] = state
+                self._by_workload.setdefault(workload, []).append(state)
+        self.has_changed: bool = not previous or (previous.pods, previous.live_nodes) != (self.pods, self.live_nodes)
+
+    def stopped_since(self, previous: "Sample") -> list[PodState]:
+        """Return the Pods that stopped as soon as they were deleted, as the dead endpoints that they briefly were."""
+        kept = {uid for uid, pod in self.pods.items() if pod.is_up or not pod.is_deleting}
+        gone = (pod for uid, pod in previous.pods.items() if uid not in kept)
+        return [pod._replace(is_up=False) for pod in gone if pod.is_serving and not pod.is_deleting]
 
     def pods_of(self, workload: str) -> list[PodState]:
         """Return the Pods of a workload."""
-        return [pod for pod in self.pods.values() if pod.workload == workload]
+        return self._by_workload.get(workload, [])
 
     def is_available(self, name: str, obj: Obj) -> bool:
         """Return whether all connections to a Service would succeed, or whether a workload can do its work."""
         if name.startswith("Service/"):
-            pods = [pod for pod in self.pods.values() if selects(obj, pod.obj)]
-            return any(pod.is_serving for pod in pods) and not any(pod.is_dead_endpoint for pod in pods)
+            return not failing_share([pod for pod in self.pods.values() if selects(obj, pod.obj)])
         pods = self.pods_of(name)
         served = {node_of(pod.obj) for pod in pods if pod.is_serving}
         if name.startswith("DaemonSet/"):  # no Pod does the work of another node's Pod
@@ -78,6 +87,13 @@ class Sample:
     def _find(self, workload: str) -> Obj | None:
         kind, namespace, name = workload.split("/")
         return self._objects.get(RESOURCES[kind], namespace, name)
+
+
+def failing_share(pods: Collection[PodState]) -> float:
+    """Return the share of the connections to these Pods that would fail."""
+    serving = sum(pod.is_serving for pod in pods)
+    dead = sum(pod.is_dead_endpoint for pod in pods)
+    return dead / (dead + serving) if serving else 1.0
 
 
 def sandboxes_of(runner: Runner) -> dict[str, Pod]:

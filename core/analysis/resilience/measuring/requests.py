@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection
+from dataclasses import replace
 from itertools import pairwise
 
 from core.analysis.resilience.results import Figures
@@ -21,6 +22,12 @@ class Series:
         self.requests: Counter[int] = Counter()
         self.failed: Counter[int] = Counter()
 
+    def add(self, second: int, weight: int, *, has_failed: bool) -> None:
+        """Count `weight` equal requests."""
+        self.requests[second] += weight
+        if has_failed:
+            self.failed[second] += weight
+
     def outage(self) -> set[int]:
         """Return the seconds in which requests were failing."""
         seconds = set(self.failed)
@@ -35,6 +42,7 @@ class RequestCounter:
 
     def __init__(self, runner: Runner, generators: Collection[str], ignored: Collection[str] = ()) -> None:
         self.services: defaultdict[str, Series] = defaultdict(Series)
+        self.received: defaultdict[str, Series] = defaultdict(Series)  # including calls
         self.outside: Counter[str] = Counter()
         self.calls: Counter[tuple[str, str]] = Counter()  # by client Pod and Service
         self.busy_pods: set[str] = set()
@@ -51,6 +59,9 @@ class RequestCounter:
         if not (exchange.weight and exchange.service):
             return
         self.busy_pods.add(exchange.pod)
+        second = max(int(exchange.time) - self._start, 0)
+        has_failed = outcome_of(exchange) != Outcome.SUCCESS
+        self.received[exchange.service].add(second, exchange.weight, has_failed=has_failed)
         if not exchange.client:
             self.outside[exchange.service] += exchange.weight
         elif not self._is_generator(exchange.client):
@@ -58,16 +69,20 @@ class RequestCounter:
             return
         if exchange.service in self._ignored:
             return
-        second = max(int(exchange.time) - self._start, 0)
-        series = self.services[exchange.service]
-        series.requests[second] += exchange.weight
-        if outcome_of(exchange) != Outcome.SUCCESS:
-            series.failed[second] += exchange.weight
+        self.services[exchange.service].add(second, exchange.weight, has_failed=has_failed)
+        if has_failed:
             self.last_failure = max(self.last_failure, second)
 
     def _is_generator(self, name: str) -> bool:
         pod = self._pods.by_key(name) if self._generators else None
         return pod is not None and workload_of(pod) in self._generators
+
+
+def figures_of_shares(series: Series, shares: dict[int, float], end: int) -> Figures:
+    """Add up one workload's run. `shares` follow from the state of its Pods, so they need no requests."""
+    series.failed |= Counter({second: series.requests[second] for second, share in shares.items() if share == 1})
+    figures = figures_of([series], set(shares), end)
+    return replace(figures, outage_share=round(sum(shares.values()) / len(shares), 4)) if shares else figures
 
 
 def figures_of(counted: Collection[Series], unavailable: set[int], end: int) -> Figures:

@@ -8,6 +8,7 @@ from core.analysis.resilience import injection
 from core.analysis.resilience.incidents import incident_of
 from core.analysis.resilience.measuring.application import Application, Target, label_of, name_of
 from core.analysis.resilience.measuring.availability import PodState, Sample
+from core.analysis.resilience.measuring.outages import Outages
 from core.analysis.resilience.measuring.requests import RequestCounter, figures_of
 from core.analysis.resilience.measuring.timeline import Timeline
 from core.analysis.resilience.results import Experiment, Figures, Incident, TimelineEntry
@@ -37,6 +38,8 @@ class Measurement:
     blockers      what keeps the drain or the rollout from finishing
     workloads     the failures that each workload has caused itself, if any
     lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
+    uncertain     the StatefulSets that may have lost a primary or a majority
+    unknown_hooks the workloads whose Pods stopped at once, because their preStop hook is not simulated
     """
 
     seconds: int = 0
@@ -53,6 +56,8 @@ class Measurement:
     workloads: dict[str, Figures] = field(default_factory=dict)
     lost_majority: tuple[str, ...] = ()
     lost_data: tuple[str, ...] = ()
+    uncertain: tuple[str, ...] = ()
+    unknown_hooks: tuple[str, ...] = ()
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
@@ -76,11 +81,16 @@ class Run:
         self.runner = runner
         self.application = application
         self.target = target
-        ignored = {target.ignored, *(name.removeprefix("Service/") for name in application.unhealthy)}
+        ignored = {
+            target.ignored,
+            *(name.removeprefix("Service/") for name in (*application.unhealthy, *application.unrelated)),
+        }
         self.counter = RequestCounter(runner, application.generators, ignored)
         self.first = self.sample = Sample(runner, application.listening)
         self.workloads = list(filter(self.first.is_complete, application.workloads))
         self.timeline = Timeline(self.first, runner.all("nodes"), application.workloads)
+        self.outages = Outages(application, target, self.first)
+        self.down: list[str] = []
         self.stalled_after = STALLED + max(map(_delays, application.workloads.values()), default=0)
         self.unavailable: defaultdict[str, set[int]] = defaultdict(set)
         self.affected: set[str] = set()
@@ -93,15 +103,18 @@ class Run:
     def observe(self, second: int) -> None:
         """Look at the copy."""
         self.second = second
-        self.sample = Sample(self.runner, self.application.listening)
+        self.sample = Sample(self.runner, self.application.listening, self.sample if second else None)
         self.timeline.add(second, self.sample, self.runner.all("nodes"))
-        down = [name for name, obj in self.application.watched.items() if not self.sample.is_available(name, obj)]
-        for name in down:
+        if not self.application.is_first_baseline:
+            self.outages.add(second, self.sample)
+        if self.sample.has_changed:
+            self.down = [name for name, obj in self.application.watched.items() if self._is_down(name, obj)]
+        for name in self.down:
             self.unavailable[name].add(second)
         self.incomplete = [name for name in self.workloads if not self.sample.is_complete(name)]
         self.racing.update(filter(self.sample.has_only_terminating_pods, self.incomplete))
         self.has_defect_run = self.has_defect_run or self._is_defect_running()
-        if down or self.incomplete or self._awaited():
+        if self.down or self.incomplete or self._awaited():
             self.recovered_at = second + 1
         self.recovered_at = max(self.recovered_at, self.counter.last_failure + 1)
         if self._has_just_failed():
@@ -121,13 +134,25 @@ class Run:
     def result(self) -> Measurement:
         """Add up the observations."""
         counted = self.counter.services
+        self.outages.fail_requests(self.counter)
         unavailable = {second for seconds in self.unavailable.values() for second in seconds}
         figures = figures_of(counted.values(), unavailable, self.second)
         has_recovered = self.recovered_at <= self.second and not figures.is_ongoing
-        figures = replace(figures, recovery_s=self.recovered_at if has_recovered else None)
+        figures = replace(
+            figures, recovery_s=max(self.recovered_at, figures.recovery_s or 0) if has_recovered else None
+        )
         watched = {name.removeprefix("Service/") for name in self.unavailable if name.startswith("Service/")}
         services = {name: self._figures_of(name) for name in sorted({*counted, *watched})}
         affected = self._affected(services)
+        workloads = {}
+        if not self.application.is_first_baseline:
+            workloads = self.outages.own_figures(self.counter, self.second)
+            affected = (
+                tuple(sorted({*workloads, *(pod.workload for pod in self._awaited())} - self.application.unrelated))
+                or affected
+            )
+            worst = max(services.values(), key=lambda each: each.failed, default=figures)
+            figures = replace(figures, outage_share=worst.outage_share)
         return Measurement(
             seconds=self.second,
             figures=figures,
@@ -140,7 +165,15 @@ class Run:
             blockers=tuple(sorted(self._blockers())),
             incident=self._incident(figures, affected),
             flaw=self._flaw(),
+            workloads=workloads,
+            lost_majority=tuple(sorted(self.outages.lost_majority)),
+            lost_data=tuple(sorted(self.outages.lost_data)),
+            uncertain=tuple(sorted(self.outages.uncertain - self.outages.lost_majority)),
+            unknown_hooks=tuple(sorted(self.outages.unknown_hooks)),
         )
+
+    def _is_down(self, name: str, obj: Obj) -> bool:
+        return name.removeprefix("Service/") in self.outages.without_majority or not self.sample.is_available(name, obj)
 
     def _is_defect_running(self) -> bool:
         running = (pod.obj for pod in self.sample.pods.values() if pod.obj["status"].get("phase") == "Running")

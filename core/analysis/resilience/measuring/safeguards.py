@@ -9,6 +9,7 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.pods import serving_containers
 
 ALWAYS_PASSES = re.compile(r"(?:\S*sh -\w*c )?(?:\S*/)?(?:true|ls|exit 0|echo\b[^|;&>]*)\s*")
+SLEEPS = re.compile(rf"(?:\S*sh -\w*c )?(?:\S*/)?sleep [\d.]+s?\s*|{ALWAYS_PASSES.pattern}")
 
 
 def is_probed(service: Obj, pod: Obj) -> bool:
@@ -28,6 +29,17 @@ def is_probed(service: Obj, pod: Obj) -> bool:
 def has_pre_stop(service: Obj, pod: Obj) -> bool:
     """Return whether a hook delays the shutdown of the Service's server in the Pod."""
     return any(each.get("lifecycle", {}).get("preStop") for each in _servers(service, pod))
+
+
+def pre_stop_hooks(pod: Obj) -> list[Obj]:
+    """Return the preStop hooks of all containers."""
+    return [hook for each in serving_containers(pod["spec"]) if (hook := each.get("lifecycle", {}).get("preStop"))]
+
+
+def has_unknown_hook(pod: Obj) -> bool:
+    """Return whether a preStop hook needs a program or a handler of its image, which a stand-in lacks."""
+    hooks = (hook for hook in pre_stop_hooks(pod) if hook.keys() & {"exec", "httpGet"})
+    return any("httpGet" in hook or not SLEEPS.fullmatch(" ".join(hook["exec"]["command"])) for hook in hooks)
 
 
 def _servers(service: Obj, pod: Obj) -> list[Obj]:

@@ -1,7 +1,8 @@
 """Runs a copy without a fault, to learn what the users' requests reach and what they cannot show."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from core.analysis.incidents.objects import selects
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -9,6 +10,8 @@ from core.analysis.resilience.measuring.application import RESOURCES, Applicatio
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.requests import RequestCounter
+from core.analysis.resilience.results import FIRST_BASELINE, Options
+from core.analysis.resilience.stores import is_idle, store_of
 from core.kubernetes.runtime.references import DOCKER_HUB
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of
@@ -29,13 +32,20 @@ DNS, INGRESS_CONTROLLER = "kube-dns", "ingress-nginx-controller"
 BINDINGS = ("rolebindings.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io")
 
 
-def survey(state: Checkpoint, workloads: Collection[str]) -> Application:
-    """Describe the application that consists of `workloads`."""
+def survey(
+    state: Checkpoint,
+    workloads: Collection[str],
+    options: Options | None = None,
+    calls: Mapping[str, Collection[str]] | None = None,
+) -> Application:
+    """Describe the application that consists of `workloads`. `calls` are those of the `Baseline`."""
     with temporary_copy(state) as runner:
-        return _survey(runner, workloads)
+        return _survey(runner, workloads, options or Options(), calls or {})
 
 
-def _survey(runner: Runner, names: Collection[str]) -> Application:
+def _survey(
+    runner: Runner, names: Collection[str], options: Options, calls: Mapping[str, Collection[str]]
+) -> Application:
     pods = sorted(filter(_is_running, runner.all("pods")), key=key_of)
     tasks = _tasks_by_workload(runner, pods)
     generators = {name for name in names if tasks.get(name) and all(map(_is_generator, tasks[name]))}
@@ -58,7 +68,7 @@ def _survey(runner: Runner, names: Collection[str]) -> Application:
     unhealthy += [name for name, obj in watched.items() if not sample.is_available(name, obj)]
     loads = Fault.open(runner.cluster.pk).filter(kind=LOAD).order_by("target")
     quorum = ClusterView.of(runner.cluster).status["etcd"]["needed"]
-    return Application(
+    application = Application(
         workloads=workloads,
         services=services,
         pods=pods,
@@ -77,7 +87,47 @@ def _survey(runner: Runner, names: Collection[str]) -> Application:
         unknown_callers=callers,
         api_clients=_images(task for name in api_clients for task in stand_ins[name]),
         unhealthy=tuple(sorted(set(unhealthy))),
+        backends={name: {workload_of(pod) for pod in own if selects(each, pod)} for name, each in services.items()},
     )
+    if options.baseline == FIRST_BASELINE:
+        return application
+    stores = {
+        name: store
+        for name, obj in workloads.items()
+        if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
+    }
+    application = replace(application, is_first_baseline=False, stores=stores)
+    return _limited(_with_calls(application, counter, calls), options.services)
+
+
+def _with_calls(application: Application, counter: RequestCounter, named: Mapping[str, Collection[str]]) -> Application:
+    """A simulated program shows what a failed call costs. A stand-in's calls come only from its probes."""
+    calls: dict[str, set[str]] = {}
+    assumed: set[str] = set()
+    owners = {name_of(pod): workload_of(pod) for pod in application.pods}
+    healthy = {name for name in application.services if f"Service/{name}" not in application.unhealthy}
+    for name in application.workloads:
+        seen = {service for client, service in counter.calls if owners.get(client) == name}
+        calls[name] = seen.union(named.get(name, ())) & (healthy - application.services_of(name))
+        assumed |= calls[name].intersection(named.get(name, ())) if application.stand_ins[name] else calls[name] - seen
+    return replace(application, calls=calls, assumed=assumed)
+
+
+def _limited(application: Application, selected: Collection[str]) -> Application:
+    """Stop watching idle workloads, and whatever the selected Services do not need."""
+    services, workloads = application.services, application.workloads
+    entries = [name for name in services if not selected or name in selected or name.partition("/")[2] in selected]
+    if not entries:
+        return application
+    reached = application.reached_from(*entries)
+    unrelated = {f"Service/{name}" for name in services.keys() - reached}
+    unrelated |= {
+        name
+        for name, obj in workloads.items()
+        if not application.services_of(name) & reached and (selected or is_idle(obj))
+    }
+    watched = {name: obj for name, obj in application.watched.items() if name not in unrelated}
+    return replace(application, watched=watched, unrelated=unrelated)
 
 
 def _is_running(pod: Obj) -> bool:

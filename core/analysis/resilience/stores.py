@@ -1,0 +1,118 @@
+"""Recognizes a data store by its manifest: whether it needs a majority, and whether its data outlasts a Pod. Pure."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from core.lib.kube.objects import Obj
+
+STATELESS_VOLUMES = {"name", "configMap", "downwardAPI", "emptyDir", "image", "projected", "secret"}
+EMBEDDED_DATABASE = re.compile(
+    r"sqlite|jdbc:(?:h2|hsqldb):(?:file|mem)|(?:db|database)\w{0,9}=h2$|=\.?/[\w./-]+\.db$", re.I | re.M
+)
+ALWAYS, NEVER = "", "(?!)"
+
+
+class Product(NamedTuple):
+    """`image` matches an image's name. `majority` and `no_data` are searched in a container's names and settings."""
+
+    image: str
+    majority: str = NEVER
+    no_data: str = NEVER
+    has_primary: bool = False
+
+
+PRODUCTS = (
+    Product("zookeeper|clickhouse-keeper|etcd|consul|cockroach(db)?|minio|rabbitmq|redpanda|rqlite", ALWAYS),
+    Product("vault|openbao", r"storage\W+raft", no_data=r"storage\W+(?!raft|file|inmem)\w+\W*\{"),
+    Product("kafka", r"process.roles\W[^\n]*controller"),
+    Product("nats", r"jetstream|^--?js$", no_data=r"\A(?!.*(jetstream|^--?js$))"),
+    Product("(elastic|open)search", r"\A(?!.*node.(master\W+false|roles[=:](?![^\n]*(master|manager))))", "coordinat"),
+    Product("galera|xtradb-cluster", ALWAYS),
+    Product("mongo(db)?", ALWAYS, has_primary=True),
+    Product("sentinel", ALWAYS, no_data=ALWAYS),
+    Product("redis|valkey|keydb", r"^(\S*-)?sentinel$|^26379$", r"allkeys-|--appendonly\s+no", has_primary=True),
+    Product("mysql|mariadb|percona", r"wsrep.cluster|group.replication", has_primary=True),
+    Product(r"postgres(ql)?|postgis|pgvector|timescaledb|spilo|patroni|mssql", has_primary=True),
+    Product("cassandra|scylla|clickhouse|couchdb|influxdb|meilisearch|neo4j|qdrant|solr"),
+)
+EDITION = r"(?:[-/](?:server|community|enterprise|oss|ha|repmgr|stack|cluster|alpine|\d+))*"
+CLIENT = re.compile(r"(?:\b|_)(?:exporter|client|cli|agent|injector|operator|proxy|gateway|backup|mongos)$")
+COPY = re.compile(r"cache|arbiter|\b(?:replicas?|slave|follower|secondary|read)$")
+IN_MEMORY = re.compile("redis|valkey|keydb")  # a cache, unless it has a volume for data
+NOT_DATA = re.compile(r"/etc\b|\b(?:te?mp|run|shm|logs?|conf\w*|certs?|tls|cache|sockets?|plugins|home|initdb)\b")
+IDLE = re.compile(r"(?:^|-\w*c |; |do )(?:\S*/)?(?:sleep (?:inf|\d{4}|\d+[hd])|tail -f /dev/null)|do sleep \d+; done$")
+
+
+class Store(NamedTuple):
+    """If `is_ephemeral`, the data is on the emptyDir `volume`, or else in the file system of `container`."""
+
+    container: str
+    needs_majority: bool
+    has_primary: bool
+    is_ephemeral: bool
+    volume: str
+
+
+def store_of(workload: Obj, configmaps: Sequence[Obj] = ()) -> Store | None:
+    """Return the store that a workload runs. `configmaps` are those of its namespace."""
+    if CLIENT.search(workload["metadata"]["name"]) or is_idle(workload):
+        return None
+    found = [store for each in _pod_spec(workload)["containers"] if (store := _store_in(workload, each, configmaps))]
+    return found[0]._replace(needs_majority=any(each.needs_majority for each in found)) if found else None
+
+
+def is_idle(workload: Obj) -> bool:
+    """Return whether all containers only sleep, as those of a toolbox do."""
+    containers = _pod_spec(workload)["containers"]
+    return all(IDLE.search(" ".join(_command(each))) and not each.get("ports") for each in containers)
+
+
+def settings_of(container: Obj, configmaps: Iterable[Obj], volumes: Iterable[Obj] = ()) -> Iterator[str]:
+    """Yield the command, and `NAME=value` for the variables and for the ConfigMaps that they or `volumes` use."""
+    variables = container.get("env") or ()
+    yield from _command(container)
+    yield from (f"{each['name']}={each.get('value')}" for each in variables)
+    references = [(each.get("valueFrom") or {}).get("configMapKeyRef") for each in variables]
+    references += [each.get("configMapRef") for each in container.get("envFrom") or ()]
+    references += [each.get("configMap") for each in volumes]
+    names = {each.get("name") for each in references if each}
+    for obj in configmaps:
+        if obj["metadata"].get("name") in names:
+            yield from (f"{name}={value}" for name, value in (obj.get("data") or {}).items())
+
+
+def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store | None:
+    image = re.sub(r"[:@][^/]*$", "", container["image"])
+    product = next((each for each in PRODUCTS if re.search(rf"\b(?:{each.image}){EDITION}$", image)), None)
+    if product is None and any(map(EMBEDDED_DATABASE.search, settings_of(container, configmaps))):
+        product = Product(image)
+    if product is None or CLIENT.search(container["name"]):
+        return None
+    name = workload["metadata"]["name"]
+    volumes = {each["name"]: each for each in _pod_spec(workload).get("volumes") or ()}
+    ports = (str(each["containerPort"]) for each in container.get("ports") or ())
+    text = "\n".join([name, container["name"], *ports, *settings_of(container, configmaps, volumes.values())])
+    flags = re.I | re.M | re.S
+    is_clustered = workload["kind"] == "StatefulSet" or "sentinel" in name
+    needs_majority = is_clustered and re.search(product.majority, text, flags) is not None
+    mounts = container.get("volumeMounts") or ()
+    is_persistent = any(
+        each["name"] not in volumes or volumes[each["name"]].keys() - STATELESS_VOLUMES for each in mounts
+    )
+    data = (each["name"] for each in mounts if "data" in each["name"] or not NOT_DATA.search(each["mountPath"]))
+    volume = next((each for each in data if "emptyDir" in volumes.get(each, ())), "")
+    is_expendable = (
+        COPY.search(name) or re.search(product.no_data, text, flags) or (IN_MEMORY.search(image) and not volume)
+    )
+    has_primary = product.has_primary and not COPY.search(name)
+    return Store(container["name"], needs_majority, has_primary, not (is_persistent or is_expendable), volume)
+
+
+def _pod_spec(workload: Obj) -> Obj:
+    spec: Obj = workload["spec"].get("template", workload)["spec"]
+    return spec
+
+
+def _command(container: Obj) -> list[str]:
+    return [str(word) for key in ("command", "args") for word in container.get(key) or ()]

@@ -1,0 +1,71 @@
+"""Which manifests count as data stores."""
+
+import pytest
+
+from core.analysis.resilience.stores import is_idle, store_of
+
+
+def workload(image, name="app", kind="StatefulSet", mount="", source="emptyDir", **container):
+    container |= {"name": "main", "image": image, "volumeMounts": [{"name": "v", "mountPath": mount}] * bool(mount)}
+    spec = {
+        "containers": [container],
+        "volumes": [{"name": "v", source: {}}, {"name": "c", "configMap": {"name": "c"}}],
+    }
+    return {"kind": kind, "metadata": {"name": name}, "spec": {"template": {"spec": spec}}}
+
+
+@pytest.mark.parametrize(
+    ("image", "config", "needs_majority"),
+    [
+        ("zookeeper:3.9", "", True),
+        ("registry:5000/confluentinc/cp-zookeeper:7@sha256:00", "", True),
+        ("cockroachdb/cockroach:v24", "", True),
+        ("bitnami/mariadb-galera", "", True),
+        ("mariadb:11", "", False),
+        ("hashicorp/vault", 'storage "raft" {}', True),
+        ("hashicorp/vault", 'storage "consul" {}', False),
+        ("apache/kafka", "process.roles=broker,controller", True),
+        ("apache/kafka", "process.roles=broker\ncontroller.quorum.voters=1@c", False),
+        ("nats:2", "jetstream {}", True),
+        ("nats:2", "", False),
+        ("elasticsearch:8", "", True),
+        ("elasticsearch:8", "node.roles: [data, master]", True),
+        ("elasticsearch:8", "node.roles: [data]", False),
+        ("redis:7", "", False),
+        ("bitnami/redis-sentinel", "", True),
+    ],
+)
+def test_which_stores_need_a_majority(image, config, needs_majority):
+    configmap = {"metadata": {"name": "c"}, "data": {"file": config}}
+    assert store_of(workload(image), [configmap]).needs_majority == needs_majority
+
+
+@pytest.mark.parametrize(
+    "image", ["mongo-express", "acme/redis_exporter", "hashicorp/vault-k8s", "minio/mc", "nats-box"]
+)
+def test_the_tools_of_a_store_are_no_stores(image):
+    assert store_of(workload(image)) is None
+
+
+def test_clients_with_the_image_of_a_store_are_no_stores():
+    assert store_of(workload("hashicorp/consul", "consul-client")) is None
+    assert store_of(workload("postgres", command=["sleep", "infinity"])) is None
+    assert not is_idle(workload("postgres", command=["sh", "-c", "sleep 5; postgres"]))
+
+
+@pytest.mark.parametrize(
+    ("obj", "is_ephemeral", "volume"),
+    [
+        (workload("postgres:16"), True, ""),
+        (workload("postgres:16", mount="/var/run/postgresql"), True, ""),
+        (workload("postgres:16", mount="/var/lib/postgresql/data"), True, "v"),
+        (workload("postgres:16", mount="/var/lib/postgresql/data", source="persistentVolumeClaim"), False, ""),
+        (workload("redis", mount="/data"), True, "v"),
+        (workload("redis", "cache", mount="/data"), False, "v"),
+        (workload("redis", mount="/tmp"), False, ""),
+        (workload("acme/shop", env=[{"name": "DB", "value": "sqlite:///shop"}]), True, ""),
+    ],
+)
+def test_where_a_store_keeps_its_data(obj, is_ephemeral, volume):
+    store = store_of(obj)
+    assert (store.is_ephemeral, store.volume) == (is_ephemeral, volume)
