@@ -36,6 +36,7 @@ PRODUCTS = (
     Product(r"postgres(ql)?|postgis|pgvector|timescaledb|spilo|patroni|mssql", has_primary=True),
     Product("cassandra|scylla|clickhouse|couchdb|influxdb|meilisearch|neo4j|qdrant|solr"),
 )
+VENDOR = r"(?:^|/)(?:(?:cp|mariadb|percona|server|redis|valkey)-)*"  # `flask-mysql` is an application
 EDITION = r"(?:[-/](?:server|community|enterprise|oss|ha|repmgr|stack|cluster|alpine|\d+))*"
 CLIENT = re.compile(r"(?:\b|_)(?:exporter|client|cli|agent|injector|operator|proxy|gateway|backup|mongos)$")
 COPY = re.compile(r"cache|arbiter|\b(?:replicas?|slave|follower|secondary|read)$")
@@ -84,7 +85,7 @@ def settings_of(container: Obj, configmaps: Iterable[Obj], volumes: Iterable[Obj
 
 def _store_in(workload: Obj, container: Obj, configmaps: Sequence[Obj]) -> Store | None:
     image = re.sub(r"[:@][^/]*$", "", container["image"])
-    product = next((each for each in PRODUCTS if re.search(rf"\b(?:{each.image}){EDITION}$", image)), None)
+    product = next((each for each in PRODUCTS if re.search(f"{VENDOR}(?:{each.image}){EDITION}$", image)), None)
     if product is None and any(map(EMBEDDED_DATABASE.search, settings_of(container, configmaps))):
         product = Product(image)
     if product is None or CLIENT.search(container["name"]):

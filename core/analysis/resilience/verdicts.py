@@ -167,4 +167,5 @@ def _reason(application: Application, target: Target, measured: Measurement) -> 
         or _about(NO_MAJORITY, application, measured.lost_majority)
         or _about(unavailable, application, measured.unavailable if measured.figures.uncounted_s else ())
         or _about(INCOMPLETE, application, measured.incomplete)
+        or _about(UNKNOWN_HOOK, application, measured.unknown_hooks)
     )

@@ -41,7 +41,7 @@ def test_which_stores_need_a_majority(image, config, needs_majority):
 
 
 @pytest.mark.parametrize(
-    "image", ["mongo-express", "acme/redis_exporter", "hashicorp/vault-k8s", "minio/mc", "nats-box"]
+    "image", ["mongo-express", "acme/redis_exporter", "hashicorp/vault-k8s", "minio/mc", "nats-box", "acme/flask-mysql"]
 )
 def test_the_tools_of_a_store_are_no_stores(image):
     assert store_of(workload(image)) is None

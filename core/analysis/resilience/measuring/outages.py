@@ -89,9 +89,10 @@ class Outages:
         """A Service has a share only if real requests cannot show it."""
         application, sample = self.application, self._sample
         stopped = [pod for pod in self._stopped if application.services_of(pod.workload)]
-        self.unknown_hooks |= {
-            pod.workload for pod in stopped if application.stand_ins[pod.workload] and has_unknown_hook(pod.obj)
-        }
+        may_kill = self.target.experiment and self.target.experiment.text and not self.target.drain
+        if not may_kill:  # a Pod that is killed runs no hook
+            hooked = {pod.workload for pod in stopped if has_unknown_hook(pod.obj)}
+            self.unknown_hooks.update(filter(application.stand_ins.get, hooked))
         dead = [pod for pod in stopped if pod.workload not in application.stores and not pre_stop_hooks(pod.obj)]
         shares = {}
         for name in self._workloads:
