@@ -11,6 +11,7 @@ from core.analysis.resilience.baseline.images import stand_ins_of
 from core.analysis.resilience.baseline.plan import Plan, template_of
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.measuring.application import RESOURCES
+from core.analysis.resilience.stores import store_of
 from core.analysis.why.mismatches import path_text
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.pods import workload_of
@@ -45,8 +46,10 @@ class Service:
 
     @property
     def is_store(self) -> bool:
-        """Whether it leads to a database or a broker."""
-        return any(port["port"] in NOT_HTTP for port in self.obj["spec"].get("ports") or ())
+        """Whether it leads to a database or a broker. An embedded database or a sidecar does not count."""
+        main = {field: self.pods[0]["spec"]["containers"][0][field] for field in ("name", "image")}
+        pod = {"kind": "Pod", "metadata": {"name": ""}, "spec": {"containers": [main]}}
+        return bool(store_of(pod)) or any(port["port"] in NOT_HTTP for port in self.obj["spec"].get("ports", [])[:1])
 
 
 def assume_calls(runner: Runner, plan: Plan, services: list[Service]) -> Iterator[tuple[str, tuple[str, ...]]]:

@@ -7,6 +7,7 @@ import pytest
 from core.analysis.resilience.baseline.settling import objects_of
 from core.analysis.resilience.manifests import BadInput
 from core.simulator.jobs.runner import Runner
+from core.analysis.resilience.results import FIRST_BASELINE
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
 
 pytestmark = pytest.mark.django_db
@@ -123,7 +124,7 @@ def test_the_output_of_kubectl_get_gives_the_same_application():
 def test_the_cluster_is_large_enough():
     term = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}"
     apart = f"affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{term}]}}}}"
-    baseline = deployed(web("resources: {limits: {cpu: 6}}", apart, replicas=5))
+    baseline = deployed(web("resources: {limits: {cpu: 6}}", apart, replicas=5), nodes=3)
     assert (baseline.start_incident, baseline.nodes, baseline.zones) == (None, 5, 3)
 
 
@@ -146,7 +147,8 @@ def test_users_go_to_the_services_that_no_server_calls():
         "cache.yaml": web(name="cache", image="redis:7").replace("port: 80", "port: 6379"),
         "peers.yaml": web(name="peers", image="acme/peer:1") + "  clusterIP: None",
     }
-    assert deployed(files).services == ("default/cache", "default/web")
+    assert deployed(files).services == ("default/web",)
+    assert deployed(files, baseline=FIRST_BASELINE).services == ("default/cache", "default/web")
     assert deployed(files, services=("api",)).services == ("default/api",)
     with pytest.raises(BadInput, match="no Service shop; choose from: default/web"):
         deployed(web(), services=("shop",))

@@ -67,6 +67,7 @@ ENTRIES = {
     "route": (CHAIN + ROUTE, "api web"),
     "cycle": (calling("a", "") + calling("b", "c") + calling("c", "a,b"), "b"),
     "exposed store": (store("db") + web() + service("open", "db", 6379, type="NodePort"), "web"),
+    "store with HTTP": (calling("search", "", image="acme/opensearch:2") + web(), "web"),
     "same Pods": (web() + service("www", "web", 81, type="NodePort"), "www"),
     "metrics": (store("db") + service("a", "db", 9121, "metrics") + "---\n" + web(name="db-webhook"), "db"),
     "caller without users": (calling("load", "web").partition("---")[0] + "---\n" + web(), "web"),

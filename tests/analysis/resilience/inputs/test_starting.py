@@ -62,7 +62,8 @@ def test_a_script_that_waits_for_a_slow_server_is_kept():
     server = web("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 90}", name="db")
     baseline = deployed({"web.yaml": client, "db.yaml": server})
     assert baseline.start_incident is None
-    assert [note for note in baseline.assumptions if note.file] == []
+    assert [note.line for note in baseline.assumptions if note.file] == [16]
+    assert lines_with(baseline.assumptions, "names Service db") == [16]
 
 
 @pytest.mark.parametrize("value", [PASSWORD, PASSWORD + "x" * 2000], ids=["whole", "shortened"])
