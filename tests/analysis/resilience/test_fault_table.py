@@ -13,7 +13,7 @@ from core.analysis.resilience.measuring import run
 from core.analysis.resilience.measuring.application import Doubt, Target
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import Figures, Objective, Options, Report, Row, Verdict
+from core.analysis.resilience.results import DEFAULT_NODES, Figures, Objective, Options, Report, Row, Verdict
 from core.analysis.resilience.table import rows
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
@@ -21,8 +21,10 @@ from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, mani
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 
-def report_of(objects, faults, **descriptions):
-    *_, report = analyze(manifests(objects, **descriptions), Options(faults=tuple(faults.split()), advice=False))
+def report_of(objects, faults, nodes=DEFAULT_NODES, **descriptions):
+    *_, report = analyze(
+        manifests(objects, **descriptions), Options(nodes=nodes, faults=tuple(faults.split()), advice=False)
+    )
     return report
 
 
@@ -115,6 +117,8 @@ def test_a_read_write_once_volume_ties_a_pod_to_its_node():
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec}
     web = workload("web", pod={"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]})
     drain, rollout = report_of([web, service("web"), claim], "drain rollout").rows
+    assert (drain.figures.is_ongoing, rollout.verdict) == (False, Verdict.BLOCKED)
+    drain, rollout = report_of([web, service("web"), claim], "drain rollout", nodes=3).rows
     assert drain.figures.is_ongoing
     assert "node affinity" in " ".join(drain.incident.explanation)
     assert (rollout.verdict, "ReadWriteOnce" in rollout.reason) == (Verdict.NOT_JUDGED, True)
@@ -136,7 +140,7 @@ def test_a_bare_pod_blocks_a_drain_and_has_no_rollout():
 
 def test_a_rollout_without_room_for_its_new_pod_is_blocked():
     container = GRACEFUL | {"ports": [{"containerPort": 8080, "hostPort": 8080}]}
-    (row,) = report_of([workload("web", container=container, replicas=3), service("web")], "rollout").rows
+    (row,) = report_of([workload("web", container=container, replicas=3), service("web")], "rollout", nodes=3).rows
     assert row.verdict == Verdict.BLOCKED
 
 
@@ -213,7 +217,7 @@ WITHOUT_ROOM = workload("web", container={"ports": [{"containerPort": 8080, "hos
 
 @pytest.mark.parametrize("objects", [[WITHOUT_ROOM, service("web")], WEB + CLEARING], ids=["pending", "mutated"])
 def test_a_bad_release_that_never_runs_is_not_judged(objects):
-    (row,) = report_of(objects, "bad-release").rows
+    (row,) = report_of(objects, "bad-release", nodes=3).rows
     assert (row.verdict, row.reason) == (Verdict.NOT_JUDGED, "No Pod of the defective release started.")
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from core.analysis.resilience.baseline.settling import objects_of
 from core.analysis.resilience.manifests import BadInput
-from core.simulator.jobs.runner import Runner
 from core.analysis.resilience.results import FIRST_BASELINE
+from core.simulator.jobs.runner import Runner
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
 
 pytestmark = pytest.mark.django_db

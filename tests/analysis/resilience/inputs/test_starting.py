@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, manifest, web
+from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
 
 pytestmark = pytest.mark.django_db
 
