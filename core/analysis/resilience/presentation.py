@@ -1,10 +1,34 @@
 """The wording of a report in the reader's language. The command's table and the page share it. Pure."""
 
+from collections.abc import Iterator
 from dataclasses import replace
+from itertools import chain
 from typing import NamedTuple
 
-from core.analysis.resilience.results import Advice, Assumption, Figures, Incident, Report, Row, Verdict
-from core.lib.language import decimal, language, retold, tr, trn
+from core.analysis.resilience.measuring.application import label_of
+from core.analysis.resilience.results import (
+    Advice,
+    Assumption,
+    Figures,
+    Finding,
+    Impact,
+    Incident,
+    Report,
+    Row,
+    Verdict,
+)
+from core.lib.language import decimal, language, marked, retold, tr, trn
+
+IMPACTS = {
+    # impact: its word, its tone
+    Impact.DATA_LOSS: (marked("data loss"), "bad"),
+    Impact.NO_RECOVERY: (marked("no recovery"), "bad"),
+    Impact.OUTAGE: (marked("outage"), "bad"),
+    Impact.BLOCKED: (marked("blocked"), "wait"),
+    Impact.BRIEF_ERRORS: (marked("brief errors"), "wait"),
+    Impact.UNAVOIDABLE: (marked("unavoidable"), "gone"),
+}
+NAMES_MAX = 4  # of the workloads in a row
 
 
 class Cell(NamedTuple):
@@ -16,13 +40,23 @@ class Cell(NamedTuple):
 
 
 def headline(report: Report) -> str:
-    """Return the score. Rows that are not judged count neither way."""
+    """Return the number of findings. A report of an earlier release has only a score."""
     if report.start_incident:
         return tr("The application does not start")
+    if groups := avoidable(report):
+        count = sum(map(len, groups.values()))
+        workloads = trn("{count} workload", "{count} workloads", len(groups))
+        return trn("{count} finding in {workloads}", "{count} findings in {workloads}", count, workloads=workloads)
+    if not any(row.is_judged for row in report.rows):
+        return tr("No fault could be judged")
+    if report.findings is None:
+        return _score(report)
+    return tr("No avoidable finding in what was tested and judged") if _gaps(report) else tr("No avoidable finding")
+
+
+def _score(report: Report) -> str:
     judged = sum(row.is_judged for row in report.rows)
     survived = sum(row.verdict == Verdict.SURVIVED for row in report.rows)
-    if not judged:
-        return tr("No fault could be judged")
     return trn(
         "{subject} survives {survived} of {count} fault without a failed request",
         "{subject} survives {survived} of {count} faults without a failed request",
@@ -41,23 +75,85 @@ def _subject(report: Report) -> str:
 
 
 def conditions(report: Report) -> str:
-    """Return the sentences below the headline: what was simulated, and what the score leaves out."""
+    """Return the sentences below the headline: what was simulated, and what the headline leaves out."""
     nodes = trn("{count} node", "{count} nodes", report.options.nodes)
     zones = trn("{count} zone", "{count} zones", report.options.zones)
-    sentences = [tr("Simulated on {nodes} in {zones}.", nodes=nodes, zones=zones)]
-    if report.rows:
-        sentences.append(tr("Each row shows its worst target."))
-    if count := sum(row.verdict == Verdict.NOT_JUDGED for row in report.rows):
-        sentences.append(trn("{count} fault is not judged.", "{count} faults are not judged.", count))
+    return " ".join([tr("Simulated on {nodes} in {zones}.", nodes=nodes, zones=zones), *_gaps(report)])
+
+
+def _gaps(report: Report) -> list[str]:
+    rows = (*report.rows, *report.extra_rows)
+    unjudged = dict.fromkeys(row.fault for row in rows if row.verdict == Verdict.NOT_JUDGED)
+    uncertain = dict.fromkeys(row.fault for row in rows if row.unjudged and row.fault not in unjudged)
+    sentences = []
+    if rows and report.options.faults:
+        sentences.append(tr("Selected faults: {faults}.", faults=", ".join(report.options.faults)))
+    if unjudged:
+        sentences.append(tr("Not judged: {reason}", reason=", ".join(unjudged)) + ".")
+    if uncertain:
+        sentences.append(tr("Could be worse: {faults}.", faults=", ".join(uncertain)))
     if count := len(report.untested):
         sentences.append(trn("{count} workload is untested.", "{count} workloads are untested.", count))
-    return " ".join(sentences)
+    return sentences
+
+
+def avoidable(report: Report) -> dict[str, list[Finding]]:
+    """Return the avoidable findings by the label of their workload, worst first."""
+    groups: dict[str, list[Finding]] = {}
+    for finding in report.findings or ():
+        if finding.impact != Impact.UNAVOIDABLE:
+            groups.setdefault(label_of(finding.workload), []).append(finding)
+    return groups
+
+
+def unavoidable(report: Report) -> list[str]:
+    """Return each cost that no change prevents, after the workloads that have it."""
+    costs: dict[str, list[str]] = {}
+    for finding in report.findings or ():
+        if finding.impact == Impact.UNAVOIDABLE:
+            costs.setdefault(retold(finding.cost or finding.text), []).append(label_of(finding.workload))
+    return [f"{', '.join(labels)}: {cost}" for cost, labels in costs.items()]
+
+
+def patches(report: Report) -> list[Advice]:
+    """Return each distinct patch of the findings, in their order."""
+    return list({each.advice.diff: each.advice for each in report.findings or () if each.advice}.values())
+
+
+def impact(finding: Finding) -> str:
+    """Return the impact in a word or two, and whether it needs the worst placement."""
+    word = tr(IMPACTS[finding.impact][0])
+    return tr("{impact}, worst placement", impact=word) if finding.is_worst_placement else word
+
+
+def changed_findings(earlier: Report, later: Report) -> list[str]:
+    """Return the findings that are gone or new."""
+    if earlier.findings is None or later.findings is None:
+        return []
+    gone = [tr("Gone: {finding}", finding=text) for text in _only_in(earlier, later)]
+    return gone + [tr("New: {finding}", finding=text) for text in _only_in(later, earlier)]
+
+
+def _only_in(report: Report, other: Report) -> Iterator[str]:
+    known = {(each.workload, each.weakness) for group in avoidable(other).values() for each in group}
+    judged = {row.fault for row in (*other.rows, *other.extra_rows) if row.is_judged}
+    for finding in chain(*avoidable(report).values()):
+        if (finding.workload, finding.weakness) not in known:
+            doubt = "" if judged.intersection(finding.faults) else tr("Only one of the runs judged its fault.")
+            yield f"{retold(finding.text)} {doubt}".strip()
+
+
+def affected(row: Row) -> str:
+    """Name the workloads that the fault harms, for any of its targets."""
+    names = [name.partition("/")[2].removeprefix("default/") for name in row.workloads]
+    rest = " " + tr("and {count} more", count=len(names) - NAMES_MAX) if len(names) > NAMES_MAX else ""
+    return tr("affects {names}", names=", ".join(names[:NAMES_MAX]) + rest) if names else ""
 
 
 def cell(row: Row) -> Cell:
     """Return the row's result in a few words."""
     reason = retold(row.reason)
-    outage = seconds(row.figures.outage_s) if row.figures.outage_s else ""
+    outage = duration(row.figures) if row.figures.outage_s else ""
     match row.verdict:
         case Verdict.SURVIVED:
             return Cell("", tr("no failures"), "ok")
@@ -110,6 +206,11 @@ def tried(advice: Advice) -> str:
     return tr("Tried on a copy. Recovery: {recovery}.", recovery=recovery(after))
 
 
+def duration(figures: Figures) -> str:
+    """Return the length of the outage. The seconds of an endless one are only the length of the run."""
+    return tr("no end") if figures.is_ongoing else seconds(figures.outage_s)
+
+
 def recovery(figures: Figures) -> str:
     """Return the time from the fault to the recovery."""
     if figures.recovery_s is not None:
@@ -117,7 +218,7 @@ def recovery(figures: Figures) -> str:
     return tr("does not recover") if figures.is_ongoing else tr("incomplete")
 
 
-def location(item: Advice | Assumption) -> str:
+def location(item: Advice | Assumption | Finding) -> str:
     """Return `file:line`, or as much of it as is known."""
     return f"{item.file}:{item.line}" if item.file and item.line else item.file
 

@@ -15,6 +15,7 @@ from core.analysis.resilience.advice.patches import DIFF, KUBECTL, KUSTOMIZE
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.cli import arguments, files, text
 from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
+from core.analysis.resilience.presentation import patches
 from core.analysis.resilience.results import Options, Progress, Report, Row
 from core.simulator.engine.files import write_file
 from core.simulator.jobs.child import set_up_django
@@ -59,33 +60,35 @@ class Command(BaseCommand):
             files.check_html(given["html"], manifests.files)
         if given["patches"]:
             files.check_patches(given["patches"])
-        report = self.run_faults(manifests, options, prints_rows=not given["json"])
+        report = self.run_faults(manifests, options, given["jobs"])
         if given["json"]:
             self.stdout.write(json.dumps(report.to_json(), indent=2))
             if earlier:
                 self.stderr.write("\n".join(map(text.escaped, text.comparison(earlier, report))))
         else:
-            self.print_lines(*text.below_table(report, earlier))
+            lines = text.report_lines(report, earlier, has_timelines=given["verbosity"] > 1)
+            self.stdout.write("\n".join(map(text.escaped, lines)))
         try:
             self.write_files(report, earlier, given["html"], given["patches"])
         except OSError as error:
             raise files.unwritable(error.filename, error) from None
         return report
 
-    def run_faults(self, manifests: Manifests, options: Options, *, prints_rows: bool) -> Report:
+    def run_faults(self, manifests: Manifests, options: Options, jobs: int) -> Report:
         set_up_django()
         gc.enable()  # unlike most jobs, this process makes many copies
-        header = [text.HEADER]
+        self.shown: set[str] = set()
         try:
-            with closing(analyze(manifests, options)) as items:
+            with closing(analyze(manifests, options, jobs)) as items:
                 for item in items:
                     if isinstance(item, Progress):
                         self.show_progress(item)
-                    elif isinstance(item, Row) and prints_rows and not item.advice:
-                        self.print_lines(*header, text.table_row(item))
-                        header = []
+                    elif isinstance(item, Row):
+                        self.show_row(item)
         finally:
             self.erase_progress()
+        if self.shown:
+            self.stderr.write("\n")
         assert isinstance(item, Report)
         return item
 
@@ -96,13 +99,15 @@ class Command(BaseCommand):
             write_file(page, html(report, earlier).encode(errors="replace"))
         if folder:
             folder.mkdir(exist_ok=True)
-            for number, [(_, advice), *_] in enumerate(text.remedies(report), 1):
+            for number, advice in enumerate(patches(report), 1):
                 write_file(folder / f"{number}{SUFFIXES[advice.form]}", advice.diff.encode())
 
-    def print_lines(self, *lines: str) -> None:
-        self.erase_progress()
-        self.stdout.write("\n".join(map(text.escaped, lines)))
-        self.stdout.flush()
+    def show_row(self, row: Row) -> None:
+        for line in (text.HEADER, text.table_row(row)):
+            if not self.is_quiet and line not in self.shown:  # a row comes again with its advice
+                self.shown.add(line)
+                self.erase_progress()
+                self.stderr.write(text.escaped(line))
 
     def show_progress(self, progress: Progress) -> None:
         if self.is_quiet or progress == self.last_progress:

@@ -14,9 +14,11 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, Verdict
+from core.management.commands import resilience
 from core.management.commands.resilience import Command
 from tests.support.analysis.resilience.advice.examples import WEB
 from tests.support.machine import ROOT
+from tests.support.web.reports.samples import DIFF, WITH_FINDINGS
 
 DRAIN = Row("drain", "Drain", Verdict.SURVIVED)
 NODE = Row("node", "Node", Verdict.FAILED, figures=Figures(requests=1000, failed=100, outage_s=45))
@@ -30,7 +32,7 @@ def run(tmp_path, monkeypatch):
     Path("web.yaml").write_text(WEB)
 
     def run(line, **fields):
-        def run_faults(self, manifests, options, prints_rows):
+        def run_faults(self, manifests, options, jobs):
             assert fields
             return Report(options, **fields)
 
@@ -137,13 +139,14 @@ def test_the_tutorial_prints_what_it_shows(shell):
 @pytest.mark.slow
 def test_ctrl_c_after_the_first_row_ends_every_process(shell):
     number = signal.SIGINT
-    command = [sys.executable, ROOT / "manage.py", "resilience", "docs/examples/web", "-v0"]
+    command = [sys.executable, ROOT / "manage.py", "resilience", "docs/examples/web"]
     unignore = partial(signal.signal, number, signal.SIG_DFL)  # a background job ignores SIGINT
     with subprocess.Popen(command, start_new_session=True, preexec_fn=unignore, **shell) as process:
-        assert process.stdout.readline().startswith("FAULT")
+        assert any(line.startswith("FAULT") for line in process.stderr)
         os.killpg(process.pid, number)
         _, errors = process.communicate()  # it returns when no child has the pipes open
-    assert (process.returncode, errors) == (128 + number, "")
+    unexpected = [line for line in errors.splitlines() if not re.match(r"\[\d+/\d+] |[a-z-]+  ", line)]
+    assert (process.returncode, unexpected) == (128 + number, [])
 
 
 SIGNAL_IN_FINALIZER = """
@@ -164,3 +167,53 @@ def test_a_signal_in_a_finalizer_is_not_lost(shell):
 def test_a_row_within_its_limit_says_why_it_misses_the_objective(run, capsys):
     assert run("--max-outage 60", rows=(replace(NODE, unjudged=("The run was cut short.",)),)) == 1
     assert "The run was cut short." in capsys.readouterr().out.partition("The objective is missed.")[2]
+
+
+FINDINGS = f"""\
+Not judged: spike.
+
+StatefulSet shop/db:
+  [no recovery] db is pinned.
+
+Deployment web (patch 1):
+  web.yaml:6: [outage] web has one replica. It stops for 350 s. Three help.
+  web.yaml:6: [outage, worst placement] web is not spread. It stops for 350 s. Three help.
+
+The least that Kubernetes allows:
+  Deployment web: A third fails for 50 s.
+
+Patch 1: Run more replicas.
+{DIFF}
+FAULT             FAILED  OUTAGE  RECOVERY  RESULT
+node              17,469   350 s     350 s  A node fails: all requests fail
+zone                   0  no end      none  Zone: does not recover (affects shop/db)
+"""
+
+
+def test_findings_come_first_and_share_their_patch(run, capsys):
+    run("--patches out", rows=WITH_FINDINGS.rows, findings=WITH_FINDINGS.findings, extra_rows=WITH_FINDINGS.extra_rows)
+    output = capsys.readouterr().out
+    assert output.startswith("3 findings in 2 workloads.\n")
+    assert FINDINGS in output
+    assert "no objective:\ndrain-all " in output
+    assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"1.patch": DIFF}
+
+
+@pytest.mark.parametrize("line", ["", "-v2"])
+def test_incidents_are_printed_on_request(run, capsys, line):
+    run(line, rows=(replace(NODE, incident=Incident("web is down")),))
+    assert ("web is down" in capsys.readouterr().out) == bool(line)
+
+
+@pytest.mark.parametrize(("verbosity", "count"), [(0, 0), (1, 1)])
+def test_a_row_is_progress_as_soon_as_it_is_known(monkeypatch, capsys, verbosity, count):
+    def analyze(manifests, options, workers):
+        assert workers == 3
+        yield from (NODE, NODE)
+        output, errors = capsys.readouterr()
+        assert (output, errors.count("45 s")) == ("", count)
+        yield Report(options)
+
+    monkeypatch.setattr(resilience, "analyze", analyze)
+    monkeypatch.setattr(resilience, "set_up_django", lambda: None)
+    call_command("resilience", ROOT / "docs/examples/web", "--jobs=3", verbosity=verbosity)

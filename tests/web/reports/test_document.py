@@ -23,7 +23,16 @@ from core.lib.language import speaking
 from core.teaching.labs.loading.registry import lab_named
 from core.web.reports.document import html
 from core.web.reports.table import LABS
-from tests.support.web.reports.samples import NODE, ONE_REPLICA, QUORUM, SPIKE, THREE_REPLICAS
+from tests.support.web.reports.samples import (
+    DETECTION,
+    NODE,
+    ONE_REPLICA,
+    QUORUM,
+    SINGLE,
+    SPIKE,
+    THREE_REPLICAS,
+    WITH_FINDINGS,
+)
 
 
 def texts_of(page):
@@ -55,7 +64,11 @@ def test_the_headline_counts_only_what_was_judged(changes, expected):
     ],
 )
 def test_a_cell_describes_the_outage(figures, expected):
-    assert presentation.cell(replace(NODE, figures=figures)) == ("5 s", expected, "bad")
+    assert presentation.cell(replace(NODE, figures=figures)) == (
+        "no end" if figures.is_ongoing else "5 s",
+        expected,
+        "bad",
+    )
 
 
 def test_a_comparison_has_the_rows_of_both_runs_and_only_the_changed_fields():
@@ -64,6 +77,33 @@ def test_a_comparison_has_the_rows_of_both_runs_and_only_the_changed_fields():
     later = replace(ONE_REPLICA, options=Options(rate=10), digest=ONE_REPLICA.digest | {"budget": {"min": "1"}})
     assert comparison.changed_fields(ONE_REPLICA, later) == [("budget", "min", None, "1")]
     assert comparison.changed_options(ONE_REPLICA, later) == [("", "rate", "50", "10")]
+
+
+@pytest.mark.parametrize(
+    ("changes", "gap"),
+    [
+        ({"rows": (NODE, SPIKE)}, "Not judged: spike."),
+        ({"extra_rows": (SPIKE,)}, "Not judged: spike."),
+        ({"rows": (replace(NODE, unjudged=("cut short",)),)}, "Could be worse: node."),
+        ({"untested": (Assumption("db"),)}, "1 workload is untested."),
+        ({"options": Options(faults=("node",))}, "Selected faults: node."),
+    ],
+)
+def test_a_report_without_findings_names_its_gaps(changes, gap):
+    sound = replace(THREE_REPLICAS, findings=(DETECTION,))
+    assert presentation.headline(sound) == "No avoidable finding"
+    assert presentation.headline(replace(sound, **changes)) == "No avoidable finding in what was tested and judged"
+    assert presentation.conditions(replace(sound, **changes)).endswith(gap)
+
+
+def test_a_comparison_lists_the_findings_that_are_gone_or_new():
+    later = replace(THREE_REPLICAS, findings=(replace(SINGLE, line=9), replace(SINGLE, weakness="a", text="No hook.")))
+    assert presentation.changed_findings(WITH_FINDINGS, later) == [
+        "Gone: db is pinned. Only one of the runs judged its fault.",
+        "Gone: web is not spread.",
+        "New: No hook.",
+    ]
+    assert presentation.changed_findings(ONE_REPLICA, later) == []
 
 
 def test_one_reason_spans_both_runs():

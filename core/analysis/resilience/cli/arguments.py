@@ -10,6 +10,7 @@ from core.analysis.resilience.faults import chaos_mesh
 from core.analysis.resilience.faults.registry import FAULTS
 from core.analysis.resilience.manifests.model import Manifests, bad_input
 from core.analysis.resilience.results import DEFAULT_NODES, Objective, Options
+from core.analysis.resilience.table import WORKERS_MAX
 from core.lib.kube.numbers import count, measure
 
 DEFAULTS = Options()
@@ -21,6 +22,7 @@ NUMBERS = {
     "seed": (0, 2**31 - 1, "seed of the simulation"),
 }
 LIMIT_MAX = 1e12
+JOBS_MAX = 64
 
 Limit = tuple[str, str, float]
 """A fault, or an empty string for all faults; a field of `Objective`; its value."""
@@ -46,10 +48,17 @@ def add_arguments(parser: ArgumentParser) -> None:
         help="objective for failed requests, such as `0` or `1%%`; repeatable",
     )
     add("--no-advice", action="store_true", help="do not try remedies, which is faster")
+    add(
+        "--jobs",
+        type=partial(_integer, 1, JOBS_MAX),
+        default=WORKERS_MAX,
+        metavar="N",
+        help=f"number of faults to run at a time, at most one for each core (default: {WORKERS_MAX})",
+    )
     add("--compare", type=Path, metavar="FILE", help="compare with the `--json` output of an earlier run")
     add("--json", action="store_true", help="print the report as JSON")
     add("--html", type=Path, metavar="FILE", help="also write the report as one HTML file")
-    add("--patches", type=Path, metavar="FOLDER", help="also write each remedy into this new or empty folder")
+    add("--patches", type=Path, metavar="FOLDER", help="also write each patch into this new or empty folder")
 
 
 def options_of(arguments: dict[str, Any]) -> Options:

@@ -1,14 +1,16 @@
 """A report as lines of text. The columns have fixed widths, so that a row can be printed before the next is known."""
 
+import textwrap
 import unicodedata
 from collections.abc import Iterable, Iterator
 
 from core.analysis.resilience import presentation
 from core.analysis.resilience.comparison import changed_fields, changed_options, paired_rows, warnings
-from core.analysis.resilience.results import Advice, Assumption, Incident, Objective, Report, Row, Verdict
+from core.analysis.resilience.results import Advice, Assumption, Finding, Incident, Objective, Report, Row, Verdict
 
 COLUMNS = "{:<15}  {:>7}  {:>6}  {:>8}  {}"
 HEADER = COLUMNS.format("FAULT", "FAILED", "OUTAGE", "RECOVERY", "RESULT")
+WIDTH = 100  # of a finding's lines
 UNPRINTABLE = ("Cc", "Cf", "Cs", "Zl", "Zp")  # Unicode categories that can move the cursor or reorder a line
 IMAGES_HELP = "See docs/reference/images.md, or /manual/reference/images/ on an instance."
 
@@ -30,39 +32,59 @@ def table_row(row: Row) -> str:
     figures = row.figures
     title = row.title if row.verdict == Verdict.SURVIVED else row.target_title or row.title
     recovery = "none" if figures.recovery_s is None else presentation.seconds(figures.recovery_s)
-    outage = presentation.seconds(figures.outage_s)
+    outage = presentation.duration(figures)
+    if affected := presentation.affected(row):
+        result += f" ({affected})"
     return COLUMNS.format(fault, presentation.number(figures.failed), outage, recovery, f"{title}: {result}")
 
 
-def below_table(report: Report, earlier: Report | None) -> Iterator[str]:
-    """Yield the rest of the report. The score comes last, where a terminal still shows it."""
+def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool) -> Iterator[str]:
+    """Yield the whole report. The last line repeats the headline, where a terminal still shows it."""
+    headline = f"{presentation.headline(report)}."
+    yield headline
+    yield presentation.conditions(report)
     if report.start_incident:
         yield from _section("At the start:", _incident(report.start_incident, is_explained=True))
-    for row in report.rows:
-        if row.is_judged and (row.reason or row.verdict != Verdict.SURVIVED):
-            is_stuck = row.figures.recovery_s is None  # then the timeline does not say why
-            incident = _incident(row.incident, is_explained=is_stuck) if row.incident else []
-            yield from _section(f"{row.fault}: {row.target_title}", filter(None, (row.reason, *incident)))
-    for number, uses in enumerate(remedies(report), 1):
-        yield from _remedy(number, uses)
+    yield from _findings(report)
+    if report.rows:
+        yield from ("", HEADER, *map(table_row, report.rows))
+    if report.extra_rows:
+        yield from ("", "These runs count toward no objective:", *map(table_row, report.extra_rows))
+    if has_timelines:
+        yield from _timelines(report)
     yield from _section("Assumptions:", map(located, report.assumptions))
-    yield from _section("Untested:", map(located, report.untested))
     if images := sorted({image for row in report.rows for image in row.images}):
         yield from _section("To judge more faults, describe these images:", [*images, IMAGES_HELP])
     if earlier:
         yield from _section("Compared with the earlier run:", comparison(earlier, report))
     yield ""
-    yield f"{presentation.headline(report)}."
-    yield presentation.conditions(report)
+    yield headline if has_timelines or not report.rows else f"{headline} For the timeline of each fault, add -v2."
 
 
-def remedies(report: Report) -> list[list[tuple[Row, Advice]]]:
-    """Return each distinct patch, with the rows that it improves. The one with the most rows comes first."""
-    uses: dict[str, list[tuple[Row, Advice]]] = {}
-    for row in report.rows:
-        for advice in row.advice:
-            uses.setdefault(advice.diff, []).append((row, advice))
-    return sorted(uses.values(), key=len, reverse=True)
+def _findings(report: Report) -> Iterator[str]:
+    patches = presentation.patches(report)
+    for label, findings in presentation.avoidable(report).items():
+        diffs = {each.advice.diff for each in findings if each.advice}
+        numbers = "".join(f" (patch {number})" for number, each in enumerate(patches, 1) if each.diff in diffs)
+        yield from _section(f"{label}{numbers}:", (line for each in findings for line in _finding(each)))
+    yield from _section("Untested:", map(located, report.untested))
+    yield from _section("The least that Kubernetes allows:", presentation.unavoidable(report))
+    for number, advice in enumerate(patches, 1):
+        yield from _patch(number, advice)
+
+
+def _finding(finding: Finding) -> list[str]:
+    text = f"[{presentation.impact(finding)}] {finding.text} {finding.cost} {finding.outcome}"
+    line = located(Assumption(text, finding.file, finding.line))
+    return textwrap.wrap(line, WIDTH - 2, subsequent_indent="  ", break_long_words=False, break_on_hyphens=False)
+
+
+def _timelines(report: Report) -> Iterator[str]:
+    for row in (*report.rows, *report.extra_rows):
+        if row.is_judged and (row.reason or row.verdict != Verdict.SURVIVED):
+            is_stuck = row.figures.recovery_s is None  # then the timeline does not say why
+            incident = _incident(row.incident, is_explained=is_stuck) if row.incident else []
+            yield from _section(f"{row.fault}: {row.target_title}", filter(None, (row.reason, *incident)))
 
 
 def objective_result(objective: Objective, report: Report) -> Iterator[str]:
@@ -93,12 +115,10 @@ def _incident(incident: Incident, *, is_explained: bool) -> list[str]:
     return [line for line in (*explanation, *timeline) if line]
 
 
-def _remedy(number: int, uses: list[tuple[Row, Advice]]) -> Iterator[str]:
-    _, advice = uses[0]
-    lines = [presentation.location(advice), *advice.notes]
-    lines += [f"{row.fault}: {presentation.tried(each)}" for row, each in uses]
-    yield from _section(" ".join((f"Remedy {number}:", advice.title, *advice.also)), filter(None, lines))
+def _patch(number: int, advice: Advice) -> Iterator[str]:
     yield ""
+    yield " ".join((f"Patch {number}:", advice.title, *advice.also))
+    yield from (f"  {note}" for note in advice.notes)
     yield from (line.removesuffix("\r") for line in advice.diff.removesuffix("\n").split("\n"))
 
 
@@ -108,8 +128,9 @@ def located(assumption: Assumption) -> str:
 
 
 def comparison(earlier: Report, later: Report) -> Iterator[str]:
-    """Yield both results of each fault, and the inputs that differ."""
+    """Yield the findings that are gone or new, both results of each fault, and the inputs that differ."""
     yield from warnings(earlier, later)
+    yield from presentation.changed_findings(earlier, later)
     for before, after in paired_rows(earlier, later):
         row = after or before
         assert row
@@ -125,5 +146,5 @@ def _summary(row: Row | None) -> str:
         return "not run"
     if row.verdict != Verdict.FAILED:
         return row.verdict.replace("-", " ")
-    summary = f"{presentation.number(row.figures.failed)} failed in {presentation.seconds(row.figures.outage_s)}"
-    return f"{summary}, no recovery" if row.figures.is_ongoing else summary
+    failed = f"{presentation.number(row.figures.failed)} failed"
+    return f"{failed}, no recovery" if row.figures.is_ongoing else f"{failed} in {presentation.duration(row.figures)}"
