@@ -119,6 +119,7 @@ class Experiment:
     seconds: int = 0
     crash_nodes: tuple[str, ...] = ()
     users_factor: int = 1
+    drain_nodes: tuple[str, ...] = ()  # drained in turn; each is uncordoned as soon as it is empty
 
 
 @dataclass(frozen=True, slots=True)
