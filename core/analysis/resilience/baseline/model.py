@@ -33,4 +33,6 @@ class Baseline:
     zones: int = 0
     redact: Redactor = field(default_factory=Redactor)
     rates: dict[str, int] = field(default_factory=dict)
+    packed: tuple[str, ...] = ()  # the workloads that `worst_placement` has moved
+    packed_targets: tuple[str, ...] = ()  # each `node/NAME` and `zone/NAME` whose loss now costs more replicas
     calls: dict[str, tuple[str, ...]] = field(default_factory=dict)

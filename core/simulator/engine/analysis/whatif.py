@@ -32,14 +32,20 @@ class FixedTransport(EmptyTransport):
         return self.objects.all(resource), 0
 
 
+def detached_scheduler(objects: Listed, now: float, seed: str = "") -> Scheduler:
+    """Return a scheduler that has `objects` in its cache and queue, and writes nothing."""
+    loop_id = LoopId(Scheduler.name, "", Scheduler.name)
+    informers = Informers(FixedTransport(objects))
+    scheduler = Scheduler(detached_context(Context, loop_id, Agenda(now), informers, seed=seed))
+    scheduler.start()
+    scheduler.open()
+    return scheduler
+
+
 def decide_again(objects: Listed, decision: Decided, now: float, before: Iterable[Decided] = ()) -> Decided | None:
     """The `decision` made anew on `objects`, in which its pod has no node yet; None if it would not be tried there.
     `before`: what was decided with the same knowledge, the oldest first, for the scheduler counts on it at once."""
-    loop_id = LoopId(Scheduler.name, "", Scheduler.name)
-    informers = Informers(FixedTransport(objects))
-    scheduler = Scheduler(detached_context(Context, loop_id, Agenda(now), informers, seed=decision.pod))
-    scheduler.start()
-    scheduler.open()
+    scheduler = detached_scheduler(objects, now, decision.pod)
     waiting = scheduler.queue.pods.get(decision.pod)
     if waiting is None:
         return None
