@@ -8,6 +8,8 @@ from typing import NamedTuple
 
 import orjson
 
+from core.lib.kube.remembering import remembered
+
 PORT = 53
 NOERROR, NXDOMAIN, SERVFAIL, FORMERR = "NOERROR", "NXDOMAIN", "SERVFAIL", "FORMERR"
 QUESTIONS_MAX = 40  # that a server answers at once; a search list has at most 32 domains
@@ -53,6 +55,7 @@ def decode_question(line: str) -> tuple[str, str]:
     return type, name.lower().removesuffix(".")
 
 
+@remembered(256, longest=1024)
 def decode_response(line: str) -> Response | None:
     """Return a response, or None if the line is something else."""
     try:
@@ -71,6 +74,7 @@ def reverse_name(address: str) -> str:
     return ".".join([*reversed(address.split(".")), REVERSE_ZONE])
 
 
+@remembered(512)
 def is_address(text: str) -> bool:
     """Return whether `text` is an IPv4 address in its usual form."""
     parts = text.split(".") if text.isascii() and len(text) < 16 else []

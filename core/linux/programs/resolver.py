@@ -5,6 +5,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.remembering import remembered
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import EXEC
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -155,10 +156,15 @@ def is_name(text: str) -> bool:
 
 def read_config(system: System) -> Config:
     """Return the content of /etc/resolv.conf."""
+    return _parse_config(_read_text(system, "/etc/resolv.conf"))
+
+
+@remembered(64, longest=1024)
+def _parse_config(text: str) -> Config:
     servers: list[str] = []
     searches: list[str] = []
     options: dict[str, int] = {}
-    for keyword, *values in _read_words(system, "/etc/resolv.conf"):
+    for keyword, *values in _words(text):
         if keyword == "nameserver":
             servers += filter(is_address, values[:1])
         elif keyword in ("search", "domain"):
@@ -167,16 +173,21 @@ def read_config(system: System) -> Config:
             for name, _, value in (each.partition(":") for each in values):
                 if name in OPTION_LIMITS and value.isascii() and value.isdecimal():
                     options[name] = min(int(value[:6]), OPTION_LIMITS[name])
-    return Config(servers[:SERVERS_MAX] or Config().servers, searches[:SEARCHES_MAX], **options)
+    return Config(tuple(servers[:SERVERS_MAX]) or Config().servers, tuple(searches[:SEARCHES_MAX]), **options)
 
 
 def read_hosts(system: System) -> list[Host]:
     """Return the IPv4 entries of /etc/hosts."""
-    entries = (words for words in _read_words(system, HOSTS) if len(words) > 1 and is_address(words[0]))
-    return [Host(name.lower(), [each.lower() for each in aliases], [address]) for address, name, *aliases in entries]
+    entries = _parse_hosts(_read_text(system, HOSTS))
+    return [Host(name, aliases, [address]) for address, name, *aliases in entries]
 
 
-def _read_words(system: System, path: str) -> list[list[str]]:
+@remembered(256, longest=1024)
+def _parse_hosts(text: str) -> tuple[tuple[str, ...], ...]:
+    return tuple(tuple(words) for words in _words(text.lower()) if len(words) > 1 and is_address(words[0]))
+
+
+def _read_text(system: System, path: str) -> str:
     def read() -> str:
         try:
             text = system.read_file(path)[:FILE_MAX]
@@ -185,8 +196,13 @@ def _read_words(system: System, path: str) -> list[list[str]]:
         is_filtered = path == HOSTS and system.kernel.ignores_added_hosts
         return _own_hosts(text, system.spec.hostname) if is_filtered else text
 
-    lines = system.once(read, "read configuration").replace("\t", " ").split("\n")
-    system.work(len(lines) // 16)
+    content = system.once(read, "read configuration")
+    system.work((content.count("\n") + 1) // 16)
+    return content
+
+
+def _words(text: str) -> list[list[str]]:
+    lines = text.replace("\t", " ").split("\n")
     return [words for line in lines if (words := list(filter(None, line.partition("#")[0].split(" "))))]
 
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
+from core.lib.kube.remembering import remembered
 from core.linux.kernel.calls import System
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -30,6 +31,8 @@ TIMEOUT = 5.0
 DEADLINE = "context deadline exceeded"
 URL_MAX = 2048
 
+_parse_url = remembered(512)(Url.parse)
+
 
 class Target(NamedTuple):
     """A call whose `host` is not resolved yet."""
@@ -49,7 +52,7 @@ class Failure(NamedTuple):
 def target_of(system: System, given: Mapping[str, Any], values: Mapping[str, str]) -> Target:
     """Return the target of an item of `calls` or `load`."""
     text = fill(system, given["url"], values, 0)[:URL_MAX]
-    url, scheme = Url.parse(text), text.partition("://")[0]
+    url, scheme = _parse_url(text), text.partition("://")[0]
     host = url.host
     data = _redis_commands(system, given, url, values) if scheme == "redis" else _request(given, url)
     call = Call(
@@ -90,7 +93,7 @@ def resolved(system: System, target: Target) -> Call:
 
 def make_all(system: System, calls: Sequence[Mapping[str, Any]], values: Mapping[str, str]) -> Response | None:
     """Make the calls in order. Return the error response if a required one fails."""
-    for given in (each for each in calls for _ in range(each.get("times", 1))):
+    for given in system.unfinished([each for each in calls for _ in range(each.get("times", 1))]):
         target = target_of(system, given, values)
         if system.is_profiled:
             _declare(system, target)

@@ -1,10 +1,14 @@
 """The calls of a described server end in the same way for one request and for steady load."""
 
+from unittest.mock import patch
+
 import pytest
 
 from core.kubernetes.runtime.descriptions.parser import parse
+from core.linux.kernel.calls.replay import Replay
 from core.linux.kernel.limits import TOO_MANY_CALLS
 from core.linux.kernel.load.graph import TOO_MANY_PATHS
+from core.linux.programs.servers import calls
 from tests.support.linux.kernel.load.servers import call, measure, new_node, send, serve, tools
 from tests.support.linux.kernel.node import Node
 
@@ -155,3 +159,27 @@ def test_a_quick_response_arrives_while_the_clock_is_paused():
     node.kernel.is_paused = True
     server = serve(node, 'cpu = "100ms"\nbody = "done"')
     assert tools(node).sh(f"curl -s {server.address}", seconds=0).out == "done"
+
+
+def test_a_thread_that_wakes_does_not_replay_its_finished_calls():
+    node = new_node()
+    server = serve(node, call(serve(node, "delay = 0.1"), "times = 10"))
+    with patch.object(calls, "target_of", wraps=calls.target_of) as target_of:
+        assert request(node, server)[0] == 200
+    assert target_of.call_count <= 30
+
+
+@pytest.mark.parametrize("seconds", [0.5, 2.5, 4.5])
+def test_a_thread_that_an_earlier_release_stored_resumes(seconds):
+    """Those releases recorded every call. At 4.5 s, the thread waits after its last one."""
+    node = new_node()
+    dependency = serve(node, "delay = 1")
+    server = serve(node, "delay = 1\n" + call(dependency, "times = 4"))
+    with patch.object(Replay, "unfinished", lambda _, items: iter(items)):
+        node.start("busybox", args=("wget", "-qO-", server.address))
+        node.run(seconds)
+    earlier = node.network.exchanges
+    node.restart()
+    node.run(10)
+    served = [(each.pod, each.status, round(each.seconds)) for each in earlier + node.network.exchanges]
+    assert served == [(dependency.record.pod, 200, 1)] * 4 + [(server.record.pod, 200, 5)]
