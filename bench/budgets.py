@@ -142,5 +142,8 @@ RELEASE_BUDGETS = {
         "first_start_cpu_s": Budget(high=0.75),
         "help_cpu_s": Budget(high=0.75),
         "lesson_cpu_percent_web": Budget(high=0.75),
+        "resilience_node_loss_cpu_s": Budget(high=0.6),
+        "resilience_boutique_cpu_s": Budget(high=1),
+        "resilience_advice_cpu_s": Budget(high=1),
     },
 }

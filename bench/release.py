@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, shop, sizing, start
+from bench import api, classroom, figures, job_servers, lesson, neighbors, pods, resilience, shop, sizing, start
 from bench.budgets import RELEASE_BUDGETS
 from bench.instance import Instance, SharedInstance, instructor_of
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
@@ -30,6 +30,7 @@ ON_REQUEST = (
     "drills",
     "exams",
     "job-servers",
+    "resilience",
 )  # they need PostgreSQL, or a release with the features that they measure
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
@@ -64,6 +65,7 @@ def main() -> None:
         "shop": partial(_alternate, shop.figures),
         "neighbors": partial(alternate, measure=partial(neighbors.figures, list(neighbors.LOADS))),
         "job-servers": partial(alternate, measure=_job_server_figures),
+        "resilience": partial(alternate, measure=resilience.cpu_figures),
         "idle": _idle_samples,
         **{name: partial(alternate, measure=partial(figures.measure, wanted)) for name, wanted in BENCHMARKS.items()},
     }

@@ -1,18 +1,21 @@
 """The wall time of `resilience --no-advice`, from the start of its process, for one Deployment and for Online Boutique.
 
 The manifests of Online Boutique are written here. To measure the project's own, set BOUTIQUE to their path.
+`cpu_figures` measures the CPU time of the command and its children, for comparing releases.
 """
 
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
+from bench.start import children_cpu_seconds
 from tests.support.machine import ROOT
 
 REPOSITORY = "gcr.io/google-samples/microservices-demo"
@@ -23,6 +26,7 @@ CALLS = {
     "checkoutservice": ("CART", "CURRENCY", "EMAIL", "PAYMENT", "PRODUCT_CATALOG", "SHIPPING"),
     "recommendationservice": ("PRODUCT_CATALOG",),
 }
+VERDICT = re.compile(r"\b(survived|failed|blocked|not judged)\b")
 RESOURCES = {"requests": {"cpu": "100m", "memory": "128Mi"}, "limits": {"cpu": "300m", "memory": "300Mi"}}
 
 
@@ -30,24 +34,56 @@ def figures() -> Iterator[tuple[str, float]]:
     _, total = timed_report(ROOT / "docs/examples/web/web.yaml")
     yield "resilience_deployment_s", total
     with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "boutique.yaml"
-        path.write_text("\n---\n".join(map(json.dumps, boutique())))
-        first_row, total = timed_report(Path(os.environ.get("BOUTIQUE") or path))
+        first_row, total = timed_report(_boutique_path(Path(folder)))
     yield "resilience_boutique_s", total
     yield "resilience_first_row_s", first_row
 
 
+def cpu_figures(tree: Path) -> Iterator[tuple[str, float]]:
+    """Measure the source tree of a release."""
+    with tempfile.TemporaryDirectory() as folder:
+        shop = _boutique_path(Path(folder))
+        servers = (obj for name in ("web", "api") for obj in _server(name, f"acme/{name}:1", PORT, {}))
+        pair = _write(Path(folder, "pair.yaml"), servers)
+        _cpu_seconds(tree, pair, "--fault=quorum", "--no-advice")  # compiles the byte code
+        yield "resilience_node_loss_cpu_s", _cpu_seconds(tree, shop, "--fault=node", "--nodes=3", "--no-advice")
+        yield "resilience_boutique_cpu_s", _cpu_seconds(tree, shop, "--no-advice")
+        yield "resilience_advice_cpu_s", _cpu_seconds(tree, pair)
+
+
+def _cpu_seconds(tree: Path, path: Path, *options: str) -> float:
+    command = [str(tree / ".venv/bin/python"), "manage.py", "resilience", str(path), "--json", "-v0", *options]
+    environment = os.environ | {"PYTHONDONTWRITEBYTECODE": ""}
+    before = children_cpu_seconds()
+    output = subprocess.check_output(command, cwd=tree, env=environment)
+    assert json.loads(output)["rows"], output
+    return children_cpu_seconds() - before
+
+
+def _boutique_path(folder: Path) -> Path:
+    return Path(os.environ.get("BOUTIQUE") or _write(folder / "boutique.yaml", boutique())).resolve()
+
+
+def _write(path: Path, objects: Iterable[dict[str, Any]]) -> Path:
+    path.write_text("\n---\n".join(map(json.dumps, objects)))
+    return path
+
+
 def timed_report(path: Path) -> tuple[float, float]:
     """Return the seconds until the first row, and until the command has ended."""
-    command = [sys.executable, str(ROOT / "manage.py"), "resilience", str(path), "--no-advice", "-v0"]
+    command = [sys.executable, str(ROOT / "manage.py"), "resilience", str(path), "--no-advice"]
     began = time.monotonic()
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
         assert process.stdout
-        output = process.stdout.readline() + process.stdout.readline()
+        output = ""
+        for line in process.stdout:
+            output += line
+            if VERDICT.search(line):
+                break
         first_row = time.monotonic() - began
         output += process.stdout.read()
     assert process.returncode == 0, output
-    assert " survives " in output, output
+    assert VERDICT.search(output), output
     return first_row, time.monotonic() - began
 
 

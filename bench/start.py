@@ -25,9 +25,9 @@ def _write_byte_code(folder: Path) -> None:
 def _measure(folder: Path) -> dict[str, float]:
     machine = Instance(folder=folder)
     machine.environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    before = _children_cpu_seconds()
+    before = children_cpu_seconds()
     machine.manage("--help")
-    help_seconds = _children_cpu_seconds() - before
+    help_seconds = children_cpu_seconds() - before
 
     for option, variable in OPTIONS.items():
         machine.options += (option, machine.environment.pop(variable))
@@ -36,6 +36,6 @@ def _measure(folder: Path) -> dict[str, float]:
     return {"first_start_cpu_s": start_seconds, "help_cpu_s": help_seconds}
 
 
-def _children_cpu_seconds() -> float:
+def children_cpu_seconds() -> float:
     children = resource.getrusage(resource.RUSAGE_CHILDREN)
     return children.ru_utime + children.ru_stime
