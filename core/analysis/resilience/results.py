@@ -93,6 +93,17 @@ class Incident:
     explanation: tuple[str, ...] = ()
     timeline: tuple[TimelineEntry, ...] = ()
     translations: dict[str, dict[str, str]] = field(default_factory=dict)  # by language, of text that is not `noted`
+    advice: str = ""  # what the explanation recommends; only a start incident has this and the location
+    file: str = ""
+    line: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class StartFix:
+    """What has ended a start incident on a copy. Each of `changes` is a sentence, at the field that it changes."""
+
+    changes: tuple[Assumption, ...]
+    result: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,6 +288,7 @@ class Report:
     digest: dict[str, dict[str, str]] = field(default_factory=dict)
     findings: tuple[Finding, ...] | None = None  # worst first; None in a report of an earlier release
     extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; no objective counts them
+    start_fix: StartFix | None = None
 
     def to_json(self) -> dict[str, Any]:
         """Return the report as a value that can be written as JSON."""
