@@ -26,6 +26,7 @@ class ResilienceRun(models.Model):
     progress = JSONField(null=True, help_text="null while the run is queued")
     errors = JSONField(default=list, help_text="why the run failed, as pairs of a location and a message")
     report = JSONField(help_text="the report, or the rows that it has so far")
+    diagrams = JSONField(null=True, help_text="the document of the Application view with the findings, by language")
     baseline = models.BinaryField(null=True, help_text="a cluster file of the state before the faults, for replays")
     signing_key = models.TextField(blank=True, help_text="of the baseline, because a cluster file has none")
 

@@ -20,7 +20,7 @@ from core.simulator.jobs.runner import Runner
 
 def incident_of(runner: Runner, subjects: Collection[str] = ()) -> Incident | None:
     """Return the most urgent incident, even if it is only progressing. After the users' own, prefer `subjects`."""
-    view = _view_of(runner)
+    view = view_of(runner)
     problems = sorted(detect(view), key=lambda each: (not is_noticed_first(view, each), each.subject not in subjects))
     if not problems:
         return None
@@ -33,7 +33,7 @@ def incident_of(runner: Runner, subjects: Collection[str] = ()) -> Incident | No
 def _translations(runner: Runner, problem: Problem, sentences: tuple[str, ...], code: str) -> dict[str, str]:
     """An explanation is written in its reader's language, and needs the copy, which no longer exists by then."""
     with speaking(code):
-        view = _view_of(runner)
+        view = view_of(runner)
         same = next(each for each in detect(view) if (each.subject, each.source) == (problem.subject, problem.source))
         translated = _sentences(view, same)
     return dict(zip(sentences, translated, strict=True)) if len(sentences) == len(translated) else {}
@@ -52,7 +52,7 @@ def _sentences(view: ClusterView, first: Problem) -> tuple[str, ...]:
     )
 
 
-def _view_of(runner: Runner) -> ClusterView:
+def view_of(runner: Runner) -> ClusterView:
     """A view reads the time from the cluster's row, so it gets a row whose clock stands at the runner's time."""
     runner.save()
     cluster = Cluster.read(runner.cluster.pk)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from core.analysis.resilience.measuring.application import label_of
 from core.analysis.resilience.results import (
@@ -19,7 +19,7 @@ from core.analysis.resilience.results import (
 )
 from core.lib.language import decimal, language, marked, retold, tr, trn
 
-IMPACTS = {
+IMPACTS: dict[Impact, tuple[str, Literal["bad", "wait", "gone"]]] = {
     # impact: its word, its tone
     Impact.DATA_LOSS: (marked("data loss"), "bad"),
     Impact.NO_RECOVERY: (marked("no recovery"), "bad"),

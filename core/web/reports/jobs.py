@@ -117,6 +117,8 @@ def _store_results(run: ResilienceRun, requester: Requester, files: dict[str, by
                     runs.update(run, progress=asdict(result))
                 case StoredBaseline():
                     runs.update(run, **result._asdict())
+                case dict():
+                    runs.update(run, diagrams=result)
                 case Row():
                     rows[result.fault] = result  # a row comes again with its advice
                     runs.update(run, report=replace(report, rows=tuple(rows.values())).to_json())

@@ -27,7 +27,7 @@ class Scope(NamedTuple):
     def runs(self) -> QuerySet[ResilienceRun]:
         """Return the runs, oldest first. Their large fields load on first use."""
         runs = ResilienceRun.objects.filter(cluster=self.cluster, owner=self.owner)
-        return runs.defer("baseline", "report").annotate(has_baseline=Q(baseline__isnull=False))
+        return runs.defer("baseline", "report", "diagrams").annotate(has_baseline=Q(baseline__isnull=False))
 
 
 def create(scope: Scope, requester: str, files: Sequence[str], options: Options) -> ResilienceRun:
@@ -47,7 +47,7 @@ def create(scope: Scope, requester: str, files: Sequence[str], options: Options)
 
 def running() -> QuerySet[ResilienceRun]:
     """Return the runs that are queued or in progress."""
-    return ResilienceRun.objects.filter(state=State.RUNNING).defer("baseline", "report")
+    return ResilienceRun.objects.filter(state=State.RUNNING).defer("baseline", "report", "diagrams")
 
 
 def update(run: ResilienceRun, **fields: Any) -> bool:

@@ -1,16 +1,16 @@
 """Prepares one report, or two to compare, for the templates in `templates/resilience`. Pure."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from django.utils.html import escape
 from django.utils.safestring import mark_safe
 
 from core.analysis.resilience import comparison, presentation
-from core.analysis.resilience.results import Advice, Figures, Incident, Report, Row
+from core.analysis.resilience.results import Advice, Experiment, Figures, Finding, Incident, Report, Row, Verdict
 from core.lib.language import marked, tr
 
-BAR_MIN, BAR_MAX = 4, 120  # pixels
+BAR_MIN, BAR_MAX, BAR_ENDLESS = 4, 90, 120  # pixels
 SCALE_MIN = 60  # seconds of the longest bar, so that a short outage never looks long
 DIFF_TONES = {"+": "tone-ok", "-": "tone-bad"}
 
@@ -30,7 +30,7 @@ LABS = {
 
 
 class Column(NamedTuple):
-    """A run. A report that is not complete has no score and no digest."""
+    """A run. A report that is not complete has no findings and no digest."""
 
     number: int
     report: Report
@@ -46,14 +46,25 @@ class Result:
     row: Row
     cell: presentation.Cell
     bar: int
+    is_extra: bool = False
+
+    def affected(self) -> str:
+        """Name the workloads that the fault harms."""
+        return presentation.affected(self.row)
+
+    def severity(self) -> tuple[int, ...]:
+        """Return a key by which the worst result is the greatest."""
+        row, figures = self.row, self.row.figures
+        is_blocked = row.verdict == Verdict.BLOCKED
+        return row.is_judged, figures.is_ongoing, figures.outage_s, is_blocked, not self.is_extra, figures.failed
 
     def is_text_colored(self) -> bool:
         """Return whether the cell's text reports a problem that no bar shows."""
         return self.cell.tone == "wait" or (self.cell.tone == "bad" and not self.cell.figure)
 
     def replay_speed(self) -> int:
-        """Return a speed at which the replay takes about a minute at most."""
-        return 10 if self.row.experiment and self.row.experiment.seconds > 60 else 1
+        """Return the speed of the row's replay."""
+        return _replay_speed(self.row.experiment)
 
     def incident(self) -> Incident | None:
         """Return the row's incident in the reader's language."""
@@ -91,15 +102,22 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
     report = later.report
     columns = [earlier, later] if earlier else [later]
     lines = _lines(columns)
-    results = [result for _, cells in lines for result in cells if result]
+    extra_lines = _lines(columns, is_extra=True)
+    results = [result for _, cells in (*lines, *extra_lines) for result in cells if result]
     own = [result for result in results if result.number == later.number]
     context: dict[str, Any] = {
         "report": report,
         "start_incident": report.start_incident and presentation.translated(report.start_incident),
         "columns": columns,
         "lines": lines,
+        "tables": [lines, extra_lines],
+        "findings": {
+            label: [_finding(report, each) for each in group] for label, group in presentation.avoidable(report).items()
+        },
+        "unavoidable": presentation.unavoidable(report),
+        "patches": [_remedy(advice) for advice in presentation.patches(report)],
         "results": results,
-        "worst": max(own, key=lambda result: (result.row.is_judged, result.row.figures.failed), default=None),
+        "worst": max(own, key=Result.severity, default=None),
         "assumptions": [(presentation.location(each), each.text) for each in report.assumptions],
         "untested": [(presentation.location(each), each.text) for each in report.untested],
     }
@@ -111,30 +129,59 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
     if earlier and later.is_complete:
         fields = comparison.changed_fields(earlier.report, report)
         context["changes"] = [*comparison.changed_options(earlier.report, report), *fields]
+        context["changed_findings"] = presentation.changed_findings(earlier.report, report)
     return context
 
 
-def _lines(columns: list[Column]) -> list[tuple[str, list[Result | None]]]:
+def replayable(finding: Finding) -> Experiment | None:
+    """Return the finding's experiment, unless it ran on the worst placement, which a run does not store."""
+    return None if finding.is_worst_placement else finding.experiment
+
+
+def _replay_speed(experiment: Experiment | None) -> int:
+    """Return a speed at which the replay takes about a minute at most."""
+    return 10 if experiment and experiment.seconds > 60 else 1
+
+
+def _finding(report: Report, finding: Finding) -> dict[str, Any]:
+    diffs = [advice.diff for advice in presentation.patches(report)]
+    return {
+        "finding": finding,
+        "index": (report.findings or ()).index(finding),
+        "impact": presentation.impact(finding),
+        "tone": presentation.IMPACTS[finding.impact][1],
+        "location": presentation.location(finding),
+        "patch": finding.advice and diffs.index(finding.advice.diff) + 1,
+        "replay_speed": replayable(finding) and _replay_speed(finding.experiment),
+    }
+
+
+def _lines(columns: list[Column], *, is_extra: bool = False) -> list[tuple[str, list[Result | None]]]:
     """Return each fault's title, and its result in each column. One reason for not judging it spans both."""
-    scale = max([SCALE_MIN, *(row.figures.outage_s for column in columns for row in column.report.rows)])
+    reports = [column.report for column in columns]
+    figures = (row.figures for report in reports for row in (*report.rows, *report.extra_rows))
+    scale = max([SCALE_MIN, *(each.outage_s for each in figures if not each.is_ongoing)])
+    if is_extra:
+        reports = [replace(report, rows=report.extra_rows) for report in reports]
     lines = []
-    for index, pair in enumerate(comparison.paired_rows(columns[0].report, columns[-1].report)):
+    for index, pair in enumerate(comparison.paired_rows(reports[0], reports[-1])):
         title = [row.title for row in pair if row][-1]
         rows = zip(columns, pair, strict=False)
-        cells = [_result(column, index, row, scale) if row else None for column, row in rows]
+        cells = [_result(column, index, row, scale, is_extra=is_extra) if row else None for column, row in rows]
         first, last = cells[0], cells[-1]
         is_same_reason = first and last and not last.row.is_judged and first.cell == last.cell
         lines.append((title, [last] if is_same_reason else cells))
     return lines
 
 
-def _result(column: Column, index: int, row: Row, scale: int) -> Result:
-    bar = max(BAR_MIN, BAR_MAX * row.figures.outage_s // scale)
-    return Result(f"{column.number}-{index}", column.number, row, presentation.cell(row), bar)
+def _result(column: Column, index: int, row: Row, scale: int, *, is_extra: bool) -> Result:
+    bar = BAR_ENDLESS if row.figures.is_ongoing else max(BAR_MIN, BAR_MAX * row.figures.outage_s // scale)
+    key = f"{column.number}-{'extra-' if is_extra else ''}{index}"
+    return Result(key, column.number, row, presentation.cell(row), bar, is_extra)
 
 
 def _figures(figures: Figures) -> tuple[str, str, str]:
-    return presentation.number(figures.failed), presentation.seconds(figures.outage_s), presentation.recovery(figures)
+    return presentation.number(figures.failed), presentation.duration(figures), presentation.recovery(figures)
 
 
 def _remedy(advice: Advice) -> dict[str, Any]:

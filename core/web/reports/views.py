@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
-from core.analysis.resilience.results import BASELINE, Options, Report
+from core.analysis.resilience.results import BASELINE, Experiment, Options, Report
 from core.lib.language import language, retold, tr
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
@@ -25,7 +25,7 @@ from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
-from core.web.reports.table import Column, Result, context_of
+from core.web.reports.table import Column, Result, context_of, replayable
 
 CLUSTERS_MAX = 12  # links on the page outside a cluster
 REPLAY_POLICY = "frame-ancestors 'self'"  # a recording has the rest of its policy in its markup
@@ -109,10 +109,9 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
 @require_GET
 @never_cache
 def replay(request: HttpRequest, name: str = "") -> HttpResponse:
-    """Repeat the row `?fault=` on a copy of the run's baseline, and return it as a recording."""
+    """Repeat the row `?fault=` or the `?finding=` on a copy of the run's baseline, and return it as a recording."""
     run = _numbered(list(_scope(request, name).runs()), request.GET.get("run"))
-    rows = Report.from_json(run.report).rows if run else ()
-    experiment = next((row.experiment for row in rows if row.fault == request.GET.get("fault")), None)
+    experiment = _experiment(request, Report.from_json(run.report)) if run else None
     if run is None or run.baseline is None or experiment is None:
         return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
     baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
@@ -122,6 +121,13 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     except JobFailed as error:
         return _no_replay(retold(str(error)), HTTPStatus.CONFLICT)
     return framed(HttpResponse(content), REPLAY_POLICY)
+
+
+def _experiment(request: HttpRequest, report: Report) -> Experiment | None:
+    for index, finding in enumerate(report.findings or ()):
+        if str(index) == request.GET.get("finding"):
+            return replayable(finding)
+    return next((row.experiment for row in report.rows if row.fault == request.GET.get("fault")), None)
 
 
 def _requester(visitor: Visitor) -> Requester:
@@ -165,6 +171,7 @@ def _report_context(request: HttpRequest, stored: list[ResilienceRun], run: Resi
     selected = next((result for result in results if result.key == request.GET.get("row")), context["worst"])
     return context | {
         "other": other,
+        "diagram": (run.diagrams or {}).get(language()) if run.is_finished else None,
         "query": f"run={run.number}&with={other.number if other else ''}",
         "selected": selected,
         "selected_run": run if selected and selected.number == run.number else other,

@@ -10,7 +10,7 @@ from core.analysis.resilience import injection
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.manifests import BadInput, read_files
-from core.analysis.resilience.results import Experiment, Options
+from core.analysis.resilience.results import Experiment, Options, Report
 from core.lib.language import speaking
 from core.models import Cluster
 from core.simulator.engine.history import clusterfile
@@ -18,6 +18,7 @@ from core.simulator.engine.history.clusterfile.layout import PARTS, fields_of
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording.page import recording_of
+from core.web.reports.diagram import diagrams_of
 from core.web.reports.runs import BASELINE_MAX
 from core.web.reports.stored_baseline import StoredBaseline
 
@@ -25,13 +26,20 @@ LEAD_IN = 3  # virtual seconds of a recording before its fault
 
 
 def report(source: dict[str, bytes] | Checkpoint, options: Options, workers: int) -> Iterator[object]:
-    """Yield the results of `analyze`, with the baseline in its stored form. Bad input gives a list of problems."""
+    """Yield the results of `analyze`, with the baseline in its stored form, and the diagrams before the report.
+
+    Bad input gives a list of problems.
+    """
     try:
         for result in analyze(source if isinstance(source, Checkpoint) else read_files(source), options, workers):
-            if not isinstance(result, Baseline):
-                yield result
-            elif len((stored := _packed(result.checkpoint)).baseline) <= BASELINE_MAX:
-                yield stored
+            if isinstance(result, Baseline):
+                baseline = result
+                if len((stored := _packed(baseline.checkpoint)).baseline) <= BASELINE_MAX:
+                    yield stored
+                continue
+            if isinstance(result, Report) and result.rows:
+                yield diagrams_of(baseline, result.findings or ())
+            yield result
     except BadInput as error:
         yield list(error.problems)
 

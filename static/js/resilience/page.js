@@ -2,10 +2,13 @@
 // The page of resilience reports: uploads, selecting a row, and replays. htmx polls a running report.
 import { showJobPosition } from '../job-position.js';
 import { tr } from '../language.js';
+import { ReportDiagram } from './diagram.js';
 import { chosen, dropped, needed } from './files.js';
 
 const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('replay-dialog'));
 const problem = /** @type {HTMLElement} */ (document.getElementById('upload-error'));
+
+customElements.define('report-diagram', ReportDiagram);
 
 /** @typedef {import('./files.js').Upload} Upload */
 
@@ -38,7 +41,7 @@ async function submit(uploads) {
 
 /** @param {HTMLAnchorElement} link */
 function watch(link) {
-  const title = link.closest('section')?.querySelector('h2')?.textContent ?? '';
+  const title = link.dataset.replay ?? '';
   const status = /** @type {HTMLElement} */ (dialog.querySelector('[role=status]'));
   const frame = Object.assign(document.createElement('iframe'), { src: link.href, title });
   frame.addEventListener('load', () => (status.hidden = true));
@@ -54,7 +57,7 @@ document.addEventListener('click', (event) => {
   const target = /** @type {HTMLElement} */ (event.target);
   if (target.dataset.choose) {
     document.getElementById(`choose-${target.dataset.choose}`)?.click();
-  } else if (target.id === 'watch' && !event.ctrlKey && !event.metaKey) {
+  } else if (target.matches('[data-replay]') && !event.ctrlKey && !event.metaKey) {
     event.preventDefault();
     watch(/** @type {HTMLAnchorElement} */ (target));
   } else if (!target.closest('a') && !getSelection()?.toString()) {

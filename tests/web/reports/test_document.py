@@ -22,7 +22,7 @@ from core.analysis.resilience.results import (
 from core.lib.language import speaking
 from core.teaching.labs.loading.registry import lab_named
 from core.web.reports.document import html
-from core.web.reports.table import LABS
+from core.web.reports.table import LABS, Column, context_of
 from tests.support.web.reports.samples import (
     DETECTION,
     NODE,
@@ -106,6 +106,22 @@ def test_a_comparison_lists_the_findings_that_are_gone_or_new():
     assert presentation.changed_findings(ONE_REPLICA, later) == []
 
 
+def test_the_file_has_the_findings_then_each_patch_once_and_then_the_faults():
+    page = html(WITH_FINDINGS)
+    texts = ["db is pinned.", "web.yaml:6:", "outage, worst placement", "A third fails", "+  replicas: 3"]
+    texts += ["affects shop/db", "toward no objective", "All nodes are drained"]
+    assert sorted(texts, key=page.index) == texts
+    assert page.count("+  replicas: 3") == 1
+
+
+def test_an_endless_outage_opens_first_and_has_the_longest_bar_and_no_length():
+    context = context_of(Column(1, WITH_FINDINGS))
+    node, endless, *_ = context["results"]
+    assert context["worst"] is endless
+    assert endless.bar > node.bar
+    assert "300 s" not in html(WITH_FINDINGS)
+
+
 def test_one_reason_spans_both_runs():
     assert html(ONE_REPLICA, ONE_REPLICA).count('colspan="2"') == 1
 
@@ -116,7 +132,7 @@ def test_the_detection_time_explains_only_a_short_outage():
 
 
 def test_the_file_loads_nothing_and_links_only_to_itself():
-    page = html(THREE_REPLICAS, ONE_REPLICA)
+    page = html(WITH_FINDINGS, ONE_REPLICA)
     assert not re.search(r"<script|<form|src=|url\(|@import", page)
     targets = {f"#{name}" for name in re.findall(r' id="([^"]+)"', page)}
     assert set(re.findall(r'href="([^"]*)"', page)) - targets == {"data:,"}
@@ -131,7 +147,9 @@ def test_text_stays_text():
     rows = tuple(replace(row, fault=text + verdict, verdict=verdict, advice=(advice,)) for verdict in Verdict)
     notes = (Assumption(text, text, 1),)
     report = Report(Options(), (text,), rows, notes, notes, digest={text: {text: text}})
-    for page in (html(report, ONE_REPLICA), html(Report(Options(), start_incident=incident))):
+    finding = replace(SINGLE, workload=text, file=text, text=text, cost=text, outcome=text, advice=advice)
+    with_findings = html(replace(report, findings=(finding,)), WITH_FINDINGS)
+    for page in (html(report, ONE_REPLICA), with_findings, html(Report(Options(), start_incident=incident))):
         assert "<marquee" not in page
         assert text in texts_of(page)
 

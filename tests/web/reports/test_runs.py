@@ -21,7 +21,7 @@ from tests.support.machine import eventually
 from tests.support.teaching.classroom.people import gather
 from tests.support.teaching.classroom.routes import is_refused
 from tests.support.upgrade.clusters import FIXTURES
-from tests.support.web.reports.samples import NODE, ONE_REPLICA, THREE_REPLICAS
+from tests.support.web.reports.samples import NODE, ONE_REPLICA, SINGLE, THREE_REPLICAS, WITH_FINDINGS
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -118,6 +118,18 @@ def test_rows_appear_as_they_arrive(client, children):
     assert "survives 1 of 2" in page
     assert "report-poll" not in page
     assert 'href="/manual/reference/images/"' in page
+
+
+def test_a_run_keeps_its_diagram_and_replays_the_findings_of_its_own_placement(client, children, monkeypatch):
+    upload(client)
+    children.send(StoredBaseline(b"x", ""), {"en": {"cards": ["</script>"]}}, WITH_FINDINGS)
+    page = client.get(PAGE).text
+    assert r'{"cards": ["\u003C/script\u003E"]}' in page
+    assert [f"finding={index}" in page for index in range(3)] == [False, True, False]
+    monkeypatch.setattr(JobClient, "results", lambda _, get_arguments: [repr(get_arguments()[1])])
+    assert client.get(f"{PAGE}replay.html?run=1&finding=1").text == repr(SINGLE.experiment)
+    for index in ("0", "2", "9", "x"):
+        assert client.get(f"{PAGE}replay.html?run=1&finding={index}").status_code == 404
 
 
 def test_a_run_is_compared_with_the_previous_one_of_its_files(client, children):

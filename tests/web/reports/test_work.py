@@ -4,16 +4,20 @@ import gzip
 import json
 import re
 from base64 import b64decode, b64encode
+from dataclasses import replace
 
 import pytest
 
+from core.analysis.resilience.baseline import deploy
+from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.results import Options
 from core.lib.language import speaking
 from core.web.reports import work
+from core.web.reports.diagram import diagrams_of
 from core.web.reports.document import html
 from core.web.reports.stored_baseline import StoredBaseline
 from tests.support.lib.language.english import english_in
-from tests.support.web.reports.samples import MANIFEST, PASSWORD
+from tests.support.web.reports.samples import DETECTION, MANIFEST, PASSWORD, SINGLE, STUCK
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -29,6 +33,22 @@ def test_a_replay_has_the_failures_of_its_row_and_no_secret():
     assert round(sum((end - start) * rate for start, end, _, rate in chart["points"])) == row.figures.failed
     for value in (PASSWORD, b64encode(PASSWORD.encode()).decode()):
         assert value not in payload + html(report)
+
+
+def test_the_diagram_has_each_finding_on_its_field_and_no_secret():
+    manifest = MANIFEST.replace(b"envFrom:", f"args: [{PASSWORD}]\n          envFrom:".encode())
+    baseline = deploy(read_files({"web.yaml": manifest}), Options(nodes=1))
+    others = [replace(SINGLE, path=f"spec.template.spec.containers[0].{name}") for name in ("lifecycle", "args[0]")]
+    diagrams = diagrams_of(baseline, [STUCK, SINGLE, *others, DETECTION])
+    (card,) = (card for card in diagrams["en"]["cards"] if card["rows"])
+    assert [(row["id"], row["key"], row["value"]) for row in card["rows"]] == [
+        ("finding-1", "replicas:", "1"),
+        ("finding-2", "lifecycle:", "not set"),
+        ("finding-3", "args[0]:", "[redacted]"),
+    ]
+    assert "nicht gesetzt" in json.dumps(diagrams["de"])
+    for value in (PASSWORD, b64encode(PASSWORD.encode()).decode()):
+        assert value not in json.dumps(diagrams)
 
 
 def test_an_incident_is_german_for_a_german_reader():
