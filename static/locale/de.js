@@ -7,6 +7,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "not ready": "nicht bereit",
 "{percent} % of requests fail": "{percent} % der Anfragen scheitern",
 "hidden": "verborgen",
+"and {count} more": "und {count} weitere",
+"blocked": "gesperrt",
 "{count} node": [
 "{count} Node",
 "{count} Nodes"
@@ -95,7 +97,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Pod",
 "{count} Pods"
 ],
-"and {count} more": "und {count} weitere",
 "cordoned": "gesperrt",
 "of a volume\u0004leaving {node}": "verlässt {node}",
 "no endpoints": "keine Endpoints",
@@ -129,7 +130,6 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Volumes": "Volumes",
 "Workloads": "Workloads",
 "all ports": "alle Ports",
-"blocked": "gesperrt",
 "all verbs": "alle Verben",
 "no access": "kein Zugriff",
 "cut off from {peer}": "von {peer} getrennt",
