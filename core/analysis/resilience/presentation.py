@@ -177,12 +177,20 @@ def _share(figures: Figures) -> str:
 
 
 def translated(incident: Incident) -> Incident:
-    """Return the incident with its title, cause and explanation in the reader's language."""
+    """Return the incident with its sentences in the reader's language."""
     known = incident.translations.get(language(), {})
-    title, cause, *explanation = (
-        known.get(text) or retold(text) for text in (incident.title, incident.cause, *incident.explanation)
-    )
-    return replace(incident, title=title, cause=cause, explanation=tuple(explanation))
+    texts = (incident.title, incident.cause, incident.advice, *incident.explanation)
+    title, cause, advice, *explanation = (known.get(text) or retold(text) for text in texts)
+    return replace(incident, title=title, cause=cause, advice=advice, explanation=tuple(explanation))
+
+
+def start_fix(report: Report) -> list[Assumption]:
+    """Return the changes that have ended the start incident on a copy, and their result, in the reader's language."""
+    if not (report.start_incident and report.start_fix):
+        return []
+    known = report.start_incident.translations.get(language(), {})
+    notes = (*report.start_fix.changes, Assumption(report.start_fix.result))
+    return [replace(note, text=known.get(note.text) or retold(note.text)) for note in notes]
 
 
 def tried(advice: Advice) -> str:
@@ -218,7 +226,7 @@ def recovery(figures: Figures) -> str:
     return tr("does not recover") if figures.is_ongoing else tr("incomplete")
 
 
-def location(item: Advice | Assumption | Finding) -> str:
+def location(item: Advice | Assumption | Finding | Incident) -> str:
     """Return `file:line`, or as much of it as is known."""
     return f"{item.file}:{item.line}" if item.file and item.line else item.file
 

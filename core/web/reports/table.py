@@ -108,6 +108,8 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
     context: dict[str, Any] = {
         "report": report,
         "start_incident": report.start_incident and presentation.translated(report.start_incident),
+        "start_location": report.start_incident and presentation.location(report.start_incident),
+        "start_fix": [(presentation.location(each), each.text) for each in presentation.start_fix(report)],
         "columns": columns,
         "lines": lines,
         "tables": [lines, extra_lines],

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, Verdict
+from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
 from tests.support.analysis.resilience.advice.examples import WEB
@@ -197,6 +197,14 @@ def test_findings_come_first_and_share_their_patch(run, capsys):
     assert FINDINGS in output
     assert "no objective:\ndrain-all " in output
     assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"1.patch": DIFF}
+
+
+def test_a_start_failure_has_its_location_and_its_fix(run, capsys):
+    incident = Incident("web waits", advice="Check the key.", file="web.yaml", line=9)
+    fix = StartFix((Assumption("Use the key HOST.", "web.yaml", 12),), "The Pod starts.")
+    run("--html report.html", start_incident=incident, start_fix=fix)
+    for output in (capsys.readouterr().out, Path("report.html").read_text()):
+        assert re.search(r"(?s)web.yaml:9.*Check the key.*web.yaml:12.*Use the key HOST.*The Pod starts", output)
 
 
 @pytest.mark.parametrize("line", ["", "-v2"])

@@ -45,6 +45,7 @@ def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool)
     yield presentation.conditions(report)
     if report.start_incident:
         yield from _section("At the start:", _incident(report.start_incident, is_explained=True))
+    yield from _section("A change that helps:", map(located, presentation.start_fix(report)))
     yield from _findings(report)
     if report.rows:
         yield from ("", HEADER, *map(table_row, report.rows))
@@ -111,7 +112,10 @@ def _section(title: str, lines: Iterable[str]) -> list[str]:
 
 def _incident(incident: Incident, *, is_explained: bool) -> list[str]:
     timeline = [f"{entry.at_s:>4} s  {entry.text}" for entry in incident.timeline]
-    explanation = (incident.title, incident.cause, *incident.explanation) if is_explained or not timeline else ()
+    title = located(Assumption(incident.title, incident.file, incident.line))
+    explanation = (
+        (title, incident.cause, *incident.explanation, incident.advice) if is_explained or not timeline else ()
+    )
     return [line for line in (*explanation, *timeline) if line]
 
 
