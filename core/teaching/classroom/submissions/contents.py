@@ -14,8 +14,8 @@ from core.models import ClusterObject, FrozenSubmission
 from core.simulator.engine.history.clusterfile import Header, read, write
 from core.simulator.engine.history.credentials import redacted, without_credentials
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.teaching.labs.frozen.home import HISTORY
 from core.teaching.labs.frozen.session import graded_files
+from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.task_files import decode_files
 
 EXCERPT_BYTES, EXCERPT_FILES = 4096, 10
