@@ -158,9 +158,9 @@ def _reason(application: Application, target: Target, measured: Measurement) -> 
     if measured.blockers and target.rollout:
         return ROLLOUT_BLOCKED.format(workload=label_of(target.rollout))
     if bare := [label for label in map(label_of, application.workloads) if label in measured.blockers]:
-        return NEEDS_FORCE.format(node=target.drain, pods=listed(bare))
+        return NEEDS_FORCE.format(node=target.drain or measured.blocked_node, pods=listed(bare))
     if measured.blockers:
-        return DRAIN_BLOCKED.format(node=target.drain, blockers=listed(measured.blockers))
+        return DRAIN_BLOCKED.format(node=target.drain or measured.blocked_node, blockers=listed(measured.blockers))
     unavailable = FIRST_UNAVAILABLE if application.is_first_baseline else UNAVAILABLE
     return (
         _about(LOST_DATA, application, measured.lost_data)

@@ -17,6 +17,7 @@ from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, la
 from core.lib.kube.pods import containers_of, grace_period, is_awaited, node_of, workload_of
 from core.lib.kube.selectors import matches
 from core.lib.language import noted
+from core.simulator.engine.injection.node_drain import Drain
 from core.simulator.faults import NothingToDo
 from core.simulator.jobs.runner import Runner
 
@@ -35,7 +36,7 @@ class Measurement:
     affected      the workloads that lacked a Pod during the outage;  incomplete  those that lack one at the end
     racing        the workloads that at some time had only terminating Pods to do their work
     replaced      the Pods from before the fault that are gone
-    blockers      what keeps the drain or the rollout from finishing
+    blockers      what keeps the drain or the rollout from finishing;  blocked_node  where a drain of all nodes stops
     workloads     the failures that each workload has caused itself, if any
     lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
     uncertain     the StatefulSets that may have lost a primary or a majority
@@ -56,6 +57,7 @@ class Measurement:
     workloads: dict[str, Figures] = field(default_factory=dict)
     lost_majority: tuple[str, ...] = ()
     lost_data: tuple[str, ...] = ()
+    blocked_node: str = ""
     uncertain: tuple[str, ...] = ()
     unknown_hooks: tuple[str, ...] = ()
 
@@ -81,6 +83,7 @@ class Run:
         self.runner = runner
         self.application = application
         self.target = target
+        self.drain_nodes = target.experiment.drain_nodes if target.experiment else ()
         ignored = {
             target.ignored,
             *(name.removeprefix("Service/") for name in (*application.unhealthy, *application.unrelated)),
@@ -163,6 +166,7 @@ class Run:
             racing=tuple(sorted(self.racing)),
             replaced=tuple(name_of(pod.obj) for uid, pod in self.first.pods.items() if uid not in self.sample.pods),
             blockers=tuple(sorted(self._blockers())),
+            blocked_node=next(map(node_of, self._bare_pods()), self._draining_node()),
             incident=self._incident(figures, affected),
             flaw=self._flaw(),
             workloads=workloads,
@@ -205,8 +209,20 @@ class Run:
 
     def _awaited(self) -> list[PodState]:
         """Return the Pods that the drain or the rollout still has to remove."""
+        if node := self._draining_node():
+            return [pod for pod in self.sample.pods.values() if node_of(pod.obj) == node and is_awaited(pod.obj)]
         old = (pod for uid, pod in self.sample.pods.items() if uid in self.first.pods)
         return [pod for pod in old if pod.workload == self.target.rollout or self._is_drained(pod.obj)]
+
+    def _draining_node(self) -> str:
+        """Return the node that a drain of all nodes has reached."""
+        draining = (key_of(node).name for node in self.runner.all("nodes") if self.drain_nodes and Drain.of(node))
+        return next((name for name in draining if name in self.drain_nodes), "")
+
+    def _bare_pods(self) -> list[Obj]:
+        """Return the Pods that a drain deletes for good."""
+        bare = (pod for pod in self.application.own_pods if not controller_of(pod))
+        return [pod for pod in bare if self._is_drained(pod) or node_of(pod) in self.drain_nodes]
 
     def _is_drained(self, pod: Obj) -> bool:
         return bool(self.target.drain) and node_of(pod) == self.target.drain and is_awaited(pod)
@@ -215,8 +231,7 @@ class Run:
         if self.target.rollout:
             waiting = [pod for pod in self.sample.pods_of(self.target.rollout) if not pod.is_serving]
             return {_pod_label(pod.obj) for pod in (waiting or self._awaited())[:1]}
-        bare = [pod for pod in self.application.own_pods if self._is_drained(pod) and not controller_of(pod)]
-        blockers = set(map(_pod_label, bare))
+        blockers = set(map(_pod_label, self._bare_pods()))
         for pod in self._awaited():
             budgets = [] if pod.is_deleting else self._budgets_of(pod.obj)
             blockers.update(budgets or [_pod_label(pod.obj)])
