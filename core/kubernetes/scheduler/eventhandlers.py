@@ -67,8 +67,8 @@ class EventHandlers:
             self._delete_from_cache(pod, uid)
         elif pod["spec"].get("nodeName"):
             self._update_in_cache(pod, uid)
-        elif (
-            pod["spec"].get("schedulerName", self.scheduler_name) == self.scheduler_name and uid not in self.cache.pods
+        elif pod["spec"].get("schedulerName", self.scheduler_name) == self.scheduler_name and (
+            uid not in self.cache.pods or (waiting and waiting.info.claims)  # it is assumed while it waits for a volume
         ):
             self._update_in_queue(pod, waiting, event.revision)
 

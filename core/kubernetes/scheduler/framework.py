@@ -164,7 +164,7 @@ class PreBind(Plugin):
     """The extension point for API writes that must precede the binding. After an ApiError, the Pod is retried."""
 
     async def pre_bind(self, client: Client, state: CycleState, pod: PodInfo, node: str) -> Status | None:
-        """Prepare the binding. Return None to continue, or a Status to requeue the Pod with `node` nominated."""
+        """Prepare the binding. Return None to continue, or a Status to requeue the Pod while it stays on `node`."""
         raise NotImplementedError
 
 

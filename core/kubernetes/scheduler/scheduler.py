@@ -8,6 +8,7 @@ PodScheduled condition report why. If preemption helps, the scheduler evicts the
 Upstream: `pkg/scheduler/scheduler.go`, and the binding cycle in `schedule_one.go`.
 """
 
+from contextlib import suppress
 from typing import Any
 
 from core.journal.events import BackedOff
@@ -18,8 +19,9 @@ from core.kubernetes.scheduler.cache import Cache
 from core.kubernetes.scheduler.default_selector import CONTROLLERS, OF_NAMESPACE, DefaultSelector, invalidator
 from core.kubernetes.scheduler.eventhandlers import EventHandlers
 from core.kubernetes.scheduler.events import ASSIGNED_POD, Action, ClusterEvent
-from core.kubernetes.scheduler.framework import PostFilterResult
+from core.kubernetes.scheduler.framework import PostFilterResult, Status
 from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.plugins.volumebinding import PROVISIONING_FAILED, selected_nodes
 from core.kubernetes.scheduler.podinfo import PodInfo
 from core.kubernetes.scheduler.profile import Profile
 from core.kubernetes.scheduler.queue import QueuedPod, SchedulingQueue
@@ -90,7 +92,15 @@ class Scheduler(Reconciler):
         for resource in STORAGE:
             self._add_lister(resource, self.handlers.on_volume)
         self._add_lister("nodes", self.handlers.on_node)
-        self._add_lister("pods", self.handlers.on_pod)
+        self._add_lister("pods", self._on_pod)
+
+    def _on_pod(self, event: WatchEvent) -> None:
+        """After a restart, a Pod that waits for a volume is assumed on its node again before any cycle runs."""
+        self.handlers.on_pod(event)
+        if event.old is None and (queued := self.queue.pods.get(str(event.key))):
+            pod, node = queued.info, (event.object.get("status") or {}).get("nominatedNodeName")
+            if node and pod.uid not in self.cache.pods and node in selected_nodes(self.handle, pod).values():
+                self.cache.assume_pod(pod, node)
 
     async def reconcile(self, key: str) -> Result | None:
         """Run one scheduling cycle for a Pod, and then bind it or report why it is unschedulable."""
@@ -98,11 +108,19 @@ class Scheduler(Reconciler):
         if queued is None:
             return DONE
         pod = queued.info
+        assumed = self.cache.remove_pod(pod.uid)  # it has waited for a volume
         if pod.terminating:
+            if assumed:
+                self.cache.clear_nomination(key)
+                self._requeue_others(pod)
             self._record_failure(pod.pod, SKIPPED.format(pod=key))
             self.queue.remove(key)
             return DONE
+        if assumed and (failed := [claim for claim, node in selected_nodes(self.handle, pod).items() if not node]):
+            return await self._release_node(queued, PROVISIONING_FAILED.format(claim=failed[0]))
         decision = self.cycle.schedule_pod(pod)
+        if assumed and decision.winner != assumed.node:
+            self._requeue_others(pod)
         self.context.record(decision.journal_event(self.informers.revision))
         if decision.winner:
             return await self._binding_cycle(queued, decision)
@@ -117,7 +135,7 @@ class Scheduler(Reconciler):
                 for plugin in self.profile.pre_binds:
                     rejected = rejected or await plugin.pre_bind(self.client, state, pod, node)
                 if rejected is not None:
-                    await self._nominate(pod, node)
+                    return await self._wait_on_node(queued, decision, rejected)
             if rejected is None:
                 await self.profile.binds[0].bind(self.client, pod, node)
         except ApiError as error:
@@ -136,6 +154,27 @@ class Scheduler(Reconciler):
             post_bind.post_bind(state, pod, node)
         self.series.record(pod.pod, "Scheduled", "Binding", SCHEDULED.format(pod=pod.key, node=node))
         return Result(note=noted("bound to {name}", name=node))
+
+    async def _wait_on_node(self, queued: QueuedPod, decision: ScheduleResult, status: Status) -> Result:
+        """Requeue a Pod that PreBind has delayed. It stays assumed, so that the scores of other Pods count it too."""
+        pod = queued.info
+        if self.queue.pods.get(pod.key) is queued:
+            await self._nominate(pod, decision.winner)
+        self.profile.unreserve(decision.state, pod, decision.winner)
+        if self.queue.pods.get(pod.key) is queued:
+            self.queue.add_unschedulable(queued, frozenset((status.plugin,)))
+        return Result(note=", ".join(status.reasons))
+
+    async def _release_node(self, queued: QueuedPod, why: str) -> Result:
+        """Give up the node for which a Pod's volume could not be provisioned, and retry the Pod later."""
+        pod = queued.info
+        self.cache.clear_nomination(pod.key)
+        self._requeue_others(pod)
+        self.queue.back_off(queued)
+        self._record_failure(pod.pod, why)
+        with suppress(NotFound):
+            await self._patch_status(pod, {"nominatedNodeName": None})
+        return Result(note=why)
 
     async def _nominate(self, pod: PodInfo, node: str) -> None:
         """Set the Pod's `nominatedNodeName`, which keeps its capacity on the node while it waits for PreBind (KEP-5278)."""
@@ -156,8 +195,11 @@ class Scheduler(Reconciler):
         pod = queued.info
         self.profile.unreserve(decision.state, pod, decision.winner)
         self.cache.forget_pod(pod.uid)
-        self.queue.move(ClusterEvent(ASSIGNED_POD, Action.DELETE, pod.pod, None))
+        self._requeue_others(pod)
         return self.queue.pods.get(pod.key) is queued
+
+    def _requeue_others(self, removed: PodInfo) -> None:
+        self.queue.move(ClusterEvent(ASSIGNED_POD, Action.DELETE, removed.pod, None))
 
     async def _handle_failure(self, queued: QueuedPod, decision: ScheduleResult) -> Result | None:
         pod, nomination = queued.info, decision.nomination

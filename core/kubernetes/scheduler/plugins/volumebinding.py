@@ -5,8 +5,8 @@ A bound claim restricts the Pod by its volume's node affinity. An unbound `Immed
 Reserve holds the chosen volumes. PreBind writes their `claimRef`, or annotates the claim with
 `volume.kubernetes.io/selected-node`.
 
-Upstream: `pkg/scheduler/framework/plugins/volumebinding`. Upstream keeps the Pod assumed on its node during
-provisioning. Ours requeues it until its claims are bound, and does not track storage capacity.
+Upstream: `pkg/scheduler/framework/plugins/volumebinding`. Both keep the Pod assumed on its node during provisioning.
+Upstream waits in PreBind. Ours requeues the Pod until its claims are bound, and does not track storage capacity.
 """
 
 from dataclasses import dataclass, field
@@ -22,6 +22,7 @@ from core.lib.kube.storage import (
     CLAIMS,
     CLASSES,
     NO_PROVISIONER,
+    PROVISIONERS,
     SELECTED_NODE,
     VOLUMES,
     WAITS_FOR_CONSUMER,
@@ -40,6 +41,19 @@ NODE_CONFLICT = "node(s) didn't match PersistentVolume's node affinity"
 BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind"
 NO_VOLUME = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)"
 BINDING = "waiting for PersistentVolumeClaims to be bound"
+PROVISIONING_FAILED = 'running PreBind plugin "VolumeBinding": binding volumes: provisioning failed for PVC "{claim}"'
+
+
+def selected_nodes(handle: Handle, pod: PodInfo) -> dict[str, str]:
+    """Return the node of each claim that awaits provisioning. It is empty if the provisioner has rejected the node."""
+    claims = (handle.lookup(CLAIMS, pod.namespace, key.partition("/")[2]) for key in pod.claims)
+    return {
+        claim["metadata"]["name"]: annotations_of(claim).get(SELECTED_NODE, "")
+        for claim in claims
+        if claim
+        and not claim["spec"].get("volumeName")
+        and annotations_of(claim).keys() & {SELECTED_NODE, *PROVISIONERS}
+    }
 
 
 @dataclass(slots=True)

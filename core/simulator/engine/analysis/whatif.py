@@ -52,8 +52,10 @@ def decide_again(objects: Listed, decision: Decided, now: float, before: Iterabl
     for one in before:
         known = scheduler.queue.pods.get(one.pod)
         if known is not None and one.winner:
+            scheduler.cache.forget_pod(known.info.uid)
             scheduler.cache.assume_pod(known.info, one.winner)
         elif known is not None and one.promised:
             scheduler.cache.nominate(known.info, one.promised)
+    scheduler.cache.forget_pod(waiting.info.uid)  # a Pod that waits for a volume is assumed
     scheduler.cycle.start, scheduler.cycle.turn = decision.start, decision.turn
     return scheduler.cycle.schedule_pod(waiting.info).journal_event()
