@@ -11,6 +11,7 @@ from core.analysis.resilience.baseline import Baseline, deploy, from_checkpoint
 from core.analysis.resilience.digest import digest_of
 from core.analysis.resilience.manifests import Manifests
 from core.analysis.resilience.results import Assumption, Options, Progress, Report, Row
+from core.analysis.resilience.start_fix import start_fix_of
 from core.analysis.resilience.table import WORKERS_MAX, rows
 from core.lib.language import noted
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
@@ -52,5 +53,6 @@ def analyze(
         assumptions=(*baseline.assumptions, *map(Assumption, ASSUMPTIONS if found else ())),
         untested=baseline.untested,
         start_incident=baseline.start_incident,
+        start_fix=start_fix_of(manifests, baseline, options),
         digest=digest_of(baseline.objects, baseline.redact),
     )

@@ -64,6 +64,7 @@ class Redactor:
         return replace(
             incident,
             title=self(incident.title),
+            advice=self(incident.advice),
             cause=self(incident.cause),
             explanation=tuple(map(self, incident.explanation)),
             timeline=tuple(replace(entry, text=self(entry.text)) for entry in incident.timeline),

@@ -36,7 +36,8 @@ def test_one_replica_of_an_unknown_image():
     assert 340 <= node.figures.outage_s <= node.figures.recovery_s <= 365
     assert node.figures.failed == pytest.approx(50 * node.figures.outage_s, rel=0.01)
     assert node.experiment.seconds == node.figures.recovery_s + run.QUIET
-    assert node.target in node.incident.cause
+    assert node.target.removeprefix("node/") in node.incident.explanation[0]
+    assert not any(actor in str(row.incident) for row in report.rows for actor in ("-admin", "Resilience report"))
     assert [entry.at_s // 20 for entry in node.incident.timeline if "NotReady" in entry.text] == [2]
     assert node.workloads == ("Deployment/default/web",)
     assert found["bad-release"].figures.is_ongoing

@@ -73,7 +73,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         rates = users.rates()
         calls = users.assumed_calls
         if users.broken and not services and not plan.untested:
-            incident = Incident(users.broken[0].text)
+            incident = replace(_explained(startup, users.broken[0]), title=users.broken[0].text)
         plan.untested += users.broken
         plan.untested += missing_backends(runner, plan)
     incident = incident or _wait(startup)
@@ -108,7 +108,16 @@ def _wait(startup: Startup) -> Incident | None:
         return None
     startup.plan.untested += notes
     _delete_jobs(startup.runner, startup.plan)
-    return incident_of(startup.runner) or Incident(notes[0].text)
+    return _explained(startup, notes[0])
+
+
+def _explained(startup: Startup, note: Assumption) -> Incident:
+    """If the explanation names no field, the incident gets the location of the note."""
+    documents = startup.plan.documents
+    before = [each for each in documents if each.file and each.file == note.file and each.line <= note.line]
+    subjects = [max(before, key=lambda each: each.line).key.lower()] if before else []
+    incident = incident_of(startup.runner, subjects, documents) or Incident(note.text)
+    return incident if incident.file else replace(incident, file=note.file, line=note.line)
 
 
 def _delete_jobs(runner: Runner, plan: Plan) -> None:

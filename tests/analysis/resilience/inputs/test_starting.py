@@ -2,7 +2,9 @@
 
 import pytest
 
-from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, web
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.results import Options
+from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, read, web
 
 pytestmark = pytest.mark.django_db
 
@@ -72,3 +74,19 @@ def test_an_incident_hides_a_secret_that_the_container_prints(value):
     baseline = deployed(web(container, image="busybox") + manifest("Secret", "db", stringData={"A": value}))
     assert "bad login [redacted]" in str(baseline.start_incident)
     assert "echo error" not in str(baseline.start_incident)
+
+
+@pytest.mark.parametrize(
+    ("case", "line", "change"),
+    [
+        ("a wrong selector", 22, "spec.selector.app to “web”"),
+        ("a wrong probe beside a placeholder", 15, "port to “80”"),
+    ],
+)
+def test_an_incident_has_its_line_and_a_tried_fix(case, line, change):
+    *_, report = analyze(read(ERRORS[case]), Options(), workers=1)
+    incident, (fix,) = report.start_incident, report.start_fix.changes
+    assert (incident.file, incident.line) == (fix.file, fix.line) == ("app.yaml", line)
+    assert incident.explanation
+    assert incident.advice
+    assert change in fix.text
