@@ -35,6 +35,12 @@ IS_TEMPLATE = noted("this is a template; render it first, for example with helm 
 NO_NAME = noted("the object needs metadata.name")
 NO_SEPARATOR = noted("a second object begins here; put a line with --- before it")
 DUPLICATE_KEY = noted("This key appears twice. The last value applies.")
+NO_BREAK_SPACE = noted("this line has a no-break space (U+00A0); replace it with a normal space")
+PASTING_ERRORS = {
+    re.compile(r"^(?:```|~~~)"): noted("this line is a Markdown code fence; remove it"),
+    re.compile(r"^[ -]*+\t"): noted("this line is indented with a tab; use spaces"),
+    re.compile(r"^[ -]*+(?:[\w./-]++:)?\xa0"): NO_BREAK_SPACE,
+}
 
 
 class Unrendered(BadInput):
@@ -75,7 +81,10 @@ class Parser:
             for value, text in self._json(piece) or [(self._yaml(file, before, piece), piece)]:
                 if problem := check(value):
                     raise YamlError(problem)
-                yield value, positions_of(text, before)
+                position = positions_of(text, before)
+                if "\xa0" in text:
+                    _check_keys(file, position)
+                yield value, position
                 before += text.count("\n")
         except aliases.OverBudget:
             raise bad_input(TOO_MANY_VALUES.format(most=aliases.VALUES_MAX), file, before + 1) from None
@@ -83,6 +92,7 @@ class Parser:
             line, message = syntax_error(before, piece, str(error))
             if TEMPLATE.search(piece.split("\n")[line - before - 1]) or TEMPLATE_STATEMENT.search(piece):
                 raise Unrendered([Assumption(IS_TEMPLATE, file, line)]) from None
+            _check_pasting(file, before, piece, line)
             raise bad_input(INVALID.format(verbatim=message), file, line) from None
 
     def _json(self, piece: str) -> list[tuple[Any, str]]:
@@ -109,6 +119,22 @@ class Parser:
                 raise bad_input(NO_SEPARATOR, file, before + line - lines[line - 2].startswith("apiVersion:"))
         self.notes += [Assumption(DUPLICATE_KEY, file, before + line) for line in numbers[:1]]
         return value
+
+
+def _check_pasting(file: str, before: int, piece: str, line: int) -> None:
+    """Name a character that came with copied text. The parser can report a neighboring line."""
+    for number, text in enumerate(piece.split("\n"), before + 1):
+        for pattern, message in PASTING_ERRORS.items():
+            if abs(number - line) <= 1 and pattern.match(text):
+                raise bad_input(message, file, number) from None
+
+
+def _check_keys(file: str, position: Position) -> None:
+    """YAML reads an indentation of no-break spaces as a part of the key."""
+    for key, child in chain(position.fields.items(), zip(repeat(""), position.items)):
+        if key.removeprefix("-").startswith("\xa0"):
+            raise bad_input(NO_BREAK_SPACE, file, child.line)
+        _check_keys(file, child)
 
 
 def _objects(file: str, value: Any, position: Position) -> Iterator[tuple[Any, Position]]:

@@ -27,6 +27,10 @@ FORMS = {
 BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(60))
 ERRORS = {
     "syntax": (web("ports: ]"), 15, "invalid YAML"),
+    "a tab": (web().replace("  replicas", "\treplicas"), 5, "a tab"),
+    "a no-break space": (web().replace("replicas: ", "replicas:\xa0"), 5, "no-break space"),
+    "an indentation of no-break spaces": (web().replace("  ports", "\xa0\xa0ports"), 23, "no-break space"),
+    "a Markdown fence": (f"```yaml\n{web()}```\n", 1, "Markdown"),
     "no separator": (web().replace("---\n", ""), 17, "put a line with ---"),
     "text after a separator": (web().replace("---\n", "--- {}\n"), 17, "separator"),
     "no name": (web().replace("{name: web}", "{}", 1), 3, "metadata.name"),
