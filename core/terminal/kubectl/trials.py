@@ -40,21 +40,25 @@ def try_diff(program: str) -> Version:
     return ()
 
 
-def run(arguments: list[str], expected_status: int = 0) -> bytes:
-    """Return the standard output of a command in a new sandbox. Raises TrialFailed, OSError."""
-    config = {
+def kubeconfig_for(server: str) -> dict[str, object]:
+    """Return a kubeconfig without credentials."""
+    return {
         "apiVersion": "v1",
         "kind": "Config",
-        "clusters": [{"name": CONTEXT, "cluster": {"server": api_url()}}],
+        "clusters": [{"name": CONTEXT, "cluster": {"server": server}}],
         "contexts": [{"name": CONTEXT, "context": {"cluster": CONTEXT}}],
         "current-context": CONTEXT,
     }
+
+
+def run(arguments: list[str], expected_status: int = 0) -> bytes:
+    """Return the standard output of a command in a new sandbox. Raises TrialFailed, OSError."""
     output, errors = bytearray(), bytearray()
     sandbox = BaseSandbox()
     # With a factory, the runner does not replace the event loop that daphne has set.
     with sandbox.folder, asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
         sandbox.shown = {str(sandbox.home): "$HOME"}
-        sandbox.write_kubeconfig(config)
+        sandbox.write_kubeconfig(kubeconfig_for(api_url()))
         running = sandbox.run(arguments, partial(_collect, output), partial(_collect, errors))
         status = runner.run(asyncio.wait_for(running, trials.SECONDS))
     if status != expected_status:

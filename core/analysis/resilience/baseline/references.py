@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from core.analysis.references.names import FIELDS, SECRETS
 from core.analysis.resilience.baseline.plan import Plan, Template
-from core.analysis.resilience.manifests.model import Document
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -57,8 +56,8 @@ def add_accounts_and_classes(plan: Plan) -> None:
 
 def add_configuration(plan: Plan) -> None:
     """Add each missing Secret and ConfigMap. A key that a defined one lacks is an error in the application."""
-    defined = {each.key for each in plan.documents}
-    added: dict[str, Document] = {}
+    defined = {each.key for each in plan.documents if not each.lacks_keys}
+    added = {each.key: each for each in plan.documents if each.lacks_keys}
     for template in plan.templates():
         document = template.document
         for kind, name, keys, path in _references(template):
@@ -69,7 +68,7 @@ def add_configuration(plan: Plan) -> None:
                 cause = plan.assume(document, path, FILLED, kind=kind, name=name)
                 added[key] = plan.add(cause, "v1", kind, {"name": name, "namespace": document.namespace})
             data = added[key].obj.setdefault("stringData" if kind == "Secret" else "data", {})
-            data.update(dict.fromkeys(keys, PLACEHOLDER))
+            data.update({each: PLACEHOLDER for each in keys if each not in added[key].obj.get("data", ())})
             plan.placeholders.add(document.key)
 
 

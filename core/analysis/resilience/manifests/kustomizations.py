@@ -1,17 +1,18 @@
-"""Builds a kustomization with the built-in Kustomize, which reads only the given files and never the network."""
+"""Builds a kustomization with kubectl or the built-in Kustomize. Both read only the given files and never the network."""
 
 import json
 import posixpath
 import re
 from collections.abc import Callable, Iterator
 from contextvars import Context
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import cast
 
-from core.analysis.resilience.manifests import sources
+from core.analysis.resilience.manifests import real_kustomize, sources
 from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
 from core.analysis.resilience.manifests.parsing import Parser
 from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.results import Assumption
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -19,7 +20,7 @@ from core.simulator.engine.files import decode_text
 from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize.building import build_objects
-from core.terminal.kubectl.cli.kustomize.fields import FIELDS, REAL_ONLY
+from core.terminal.kubectl.cli.kustomize.fields import FIELDS, UnknownField, checked, real_only
 from core.terminal.kubectl.cli.kustomize.loading import (
     FILE_NAMES,
     OUTSIDE,
@@ -29,6 +30,7 @@ from core.terminal.kubectl.cli.kustomize.loading import (
     load,
     parse_yaml,
 )
+from core.terminal.kubectl.cli.kustomize.real import UNPRINTABLE, escape
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.downloads import Downloads
 from core.terminal.kubectl.manifest.positions import Position, positions_of
@@ -36,10 +38,15 @@ from core.terminal.kubectl.process import Process
 from core.terminal.kubectl.threads import IS_INLINE
 
 ORIGIN = "cluster-viz.dev/origin"  # a field that follows an object through the build
+MISSING = "CLUSTER_VIZ_MISSING_"  # begins the only key of an `envs` file that does not exist
 LOGIN = re.compile(r"(?<=://)[^/@]*@")
 
 REMOTE = noted("cluster-viz does not download {url}; pass the output of kubectl kustomize instead")
 UNSUPPORTED = noted("the built-in Kustomize lacks the field {field}; pass the output of kubectl kustomize instead")
+NOT_ALLOWED = noted("a report does not support the field {field}; pass the output of kubectl kustomize instead")
+TRY_KUBECTL = noted("{verbatim}; if kubectl kustomize builds this, install kubectl or pass its output")
+BUILT_IN = noted("No working kubectl was found, so the built-in Kustomize built these objects. Its result can differ.")
+NO_ENVS = noted("The file {name} is missing. The report uses placeholders for the keys that Pods name.")
 
 
 class NoDownloads(Downloads):
@@ -57,15 +64,24 @@ class Inputs:
     source: sources.Source
     read: Callable[[str], bytes]
     files: dict[str, bytes]
+    has_kubectl: bool
+    secret_files: dict[str, Assumption] = field(default_factory=dict)  # each with the note for its absence
+    notes: list[Assumption] = field(default_factory=list)
     cwd = "/"
     downloads = NoDownloads()
 
     async def read_file(self, path: str) -> bytes:
         """Return the content of a file. Raises OSError, BadInput, Failed."""
         self._check_links(path)
-        content = self.files[path] = self.read(path)
+        try:
+            content = self.files[path] = self.read(path)
+        except FileNotFoundError:
+            if path not in self.secret_files:
+                raise
+            self.notes.append(self.secret_files[path])
+            return f"{MISSING}{len(self.notes)}=x".encode()
         if is_kustomization(path):
-            self._check_fields(self.source.label(path), decode_text(content))
+            self._read_fields(path, decode_text(content))
         return content
 
     async def list_directory(self, path: str) -> list[str]:
@@ -81,21 +97,31 @@ class Inputs:
         if not any(is_below(target, self.source.resolve(folder)) for folder in parents):
             raise Failed(OUTSIDE.format(path=target, directory=parents[0]))
 
-    def _check_fields(self, file: str, text: str) -> None:
-        fields = parse_yaml(file, text)
-        for name in fields if isinstance(fields, dict) else ():
-            if name not in FIELDS or name in REAL_ONLY:
-                raise bad_input(UNSUPPORTED.format(field=name), file, positions_of(text).line_of(name))
+    def _read_fields(self, path: str, text: str) -> None:
+        file = self.source.label(path)
+        content = parse_yaml(file, text) or {}
+        line_of = positions_of(text).line_of
+        try:
+            fields = checked(content, FIELDS, file)
+        except UnknownField as error:
+            raise bad_input(NOT_ALLOWED.format(field=error.field), file, line_of(error.field)) from None
+        if not self.has_kubectl and (lacking := real_only(fields)):
+            raise bad_input(UNSUPPORTED.format(field=lacking[0]), file, line_of(lacking[0]))
+        for index, generator in enumerate(fields.get("secretGenerator", ())):
+            for name in generator.get("envs", ()):
+                note = Assumption(NO_ENVS.format(name=name), file, line_of(f"secretGenerator[{index}].envs"))
+                self.secret_files[posixpath.normpath(posixpath.join(path, "..", name))] = note
 
 
 class Build:
     """Loads the kustomization file `path`, and everything that it names. Raises BadInput."""
 
-    def __init__(self, path: str, source: sources.Source, read: Callable[[str], bytes]) -> None:
+    def __init__(self, path: str, source: sources.Source, read: Callable[[str], bytes], has_kubectl: bool) -> None:
         self.path = path
         self.files: dict[str, bytes] = {}
         self._label = source.label
-        loading = load(Files(cast("Process", Inputs(source, read, self.files))), posixpath.dirname(path))
+        self._inputs = Inputs(source, read, self.files, has_kubectl)
+        loading = load(Files(cast("Process", self._inputs)), posixpath.dirname(path))
         context = Context()
         context.run(IS_INLINE.set, True)
         try:
@@ -114,15 +140,24 @@ class Build:
             for name in ("resources", "bases"):
                 each.fields[name] = [self._marked(entry, parser, origins) for entry in each.fields.get(name, ())]
         try:
-            built = build_objects(self.root)
+            built = self._objects()
         except (Failed, Refused, ApiError) as error:
             redact = Redactor.of([*(origin.obj for origin in origins[1:]), *_generator_inputs(self.root)])
-            raise self._located(redact(str(error))) from None
+            message = redact(str(error))
+            raise self._located(message if self._inputs.has_kubectl else TRY_KUBECTL.format(verbatim=message)) from None
+        parser.notes += self._inputs.notes
+        if not self._inputs.has_kubectl:
+            parser.notes.append(origins[0].note(BUILT_IN))
         numbered = {str(number): origin for number, origin in enumerate(origins)}
-        return [
-            replace(numbered.get(str(obj.pop(ORIGIN, 0)), origins[0]), obj={"apiVersion": "", **obj}, is_generated=True)
-            for obj in built
-        ]
+        return [_generated(numbered.get(str(obj.pop(ORIGIN, 0)), origins[0]), obj) for obj in built]
+
+    def _objects(self) -> list[Obj]:
+        if not self._inputs.has_kubectl:
+            return build_objects(self.root)
+        try:
+            return [each.obj for each in Parser().parse("", real_kustomize.render(self.root))]
+        except BadInput as error:  # its line is one of the output
+            raise Failed(error.problems[0].text) from None
 
     def _marked(self, entry: Source | Kustomization, parser: Parser, origins: list[Document]) -> Source | Kustomization:
         """Add the objects of a file to `origins`, and return the file with each object's index."""
@@ -131,7 +166,8 @@ class Build:
         documents = parser.parse(self._label(entry.path), entry.content.decode())
         items = [each.obj | {ORIGIN: number} for number, each in enumerate(documents, len(origins))]
         origins += documents
-        return Source(entry.path, json.dumps({"kind": "List", "items": items}).encode())
+        text = json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, ensure_ascii=False)
+        return Source(entry.path, UNPRINTABLE.sub(escape, text).encode(errors="replace"))
 
     def _located(self, message: str) -> BadInput:
         """Point to the list item whose path the message names, if there is one."""
@@ -147,6 +183,14 @@ class Build:
 def is_kustomization(path: str) -> bool:
     """Return whether a file has the name of a kustomization."""
     return posixpath.basename(path) in FILE_NAMES
+
+
+def _generated(origin: Document, obj: Obj) -> Document:
+    keys = obj["data"] if isinstance(obj.get("data"), dict) else {}
+    markers = [key for key in keys if key.startswith(MISSING)]
+    for key in markers:
+        del keys[key]
+    return replace(origin, obj={"apiVersion": "", **obj}, is_generated=True, lacks_keys=bool(markers))
 
 
 def _included(kustomization: Kustomization) -> Iterator[Kustomization]:

@@ -40,6 +40,7 @@ class Document:
     position: Position = field(default_factory=lambda: Position(0))
     is_generated: bool = False
     is_from_helm: bool = False
+    lacks_keys: bool = False  # an `envs` file of its generator is missing
 
     @property
     def line(self) -> int:

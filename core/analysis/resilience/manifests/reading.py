@@ -6,9 +6,11 @@ import re
 import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from functools import cached_property
 from itertools import combinations, islice
 from typing import BinaryIO
 
+from core.analysis.resilience.manifests import real_kustomize
 from core.analysis.resilience.manifests.kustomizations import Build, is_kustomization
 from core.analysis.resilience.manifests.model import STDIN, BadInput, Document, Manifests, bad_input
 from core.analysis.resilience.manifests.parsing import Parser, Unrendered
@@ -84,7 +86,7 @@ class Reader:
     def add_file(self, path: str) -> None:
         """Add a file that the user has named."""
         if is_kustomization(path):
-            self._documents += Build(path, self.source, self._read).documents(self._parser)
+            self._documents += Build(path, self.source, self._read, self._has_kubectl).documents(self._parser)
         else:
             self.add_content(self.source.label(path), self._read(path))
 
@@ -136,6 +138,10 @@ class Reader:
             untested=tuple(self._templates),
         )
 
+    @cached_property
+    def _has_kubectl(self) -> bool:
+        return real_kustomize.is_available()
+
     def _read(self, path: str) -> bytes:
         file = self.source.label(path)
         if file not in self._files:
@@ -161,7 +167,7 @@ class Reader:
 
     def _add_kustomizations(self, paths: list[str]) -> None:
         """Build those that no other one includes."""
-        builds = [Build(path, self.source, self._read) for path in paths]
+        builds = [Build(path, self.source, self._read, self._has_kubectl) for path in paths]
         included = {path for build in builds for path in build.files if path != build.path}
         roots = [each for each in builds if each.path not in included and each.root.fields.get("kind") != "Component"]
         for one, other in combinations(roots, 2):

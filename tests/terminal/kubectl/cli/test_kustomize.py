@@ -146,7 +146,7 @@ async def test_both_implementations_agree(cluster: Cluster, real_kubectl: None) 
         ("resources: [../base, ../base]", "already registered id: Deployment.v1.apps/web.[noNs]"),
         ("resources: [../debug]", "expected kind 'Kustomization'"),
         ("resources: [", "c/kustomization.yaml: "),
-        ("replacements: []", "the built-in kubectl does not support the field replacements"),
+        ("replacements: [{}]", "the built-in kubectl does not support the field replacements"),
         ("replicas: [{name: web, count: 1}]", "resource with name web does not match"),
         ("patches: [{patch: '{kind: Pod, metadata: {name: a}}'}]", "failed to find unique target"),
         ("{resources: [../base], patches: [{patch: '[]', target: {name: (a+)+}}]}", "supports only | and .*"),

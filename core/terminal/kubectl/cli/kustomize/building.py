@@ -10,7 +10,7 @@ from core.lib.kube.objects import Obj
 from core.lib.language import marked, tr
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize import patches, transformers
-from core.terminal.kubectl.cli.kustomize.fields import REAL_ONLY
+from core.terminal.kubectl.cli.kustomize.fields import real_only
 from core.terminal.kubectl.cli.kustomize.generators import content_hash, generate
 from core.terminal.kubectl.cli.kustomize.items import Item, documents_of, item_of, maps_at
 from core.terminal.kubectl.cli.kustomize.loading import Kustomization, Source
@@ -101,9 +101,8 @@ class Builder:
         kind, wanted = fields.get("kind", "Kustomization"), "Component" if is_component else "Kustomization"
         if kind != wanted:
             raise Failed(WRONG_KIND.format(wanted=wanted, path=kustomization.directory, kind=kind))
-        for field in REAL_ONLY:
-            if field in fields:
-                raise Refused(tr(NOT_BUILT_IN, field=field))
+        if lacking := real_only(fields):
+            raise Refused(tr(NOT_BUILT_IN, field=lacking[0]))
         for resource in (*fields.get("resources", ()), *fields.get("bases", ())):
             self.add(items, resource)
         for field, made in (("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")):

@@ -32,7 +32,7 @@ FIELDS: dict[str, Shape] = {
     "commonLabels": TEXTS,
     "commonAnnotations": TEXTS,
     "labels": [{"pairs": TEXTS, "includeSelectors": bool, "includeTemplates": bool}],
-    "images": [dict.fromkeys(("name", "newName", "newTag", "digest"), str)],
+    "images": [dict.fromkeys(("name", "newName", "newTag", "tagSuffix", "digest"), str)],
     "replicas": [{"name": str, "count": int}],
     "patches": [PATCH],
     "patchesJson6902": [PATCH],
@@ -43,13 +43,30 @@ FIELDS: dict[str, Shape] = {
     "replacements": [{"path": str, "source": dict, "sourceValue": str, "targets": [dict]}],
     "vars": [dict],
     "sortOptions": dict,
+    "buildMetadata": [str],
 }
-REAL_ONLY = ("replacements", "vars", "sortOptions")
+REAL_ONLY = ("replacements", "vars", "sortOptions", "buildMetadata")
 """Fields that the built-in kubectl does not implement."""
 TYPE_NAMES = {str: "string", bool: "boolean", int: "integer", list: "array", dict: "object"}
 
 NO_FIELD = marked("{path}: the field {field} is not supported in this terminal")
 WRONG_TYPE = marked("{path}: the field {field} must have the type {type}")
+
+
+class UnknownField(Refused):
+    """A field is not in the allowlist."""
+
+    def __init__(self, path: str, field: str) -> None:
+        super().__init__(tr(NO_FIELD, path=path, field=field))
+        self.field = field
+
+
+def real_only(fields: dict[str, Any]) -> list[str]:
+    """Return the checked fields that need the real kubectl."""
+    suffixes = [
+        f"images[{index}].tagSuffix" for index, each in enumerate(fields.get("images", ())) if "tagSuffix" in each
+    ]
+    return [*filter(fields.get, REAL_ONLY), *suffixes]
 
 
 def checked(value: Any, shape: Shape, path: str, field: str = "") -> Any:
@@ -65,7 +82,7 @@ def checked(value: Any, shape: Shape, path: str, field: str = "") -> Any:
     for name, item in value.items():
         inner, place = shape.get(str) or shape.get(name), f"{field}.{name}".removeprefix(".")
         if inner is None:
-            raise Refused(tr(NO_FIELD, path=path, field=place))
+            raise UnknownField(path, place)
         if item is not None:
             result[name] = checked(item, inner, path, place)
     return result

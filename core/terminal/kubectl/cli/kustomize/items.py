@@ -84,8 +84,10 @@ def item_of(path: str, obj: Any) -> Item:
 
 def documents_of(path: str, text: str) -> Iterator[Any]:
     """Yield the documents of a file, and the items of a List. Raises Failed."""
+    last_line = text.count("\n")
     for lines_before, piece in pieces(text):
-        value = parse_yaml(path, "\n" * lines_before + piece)
+        end = "\n" if lines_before + piece.count("\n") < last_line else ""  # a block scalar includes it
+        value = parse_yaml(path, "\n" * lines_before + piece + end)
         is_list = isinstance(value, dict) and str(value.get("kind")).endswith("List")
         yield from value["items"] if is_list and isinstance(value.get("items"), list) else [value]
 
