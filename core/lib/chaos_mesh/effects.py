@@ -89,8 +89,8 @@ def _stress(experiment: Experiment) -> Iterator[tuple[str, Effect]]:
     if memory := experiment.field("stressors.memory"):
         if any(memory.get("options", ())):
             raise _invalid(experiment, "stressors.memory.options", "cluster-viz does not support these options")
-        size = _read(experiment, "stressors.memory.size", _size)
-        yield "stressors.memory.size", Effect("memory-stress", size, is_share=memory["size"].endswith("%"))
+        size = _read(experiment, "stressors.memory.size", _size, "0")
+        yield "stressors.memory.size", Effect("memory-stress", size, is_share=(memory.get("size") or "").endswith("%"))
 
 
 def _read(experiment: Experiment, path: str, parse: Callable[[Any], float], default: str = "") -> float:

@@ -64,6 +64,8 @@ NetworkChaos: &NetworkChaos
         rate: *text
         limit: &positive {type: integer, minimum: 1, maximum: 4294967295}
         buffer: *positive
+        peakrate: {type: integer, minimum: 0}
+        minburst: *count
 
 StressChaos: &StressChaos
   type: object
@@ -89,7 +91,7 @@ StressChaos: &StressChaos
           properties:
             workers: *workers
             size: *text
-            oomScoreAdj: {type: integer, enum: [0]} # the real definition adds this default
+            oomScoreAdj: {type: integer, minimum: -1000, maximum: 1000}
             options: *texts
 
 DNSChaos: &DNSChaos

@@ -6,6 +6,7 @@ from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.objects import Obj
 
 READ = ("--cpu", "--cpu-load", "--timeout")
+DISK = ("--hdd", "--hdd-bytes")
 WITHOUT_EFFECT = ("--cpu-method",)  # every method uses the same CPU time
 
 
@@ -19,7 +20,7 @@ def cores(stressor: Obj, duration: float) -> float:
     """Return the cores that a stressor tries to use. Raises ValueError for an unsupported option."""
     options = options_of(stressor)
     for name in options:
-        if name not in (*READ, *WITHOUT_EFFECT):
+        if name not in (*READ, *WITHOUT_EFFECT, *DISK):
             raise ValueError(f"cluster-viz does not support the option {name}")
     timeout = options.get("--timeout")
     if timeout and parse_duration(f"{timeout}s" if timeout.isdecimal() else timeout) < duration:

@@ -10,8 +10,11 @@ from core.lib.language import noted
 
 NOT_SIMULATED = ("bandwidth.limit", "bandwidth.buffer")
 """Chaos Mesh requires these fields, so they cannot be refused."""
+OMITTED = ("bandwidth.peakrate", "bandwidth.minburst", "stressors.memory.oomScoreAdj")
 
 NO_EFFECT = noted("the fault is injected, but these settings are not simulated: {fields}")
+BAD_SUFFIX = noted("the size {size} works here, but Chaos Mesh refuses its suffix; use a size such as 256MB")
+NO_SIZE = noted("a memory stressor without a size uses no memory here")
 UNUSED = noted("the action {action} does not use {field}")
 OLD_FIELD = noted("{field} works here, but Chaos Mesh 2 has replaced it with {replacement}")
 POD_ADDRESSES = noted(
@@ -36,8 +39,25 @@ def warnings_for(obj: Obj) -> Iterator[str]:
     for name, replacement in (("scheduler", "Schedule"), ("containerName", "containerNames")):
         if obj["spec"].get(name):
             yield OLD_FIELD.format(field=f"spec.{name}", replacement=replacement)
+    size = experiment.field("stressors.memory.size") or ""
+    if size.lower().endswith("i"):
+        yield BAD_SUFFIX.format(size=size)
+    if lacks_size(experiment):
+        yield NO_SIZE
     if why := unaffected_traffic(experiment):
         yield why
+
+
+def lacks_size(experiment: Experiment) -> bool:
+    """Return whether an experiment has a memory stressor without a size."""
+    return bool(experiment.field("stressors.memory")) and not experiment.field("stressors.memory.size")
+
+
+def omitted_settings(experiment: Experiment) -> list[str]:
+    """Return the settings that are not simulated, although they could change the result."""
+    options = stress_options.options_of(experiment.field("stressors.cpu") or {})
+    fields = [f"{experiment.path}.{path}" for path in OMITTED if experiment.field(path)]
+    return fields + [name for name in options if name in stress_options.DISK]
 
 
 def unaffected_traffic(experiment: Experiment) -> str:
@@ -54,6 +74,7 @@ def unaffected_traffic(experiment: Experiment) -> str:
 
 def _not_simulated(experiment: Experiment) -> Iterator[str]:
     yield from (f"{experiment.path}.{path}" for path in NOT_SIMULATED if experiment.field(path))
+    yield from omitted_settings(experiment)
     if any(effect.jitter and effect.correlation for effect in effects_of(experiment)):
         yield f"{experiment.path}.delay.correlation"
     options = stress_options.options_of(experiment.field("stressors.cpu") or {})

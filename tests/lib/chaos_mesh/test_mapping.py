@@ -107,12 +107,8 @@ def test_amounts(obj, amounts):
         (network("loss"), "spec.loss"),
         (experiment("PodChaos", action="container-kill"), "spec.containerNames"),
         (stress(cpu={"workers": 1, "options": ["--fork 4"]}), "the option --fork"),
-        (stress(cpu={"workers": 1, "options": ["--hdd 1"]}), "the option --hdd"),
         (stress(cpu={"workers": 1, "options": ["--io 1"]}), "the option --io"),
-        (stress(memory={"workers": 1, "size": "1MB", "oomScoreAdj": -1000}), "spec.stressors.memory.oomScoreAdj"),
         (delay(delay={"latency": "1s", "reorder": {"reorder": "50", "gap": 1}}), "spec.delay.reorder"),
-        (network("bandwidth", bandwidth=BANDWIDTH["spec"]["bandwidth"] | {"peakrate": 1}), "spec.bandwidth.peakrate"),
-        (network("bandwidth", bandwidth=BANDWIDTH["spec"]["bandwidth"] | {"minburst": 1}), "spec.bandwidth.minburst"),
         (schedule("@every 1s", delay(), historyLimit=101), "spec.historyLimit"),
         (delay(externalTargets=["example.com", "api.example.org:443"]), "spec.externalTargets"),
         (schedule("often", delay()), "spec.schedule"),
@@ -197,3 +193,18 @@ def test_the_next_run_of_a_schedule(found, now, start):
 
 def test_a_running_file_is_not_decoded_again_for_each_step():
     assert parse(json.dumps(delay())) is parse(json.dumps(delay()))
+
+
+@pytest.mark.parametrize(
+    ("obj", "words"),
+    [
+        (stress(cpu={"workers": 1, "options": ["--hdd 1"]}), "not simulated: --hdd"),
+        (stress(memory={"workers": 1, "size": "1MB", "oomScoreAdj": -1000}), "spec.stressors.memory.oomScoreAdj"),
+        (stress(memory={"workers": 1, "size": "256Mi"}), "refuses its suffix"),
+        (stress(memory={"workers": 1}), "without a size"),
+        (network("bandwidth", bandwidth=BANDWIDTH["spec"]["bandwidth"] | {"peakrate": 1, "minburst": 1}), "peakrate"),
+    ],
+)
+def test_a_setting_that_differs_from_chaos_mesh_is_accepted_with_a_warning(obj, words):
+    parse(json.dumps(obj))
+    assert words in next(warnings_for(obj))

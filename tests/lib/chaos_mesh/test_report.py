@@ -6,7 +6,7 @@ import yaml
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.results import Options, Verdict
-from tests.support.lib.chaos_mesh.objects import delay, experiment, network, pods_of, schedule
+from tests.support.lib.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -66,3 +66,13 @@ def test_a_fault_for_names_that_no_service_has_is_not_survived():
     files = {"app.yaml": APPLICATION, "chaos.yaml": yaml.safe_dump_all(objects.values()).encode()}
     *_, report = analyze(read_files(files), Options(faults=tuple(objects), advice=False), workers=1)
     assert [row.verdict for row in report.rows] == [Verdict.NOT_JUDGED] * 3 + [Verdict.SURVIVED] * 2
+
+
+@pytest.mark.parametrize(
+    ("fields", "words"), [({}, "without a size"), ({"size": "1MB", "oomScoreAdj": -1}, "oomScoreAdj")]
+)
+def test_a_fault_that_is_partly_simulated_is_not_survived(fields, words):
+    files = {"app.yaml": APPLICATION, "chaos.yaml": yaml.safe_dump(stress(memory={"workers": 1, **fields})).encode()}
+    *_, report = analyze(read_files(files), Options(faults=("stresschaos/test",), advice=False), workers=1)
+    assert report.rows[0].verdict == Verdict.NOT_JUDGED
+    assert [note.file for note in report.assumptions if words in note.text] == ["chaos.yaml"]

@@ -12,6 +12,7 @@ from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.baseline.settling import redacting, require_workloads, settle
 from core.analysis.resilience.baseline.stand_ins import declare_target_ports, lift_cpu_limits
 from core.analysis.resilience.baseline.startup import Startup
+from core.analysis.resilience.faults.chaos_mesh import warnings_of
 from core.analysis.resilience.manifests.model import Manifests, bad_input
 from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Assumption, Options
@@ -41,7 +42,12 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
             unused = _unused_descriptions(runner, plan, manifests)
         finally:
             clusters.delete(runner.cluster)
-    assumptions = (*baseline.assumptions, *unused, *nodes.assumptions(options))
+    assumptions = (
+        *baseline.assumptions,
+        *unused,
+        *redact.notes(warnings_of(manifests.chaos)),
+        *nodes.assumptions(options),
+    )
     return replace(baseline, assumptions=assumptions, chaos=manifests.chaos)
 
 

@@ -15,7 +15,14 @@ from core.lib.chaos_mesh.effects import effects_of
 from core.lib.chaos_mesh.experiment import Experiment
 from core.lib.chaos_mesh.kinds import API_VERSION
 from core.lib.chaos_mesh.selection import CannotSelect, check_targets, matching_pods
-from core.lib.chaos_mesh.warnings import unaffected_traffic
+from core.lib.chaos_mesh.warnings import (
+    NO_EFFECT,
+    NO_SIZE,
+    lacks_size,
+    omitted_settings,
+    unaffected_traffic,
+    warnings_for,
+)
 from core.lib.impairments import Settings
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
@@ -30,6 +37,7 @@ RECOVERY_MAX = 360  # seconds; longer than the kubelet's longest back-off
 NOT_RUN = noted("The experiment cannot run: {why}.")
 NOT_RUN_AT = noted("The experiment at {place} cannot run: {why}.")
 MISSES_TRAFFIC = noted("The fault may not have reached any request: {why}.")
+WARNING = noted("The experiment has a warning: {why}.")
 NO_SERVICE = noted("{name} matches no Service of the application")
 NO_SIZES = noted("The sizes of the responses are unknown, so a bandwidth limit cannot be judged.")
 RANDOM_PODS = noted("The experiment chooses among different Pods at random, and only one choice was tried.")
@@ -44,6 +52,13 @@ def faults_of(documents: Iterable[Document]) -> Iterator[Fault]:
         seen[key] += 1
         suffix = f"/{seen[key]}" if seen[key] > 1 else ""
         yield Fault(key + suffix, f"{document.kind} {document.name}", partial(targets, document))
+
+
+def warnings_of(documents: Iterable[Document]) -> Iterator[results.Assumption]:
+    """Yield the warnings that kubectl would print for the valid documents."""
+    for document in documents:
+        if not any(problems_of(document.obj)):
+            yield from (document.note(WARNING.format(why=why)) for why in warnings_for(document.obj))
 
 
 def targets(document: Document, application: Application) -> Iterator[Target]:
@@ -101,6 +116,10 @@ def _target(name: str, experiment: Experiment, pods: list[Obj], doubt: Doubt | N
 def _doubts(experiment: Experiment, application: Application, different_pods: int) -> Iterator[Doubt | None]:
     if any(effect.kind == "bandwidth" for effect in effects_of(experiment)):
         yield Doubt(NO_SIZES)
+    if omitted := omitted_settings(experiment):
+        yield Doubt(WARNING.format(why=NO_EFFECT.format(fields=", ".join(omitted))))
+    if lacks_size(experiment):
+        yield Doubt(WARNING.format(why=NO_SIZE))
     if why := unaffected_traffic(experiment):
         yield Doubt(MISSES_TRAFFIC.format(why=why))
     for name in _unmatched_names(experiment, application):
