@@ -62,14 +62,14 @@ def _row_for_target(fault: Fault, application: Application, target: Target, meas
     if target.lost_s and not target.experiment:
         return _assumed_loss(row, application, target)
     if doubt := _doubt(application, target, measured):
-        return replace(row, reason=doubt.reason, images=doubt.images, unjudged=(doubt.reason,))
+        return replace(row, reason=_with_latency(doubt.reason, measured), images=doubt.images, unjudged=(doubt.reason,))
     without_outage = Verdict.BLOCKED if measured.blockers else Verdict.SURVIVED
     has_failed = measured.figures.outage_s or _about(LOST_DATA, application, measured.lost_data)
     incident = measured.incident
     return replace(
         row,
         verdict=Verdict.FAILED if has_failed else without_outage,
-        reason=_reason(application, target, measured),
+        reason=_with_latency(_reason(application, target, measured), measured),
         blockers=measured.blockers,
         figures=measured.figures,
         services=measured.services,
@@ -78,6 +78,15 @@ def _row_for_target(fault: Fault, application: Application, target: Target, meas
         incident=incident and replace(incident, title=_failures(measured) or incident.title or target.title),
         experiment=target.experiment and replace(target.experiment, seconds=measured.seconds),
     )
+
+
+def _with_latency(reason: str, measured: Measurement) -> str:
+    """A delay can slow every request without failing any."""
+    if not (millis := measured.latency_ms):
+        return reason
+    if not reason:
+        return noted("During the delay, a request takes {millis} ms on average.", millis=millis)
+    return noted("During the delay, a request takes {millis} ms on average. {reason}", millis=millis, reason=reason)
 
 
 def _assumed_loss(row: Row, application: Application, target: Target) -> Row:

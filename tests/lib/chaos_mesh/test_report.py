@@ -76,3 +76,10 @@ def test_a_fault_that_is_partly_simulated_is_not_survived(fields, words):
     *_, report = analyze(read_files(files), Options(faults=("stresschaos/test",), advice=False), workers=1)
     assert report.rows[0].verdict == Verdict.NOT_JUDGED
     assert [note.file for note in report.assumptions if words in note.text] == ["chaos.yaml"]
+
+
+def test_a_delay_shows_the_latency_of_the_users():
+    slow = delay(delay={"latency": "200ms"}, duration="20s")
+    files = {"app.yaml": APPLICATION.replace(b"nginx", b"acme/web:1"), "chaos.yaml": yaml.safe_dump(slow).encode()}
+    *_, report = analyze(read_files(files), Options(faults=("networkchaos/test",), advice=False), workers=1)
+    assert 200 <= int(report.rows[0].reason.partition(" takes ")[2].split()[0]) <= 450

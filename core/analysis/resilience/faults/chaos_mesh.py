@@ -109,6 +109,7 @@ def _target(name: str, experiment: Experiment, pods: list[Obj], doubt: Doubt | N
         min_s=seconds + AFTERWARD,
         max_s=seconds + RECOVERY_MAX,
         doubt=doubt,
+        delay_s=seconds if any(effect.kind == "delay" for effect in effects_of(experiment)) else 0,
         stops_pods=experiment.kind == "PodChaos",
     )
 

@@ -52,6 +52,7 @@ class Target:
     stops_pods: bool = False
     defect: tuple[str, str] | None = None
     lost_s: int = 0
+    delay_s: int = 0  # for how long the fault delays packets
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from core.analysis.resilience.measuring.outages import Outages
 from core.analysis.resilience.measuring.requests import RequestCounter, figures_of
 from core.analysis.resilience.measuring.timeline import Timeline
 from core.analysis.resilience.results import Experiment, Figures, Incident, TimelineEntry
+from core.journal.traffic import totals_of
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
 from core.lib.kube.pods import containers_of, grace_period, is_awaited, node_of, workload_of
@@ -60,6 +61,7 @@ class Measurement:
     blocked_node: str = ""
     uncertain: tuple[str, ...] = ()
     unknown_hooks: tuple[str, ...] = ()
+    latency_ms: int = 0  # the mean of the users' requests during a delay
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
@@ -169,6 +171,7 @@ class Run:
             blocked_node=next(map(node_of, self._bare_pods()), self._draining_node()),
             incident=self._incident(figures, affected),
             flaw=self._flaw(),
+            latency_ms=self._latency_ms() if self.target.delay_s else 0,
             workloads=workloads,
             lost_majority=tuple(sorted(self.outages.lost_majority)),
             lost_data=tuple(sorted(self.outages.lost_data)),
@@ -255,6 +258,11 @@ class Run:
             entries.append(TimelineEntry(self.second, noted("The run ends without a full recovery.")))
         incident = (last or self.incident) if figures.is_ongoing else (self.incident or last)
         return replace(incident or Incident(""), timeline=tuple(sorted(entries, key=lambda entry: entry.at_s)))
+
+    def _latency_ms(self) -> int:
+        start = self.runner.now() - self.second
+        counts = self.runner.counts(start + 1, start + self.target.delay_s - 1)
+        return round(totals_of(each for each in counts if each.service in self.application.rates).millis)
 
     def _flaw(self) -> str:
         if not self.is_over():
