@@ -9,7 +9,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.baseline import Baseline
 from core.analysis.resilience.incidents import view_of
 from core.analysis.resilience.measuring.copies import temporary_copy
-from core.analysis.resilience.presentation import IMPACTS, impact
+from core.analysis.resilience.presentation import IMPACTS
 from core.analysis.resilience.redaction import Redactor
 from core.analysis.resilience.results import Finding, Impact
 from core.lib.kube.objects import Obj
@@ -53,7 +53,8 @@ def _add_findings(document: Document, view: ClusterView, findings: Sequence[Find
         if finding.impact == Impact.UNAVOIDABLE or name not in drawn:
             continue
         card, obj = drawn[name]
-        row = Row(f"finding-{index}", finding.weakness, note=impact(finding), tone=IMPACTS[finding.impact][1])
+        word, tone = IMPACTS[finding.impact]
+        row = Row(f"finding-{index}", finding.weakness, note=tr(word), tone=tone)
         if finding.path and name == finding.subject:
             row.key = shortened(finding.path.rpartition(".")[2]) + ":"
             row.value = shortened(redact(_value(obj, finding.path)))
