@@ -8,18 +8,22 @@ from dataclasses import replace
 
 from core.analysis.resilience.advice.trials import advise
 from core.analysis.resilience.baseline import Baseline, deploy, from_checkpoint
+from core.analysis.resilience.baseline.worst_placement import preference_assumptions
 from core.analysis.resilience.digest import digest_of
-from core.analysis.resilience.manifests import Manifests
-from core.analysis.resilience.results import Assumption, Options, Progress, Report, Row
+from core.analysis.resilience.findings.attribution import diagnose
+from core.analysis.resilience.manifests import Document, Manifests
+from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, Progress, Report, Row
 from core.analysis.resilience.start_fix import start_fix_of
-from core.analysis.resilience.table import WORKERS_MAX, rows
+from core.analysis.resilience.table import WORKERS_MAX, Table, extra_faults
 from core.lib.language import noted
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 
 ASSUMPTIONS = (
     noted("An unknown image starts at once, and finishes its open requests when it stops."),
-    noted("Any ready replica can answer any request. Leader elections and lost data are not simulated."),
-    noted("The results hold for one placement of the Pods, which can be better than your manifests guarantee."),
+    noted("Any ready replica can answer any request. Leader elections, replication and failover are not simulated."),
+    noted(
+        "The table of faults holds for the scheduler's placement, which can be better than your manifests guarantee."
+    ),
     noted("A lost node does not return, and nobody rolls a release back. Jobs and CronJobs are not tested."),
     noted("The built-in DNS server, ingress controller and load balancers never fail."),
 )
@@ -35,22 +39,24 @@ def analyze(
     yield Progress(0, 1, noted("Starting the application"))
     baseline = deploy(source, options) if isinstance(source, Manifests) else from_checkpoint(source, options)
     yield baseline
-    found: dict[str, Row] = {}
-    for item in rows(baseline, options, workers):
-        if isinstance(item, Row):
-            found[item.fault] = item
-        yield item
+    table = Table(baseline, options, workers)
+    extra = extra_faults(baseline, options)
+    yield from table.run(extra)
     manifests = source if isinstance(source, Manifests) else None
-    if options.advice and found:
-        for item in advise(manifests, baseline, list(found.values()), options, workers):
-            if isinstance(item, Row):
-                found[item.fault] = item
-            yield item
+    documents = manifests.documents if manifests else list(map(Document, baseline.objects))
+    has_findings = options.baseline != FIRST_BASELINE
+    diagnoses = diagnose(documents, table.results) if has_findings else []
+    findings = [each.finding for each in diagnoses]
+    if options.advice:
+        findings = yield from advise(manifests, table, diagnoses)
+    general = [*(preference_assumptions(baseline) if extra else ()), *map(Assumption, ASSUMPTIONS)]
     yield Report(
         options=replace(options, nodes=baseline.nodes, zones=baseline.zones),
         services=baseline.services,
-        rows=tuple(found.values()),
-        assumptions=(*baseline.assumptions, *map(Assumption, ASSUMPTIONS if found else ())),
+        rows=tuple(table.rows.values()),
+        findings=tuple(findings) if has_findings else None,
+        extra_rows=tuple(table.extra_rows),
+        assumptions=(*baseline.assumptions, *(general if table.rows else ())),
         untested=baseline.untested,
         start_incident=baseline.start_incident,
         start_fix=start_fix_of(manifests, baseline, options),

@@ -1,7 +1,7 @@
 """Tries the usual remedies on copies of an application, and offers those that help as patches.
 
-`remedies.py` is the table, and `candidates.py` applies it to the application's objects. `trials.py` runs the faults
-again, `ranking.py` compares the rows, and `patches.py` writes the change in the form that fits the input.
+`remedies.py` is the table, and `candidates.py` applies it to one workload. `trials.py` runs the faults again,
+`ranking.py` compares the failures, and `patches.py` writes the change in the form that fits the input.
 
 Start with: `trials.py`.
 """

@@ -21,7 +21,7 @@ from core.lib.kube.objects import Obj
 from core.lib.language import noted
 
 DIFF, KUSTOMIZE, KUBECTL = "diff", "kustomize", "kubectl"
-CONTEXT_LINES = (2, 1)  # the first that shows no Secret; `git apply` needs at least one
+CONTEXT_LINES = (2, 1, 4, 8, 16, 32)  # the first that is unambiguous and shows no Secret
 SECRET = re.compile(r"""kind["']?: *["']?Secret\b""")
 NO_NEWLINE = "\n\\ No newline at end of file\n"
 
@@ -52,32 +52,50 @@ def with_changes(manifests: Manifests, changes: Sequence[Change]) -> Manifests:
     return replace(manifests, documents=tuple(document for group in groups for document in group))
 
 
-def patch_of(changes: Sequence[Change], manifests: Manifests | None, redact: Callable[[str], str]) -> PatchText:
-    """Return a diff if the patched files give exactly the changed objects and the diff shows no Secret."""
+def patch_of(
+    changes: Sequence[Change], manifests: Manifests | None, redact: Callable[[str], str], others: Sequence[Change] = ()
+) -> PatchText:
+    """Return a diff if the patched files give exactly the changed objects and the diff shows no Secret.
+
+    The diff also applies after those of the `others`.
+    """
     commands = PatchText(KUBECTL, redact("".join(map(_command, changes))), note=FOR_KUBECTL)
     if manifests is None:
         return commands
     documents = [manifests.documents[change.source] for change in changes]
     if not any(document.is_generated for document in documents):
         with suppress(CannotRewrite, BadInput, UnicodeDecodeError):
-            return _diff(changes, manifests, redact)
+            return _diff(changes, manifests, redact, others)
     file, line = documents[0].file, documents[0].line_of(_first_field(changes[0].patch()))
     if all(document.is_generated for document in documents):
         return PatchText(KUSTOMIZE, redact(_kustomization(changes, documents)), file, line, FOR_KUSTOMIZE)
     return commands._replace(file=file, line=line)
 
 
-def _diff(changes: Sequence[Change], manifests: Manifests, redact: Callable[[str], str]) -> PatchText:
+def _diff(
+    changes: Sequence[Change], manifests: Manifests, redact: Callable[[str], str], others: Sequence[Change]
+) -> PatchText:
     by_file = group_by(changes, lambda change: manifests.documents[change.source].file)
     texts = [(file, *_rewritten(file, own, manifests)) for file, own in by_file.items()]
     file, old, new = texts[0]
     pairs = zip_longest(old.split("\n"), new.split("\n"))
     line = next(number for number, (was, now) in enumerate(pairs, 1) if was != now)
+    shared = group_by(others, lambda change: manifests.documents[change.source].file)
+    versions = {name: _rewritten(name, shared[name], manifests) for name in by_file if name in shared}
     for context in CONTEXT_LINES:
-        text = "".join(_file_diff(*each, context) for each in texts)
-        if redact(text) == text and not SECRET.search(text):
+        diffs = {each[0]: _file_diff(*each, context) for each in texts}
+        text = "".join(diffs.values())
+        is_unambiguous = all(_fits_once(diffs[name], each) for name in versions for each in versions[name])
+        if is_unambiguous and redact(text) == text and not SECRET.search(text):
             return PatchText(DIFF, text, file, line, FOR_STDIN if STDIN in by_file else "")
     raise CannotRewrite
+
+
+def _fits_once(diff: str, text: str) -> bool:
+    """Once another patch has moved the lines, a hunk goes to the nearest match, which can be in another workload."""
+    hunks = re.split(r"(?m)^@@.*\n", diff)[1:]
+    originals = ("\n".join(line[1:] for line in hunk.split("\n") if line.startswith((" ", "-"))) for hunk in hunks)
+    return all(f"\n{text}\n".count(f"\n{each}\n") == 1 for each in originals)
 
 
 def _rewritten(file: str, changes: Sequence[Change], manifests: Manifests) -> tuple[str, str]:

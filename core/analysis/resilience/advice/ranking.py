@@ -1,34 +1,31 @@
-"""Compares the rows of one fault with and without a remedy. Pure."""
+"""Compares the failures of one workload with and without its patch. Pure."""
 
-from core.analysis.resilience.results import Row, Verdict
+from collections.abc import Iterable
+
+from core.analysis.resilience.findings.failures import Failure
+from core.analysis.resilience.results import Impact
 
 CLEAR_GAIN = 0.75  # the share of failures that may remain; a smaller gain can come from the timing of a run
 
 
-def is_worse(after: Row, before: Row, rate: int) -> bool:
-    """Return whether any cost has risen, or the result is no longer known.
+def worst(failures: Iterable[Failure]) -> Failure | None:
+    """Return the failure with the worst impact, and then the highest cost."""
+    return max(failures, key=lambda each: (each.severity, each.cost), default=None)
 
-    A later recovery without failures is no cost, because more replicas always take longer to replace.
-    """
-    if before.is_judged and not after.is_judged:
+
+def is_better(after: Failure | None, before: Failure) -> bool:
+    """Return whether a block or an endless outage is gone, or else the cost has fallen clearly."""
+    if after is None:
         return True
-    return any(new > old for new, old in zip(costs(after, rate), costs(before, rate), strict=True))
+    if after.impact in (Impact.DATA_LOSS, Impact.NO_RECOVERY, Impact.BLOCKED):
+        return False
+    return before.impact not in (Impact.OUTAGE, Impact.BRIEF_ERRORS) or after.cost <= before.cost * CLEAR_GAIN
 
 
-def is_better(after: Row, before: Row, rate: int) -> bool:
-    """Return whether a cost has fallen clearly, and none has risen. A target that is no longer judged hides its cost."""
-    is_as_certain = set(after.unjudged) <= set(before.unjudged)
-    return is_as_certain and has_gain(after, before, rate) and not is_worse(after, before, rate)
-
-
-def has_gain(after: Row, before: Row, rate: int) -> bool:
-    """Return whether any cost has fallen clearly."""
-    pairs = zip(costs(after, rate), costs(before, rate), strict=True)
-    return any(old and new <= old * CLEAR_GAIN for new, old in pairs)
-
-
-def costs(row: Row, rate: int) -> tuple[float, ...]:
-    """Return what the fault costs, the most serious first."""
-    figures = row.figures
-    is_blocked = row.verdict == Verdict.BLOCKED
-    return figures.is_ongoing, is_blocked, figures.estimated_failures(rate), figures.failed, figures.outage_s
+def is_worse(after: Failure | None, before: Failure | None) -> bool:
+    """Return whether the patch causes a failure, or a clearly worse one."""
+    if after is None or before is None:
+        return after is not None
+    if after.impact == before.impact == Impact.OUTAGE:
+        return after.cost * CLEAR_GAIN > before.cost
+    return after.severity > before.severity or after.impact == Impact.BLOCKED != before.impact

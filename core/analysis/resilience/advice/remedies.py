@@ -5,27 +5,25 @@ from typing import Any, NamedTuple
 
 from core.analysis.resilience.advice.workloads import Workload
 from core.lib.kube.objects import Obj, clone
-from core.lib.kube.taints import NOT_READY, UNREACHABLE, tolerates
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.lib.language import noted
 
 REPLICAS = 3
 SLEEP_SECONDS = 5
-TOLERATION_SECONDS = 30
 
 
 class Remedy(NamedTuple):
-    """`faults` are those that it can help with; any other improvement is chance. `caveat` is what no trial can check."""
+    """It can help with `faults`. `caveat` is what no trial can check, or why it `worsens` some faults."""
 
     title: str
     faults: tuple[str, ...]
     apply: Callable[[Workload], None]
     caveat: str = ""
+    worsens: tuple[str, ...] = ()
 
 
 def _add_replicas(workload: Workload) -> None:
-    is_singleton = workload.replicas == 1 and _is_recreated(workload)
-    if not workload.is_deployment or not workload.is_stateless() or is_singleton or workload.replicas >= REPLICAS:
+    if not workload.is_deployment or not workload.is_stateless() or workload.replicas >= REPLICAS:
         return
     autoscaler = workload.autoscaler()
     if autoscaler is None:
@@ -37,16 +35,13 @@ def _add_replicas(workload: Workload) -> None:
 def _spread(workload: Workload) -> None:
     """A preference, because a requirement leaves Pods pending on a cluster without zones."""
     pod = workload.pod_spec
-    if workload.replicas > 1 and not pod.get("topologySpreadConstraints") and not workload.has_exclusive_volume():
-        pod["topologySpreadConstraints"] = [
-            {
-                "maxSkew": 1,
-                "topologyKey": key,
-                "whenUnsatisfiable": "ScheduleAnyway",
-                "labelSelector": clone(workload.spec["selector"]),
-            }
-            for key in (ZONE, HOSTNAME)
-        ]
+    if workload.replicas < 2:
+        return
+    constraints = _child(pod, "topologySpreadConstraints", [])
+    for key in (ZONE, HOSTNAME):
+        if all(each["topologyKey"] != key for each in constraints):
+            rule = {"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": "ScheduleAnyway"}
+            constraints.append(rule | {"labelSelector": clone(workload.spec["selector"])})
 
 
 def _add_readiness_probe(workload: Workload) -> None:
@@ -72,9 +67,9 @@ def _surge(workload: Workload) -> None:
         return
     strategy = workload.spec.get("strategy") or {}
     rolling = strategy.get("rollingUpdate") or {}
-    if _is_recreated(workload):
+    if workload.is_recreated:
         strategy["type"] = "RollingUpdate"
-    elif rolling.get("maxUnavailable") not in (None, 0, "0%", "25%"):
+    elif rolling and workload.max_unavailable:
         rolling["maxUnavailable"] = 0
         if rolling.get("maxSurge") in (0, "0%"):
             rolling["maxSurge"] = 1
@@ -91,35 +86,31 @@ def _add_budget(workload: Workload) -> None:
     )
 
 
-def _loosen_budget(workload: Workload) -> None:
+def _allow_one_eviction(workload: Workload) -> None:
     """Of two members of a database, neither is a majority."""
-    spare = workload.replicas - 1
-    if spare < (1 if workload.is_stateless() else 2):
+    if workload.replicas < (3 if workload.has_data() else 2) or len(workload.under_same_budget()) != 1:
         return
-    for budget in workload.budgets():
-        spec = budget["spec"]
-        least = spec.get("minAvailable") or 0
-        if isinstance(least, str):
-            least = int(least.removesuffix("%")) * workload.replicas / 100
-        if spec.get("maxUnavailable") in (0, "0%"):
-            spec["maxUnavailable"] = 1
-        elif least > spare:
-            spec["minAvailable"] = spare
+    spec = workload.budgets()[0]["spec"]
+    if spec.get("minAvailable") is None:
+        spec["maxUnavailable"] = 1
+    else:
+        spec["minAvailable"] = workload.replicas - 1
 
 
-def _shorten_tolerations(workload: Workload) -> None:
-    """A volume stays attached to a lost node, and a StatefulSet waits until the old Pod is known to be gone."""
-    if not workload.is_deployment or workload.replicas > 1 or workload.has_exclusive_volume():
+def _stop_first(workload: Workload) -> None:
+    if workload.is_deployment and workload.spare and not workload.max_unavailable:
+        _child(_child(workload.spec, "strategy", {}), "rollingUpdate", {})["maxUnavailable"] = 1
+
+
+def _recreate(workload: Workload) -> None:
+    """A patch deletes nothing, and `Recreate` is invalid beside `rollingUpdate`."""
+    if not workload.is_deployment or not workload.is_single or not workload.exclusive_volumes():
         return
-    tolerations = _child(workload.pod_spec, "tolerations", [])
-    for key in (NOT_READY, UNREACHABLE):
-        taint = {"key": key, "effect": "NoExecute"}
-        if not any(tolerates(toleration, taint) for toleration in tolerations):
-            tolerations.append(taint | {"operator": "Exists", "tolerationSeconds": TOLERATION_SECONDS})
-
-
-def _is_recreated(workload: Workload) -> bool:
-    return (workload.spec.get("strategy") or {}).get("type") == "Recreate"
+    strategy = _child(workload.spec, "strategy", {})
+    if strategy.get("rollingUpdate"):
+        strategy["rollingUpdate"].update(maxUnavailable=1, maxSurge=0)
+    else:
+        strategy["type"] = "Recreate"
 
 
 def _child(obj: Obj, field: str, empty: Any) -> Any:
@@ -135,16 +126,21 @@ REMEDIES = {
         _add_replicas,
         noted("Replicas work only if the Pods keep no data or sessions of their own."),
     ),
-    "spread": Remedy(noted("Spread the Pods over zones and nodes."), ("node", "zone", "drain"), _spread),
+    "spread": Remedy(
+        noted("Spread the Pods over zones and nodes."),
+        ("node", "zone", "drain"),
+        _spread,
+        noted("Pods whose volumes exist already stay in the zones of those volumes."),
+    ),
     "readiness-probe": Remedy(
         noted("Add a readiness probe."),
-        ("drain", "rollout", "bad-release"),
+        ("drain", "drain-all", "rollout", "bad-release"),
         _add_readiness_probe,
         noted("This probe checks only the port. Use a health endpoint if you have one."),
     ),
     "pre-stop": Remedy(
         noted("Delay the shutdown with a preStop hook."),
-        ("drain", "rollout"),
+        ("drain", "drain-all", "rollout"),
         _add_pre_stop,
         noted("The sleep action needs Kubernetes 1.30 or later."),
     ),
@@ -155,29 +151,14 @@ REMEDIES = {
         noted("Two versions must be able to run at the same time."),
     ),
     "add-budget": Remedy(noted("Add a PodDisruptionBudget."), ("drain",), _add_budget),
-    "loosen-budget": Remedy(noted("Let the PodDisruptionBudget allow one eviction."), ("drain",), _loosen_budget),
-    "tolerations": Remedy(
-        noted("Replace the Pod of a lost node sooner."),
-        ("node", "zone"),
-        _shorten_tolerations,
-        noted("A short network failure then also evicts the Pod, which loses its local data."),
+    "loosen-budget": Remedy(noted("Let the PodDisruptionBudget allow one eviction."), ("drain",), _allow_one_eviction),
+    "tighten-budget": Remedy(noted("Let the PodDisruptionBudget allow one eviction."), ("drain",), _allow_one_eviction),
+    "stop-first": Remedy(noted("Let a rollout stop one old Pod first."), ("rollout",), _stop_first),
+    "recreate": Remedy(
+        noted("Stop the old Pod before the new one starts."),
+        ("rollout",),
+        _recreate,
+        noted("Each rollout then causes a short outage. After a defective release, it lasts until you roll back."),
+        worsens=("rollout", "bad-release"),
     ),
 }
-
-COMBINATIONS = (
-    ("replicas", "readiness-probe", "pre-stop", "strategy", "loosen-budget", "tolerations"),
-    ("readiness-probe", "pre-stop", "strategy"),
-    ("loosen-budget",),
-    ("replicas",),
-    ("tolerations",),
-    ("loosen-budget", "readiness-probe", "pre-stop"),
-    ("add-budget", "readiness-probe", "pre-stop"),
-    ("spread",),
-    ("readiness-probe", "pre-stop"),
-    ("readiness-probe",),
-    ("strategy",),
-)
-"""The most promising come first, because a large application gets only a few trials.
-
-A hook is never tried without a probe: that works only for a server that starts as fast as a simulated one.
-"""

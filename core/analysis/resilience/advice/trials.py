@@ -1,140 +1,156 @@
-"""Runs the faults on a copy with each candidate, and picks the advice."""
+"""Tries the patches of all workloads on one copy, and judges each by the figures of its own workload."""
 
 from collections.abc import Generator, Sequence
-from contextlib import closing
 from dataclasses import dataclass, replace
-from itertools import islice
-from typing import NamedTuple
 
-from core.analysis.resilience import table
-from core.analysis.resilience.advice.candidates import Candidate, candidates
-from core.analysis.resilience.advice.patches import patch_of, with_changes
-from core.analysis.resilience.advice.ranking import costs, has_gain, is_better, is_worse
+from core.analysis.resilience.advice.candidates import Candidate, Change, candidate_for
+from core.analysis.resilience.advice.patches import PatchText, patch_of, with_changes
+from core.analysis.resilience.advice.ranking import is_better, is_worse, worst
 from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.resilience.baseline import Baseline, deploy, from_checkpoint
+from core.analysis.resilience.findings.attribution import Diagnosis
+from core.analysis.resilience.findings.failures import Failure, failures_in
+from core.analysis.resilience.findings.sentences import effect_of
 from core.analysis.resilience.manifests import BadInput, Manifests
-from core.analysis.resilience.results import Advice, Options, Progress, Row, Verdict
+from core.analysis.resilience.results import Advice, Figures, Finding, Impact, Options, Progress, Row
+from core.analysis.resilience.table import WORST, Table
+from core.lib.kube.grouping import group_by
+from core.lib.kube.objects import Obj
 from core.lib.language import noted
 
-TRIALS_BUDGET = 16  # trials times workloads; a count, so that the result does not depend on the machine
-TRIALS_MIN = 2
 TRYING = noted("Trying remedies")
-
-
-class Trial(NamedTuple):
-    """A candidate that made no row worse, with the rows that it `improved`."""
-
-    candidate: Candidate
-    improved: dict[str, Row]
+WITH_PATCH, WITH_WHOLE_PATCH = noted("With the patch"), noted("With all changes of its patch")
+NOT_TRIED = noted("No patch: the changed application does not run on the same nodes under the same load.")
+NO_GAIN = noted("No patch: the usual change did not clearly help on a copy.")
+HARMFUL = noted("No patch: the usual change made the fault {name} worse on a copy.")
 
 
 def advise(
-    manifests: Manifests | None, baseline: Baseline, rows: Sequence[Row], options: Options, workers: int
-) -> Generator[Progress | Row, None, None]:
-    """Yield each row that gets advice again, with the best advice first. `manifests` is None for a live cluster."""
-    objects = [document.obj for document in manifests.documents] if manifests else baseline.objects
-    limit = max(TRIALS_MIN, TRIALS_BUDGET // max(len(baseline.workloads), 1))
-    planned = list(islice(candidates(objects, rows), limit))
-    options = replace(options, rates=baseline.rates)
-    search = Search(manifests, baseline, {row.fault: row for row in rows}, options, workers, best={})
-    for done, candidate in enumerate(planned):
-        yield from search.try_out(candidate, Progress(done, len(planned), TRYING))
-    for fault in search.best:
-        yield replace(search.rows[fault], advice=search.advice_for(fault))
+    manifests: Manifests | None, table: Table, diagnoses: Sequence[Diagnosis]
+) -> Generator[Progress | Row, None, list[Finding]]:
+    """Add advice to the rows, yield them again, and return the findings. `manifests` is None for a live cluster."""
+    objects = [document.obj for document in manifests.documents] if manifests else table.baseline.objects
+    by_workload = group_by(diagnoses, lambda each: each.finding.workload)
+    candidates = {name: _candidate(name, own, objects) for name, own in by_workload.items()}
+    patched = [each for each in diagnoses if _is_addressed(each, candidates[each.finding.workload].remedies)]
+    changes = [change for each in candidates.values() for change in each.changes]
+    findings = {_key(each): replace(each.finding, outcome=each.weakness.no_patch) for each in diagnoses}
+    findings |= {_key(each): replace(each.finding, outcome=NOT_TRIED) for each in patched}
+    if patched and (copy := (yield from _run(manifests, table, changes, patched))):
+        for name, own in group_by(patched, lambda each: each.finding.workload).items():
+            others = [each for each in changes if each not in candidates[name].changes]
+            patch = patch_of(candidates[name].changes, manifests, table.baseline.redact, others)
+            trial = Trial(name, candidates[name].remedies, patch, table, copy)
+            findings |= {_key(each): trial.finding(each) for each in own}
+            helped = (failure for each in own if findings[_key(each)].advice for failure in each.failures)
+            for fault in {each.run.key for each in helped if trial.helps(each)} & table.rows.keys():
+                table.rows[fault] = replace(table.rows[fault], advice=(*table.rows[fault].advice, trial.advice(fault)))
+    yield from (row for row in table.rows.values() if row.advice)
+    return list(findings.values())
+
+
+def _key(diagnosis: Diagnosis) -> tuple[str, str]:
+    return diagnosis.finding.workload, diagnosis.finding.weakness
+
+
+def _is_addressed(diagnosis: Diagnosis, remedies: Sequence[str]) -> bool:
+    return any(key in remedies for key in diagnosis.weakness.remedies[:1])
+
+
+def _candidate(workload: str, diagnoses: Sequence[Diagnosis], objects: Sequence[Obj]) -> Candidate:
+    """The further remedies of a weakness only support its first one, which has to fit."""
+    fitting = candidate_for(workload, {key for each in diagnoses for key in each.weakness.remedies[:1]}, objects)
+    keys = set(fitting.remedies)
+    for diagnosis in diagnoses:
+        if _is_addressed(diagnosis, fitting.remedies):
+            faults = {each.run.fault for each in diagnosis.failures}
+            keys.update(key for key in diagnosis.weakness.remedies if faults.intersection(REMEDIES[key].faults))
+    return candidate_for(workload, keys, objects)
+
+
+def _run(
+    manifests: Manifests | None, table: Table, changes: Sequence[Change], patched: Sequence[Diagnosis]
+) -> Generator[Progress, None, Table | None]:
+    """Repeat the faults of the findings, and the drain and the rollout, which any patch could block."""
+    yield Progress(0, 1, TRYING)
+    shown = {each.finding.faults[0] for each in patched}
+    faults = {"drain", "rollout", *(fault for each in patched for fault in each.finding.faults)}
+    faults |= {key.removeprefix(WORST) for key in shown}
+    options = replace(table.options, rates=table.baseline.rates, faults=tuple(faults & table.rows.keys()))
+    if (baseline := _copy_with(changes, manifests, table.baseline, options)) is None:
+        return None
+    copy = Table(baseline, options, table.workers, only={each.finding.workload for each in patched})
+    for item in copy.run(extra=shown):
+        if isinstance(item, Progress):
+            yield replace(item, text=TRYING)
+    return copy
+
+
+def _copy_with(
+    changes: Sequence[Change], manifests: Manifests | None, baseline: Baseline, options: Options
+) -> Baseline | None:
+    """Return None unless the changed application serves the same users on the same nodes."""
+    try:
+        if manifests:
+            copy = deploy(with_changes(manifests, changes), options)
+        else:
+            copy = from_checkpoint(baseline.checkpoint, options, [change.partial_object() for change in changes])
+    except BadInput:
+        return None
+    scopes = {(each.nodes, frozenset(each.services), frozenset(each.workloads)) for each in (copy, baseline)}
+    has_same_load = copy.rates.items() <= baseline.rates.items()  # a live copy keeps the users that it has
+    return copy if len(scopes) == 1 and has_same_load and not copy.start_incident else None
 
 
 @dataclass(frozen=True, slots=True)
-class Search:
-    """`rows` are the results without a remedy, and `best` has the best trial so far for each fault."""
+class Trial:
+    """The patch of one workload, with the runs `before` and `after` it."""
 
-    manifests: Manifests | None
-    baseline: Baseline
-    rows: dict[str, Row]
-    options: Options
-    workers: int
-    best: dict[str, Trial]
+    workload: str
+    remedies: tuple[str, ...]
+    patch: PatchText
+    before: Table
+    after: Table
 
-    def try_out(self, candidate: Candidate, progress: Progress) -> Generator[Progress, None, None]:
-        """Run the faults at which the candidate could become the best. Only if it does, run all others too."""
-        contested = [fault for fault in candidate.faults if self._wins(candidate, Row(fault, "", Verdict.SURVIVED))]
-        if not contested:
-            return
-        yield progress
-        if (copy := self._copy_with(candidate)) is None:
-            return
-        first = yield from self._run(copy, contested, progress)
-        won = [row.fault for row in first or () if self._wins(candidate, row)]
-        if first is None or not won:
-            return
-        others = yield from self._run(copy, [fault for fault in self.rows if fault not in contested], progress)
-        if others is not None:
-            improved = {row.fault: row for row in first + others if row.fault in candidate.faults and self._helps(row)}
-            self.best.update(dict.fromkeys(won, Trial(candidate, improved)))
+    def finding(self, diagnosis: Diagnosis) -> Finding:
+        """Return the finding with the patch and its result, or with the reason for none."""
+        accepted = {fault for key in self.remedies for fault in REMEDIES[key].worsens}
+        for fault in self.after.rows:
+            if fault not in accepted and is_worse(self._worst(self.after, fault), self._worst(self.before, fault)):
+                return replace(diagnosis.finding, outcome=HARMFUL.format(name=fault))
+        shown = diagnosis.failures[0]
+        if not self.helps(shown):
+            return replace(diagnosis.finding, outcome=NO_GAIN)
+        condition = WITH_PATCH if len(self.remedies) == 1 else WITH_WHOLE_PATCH
+        outcome = f"{condition}, {effect_of(self._worst(self.after, shown.run.key))}"
+        return replace(diagnosis.finding, outcome=outcome, advice=self.advice(shown.run.key))
 
-    def advice_for(self, fault: str) -> tuple[Advice, ...]:
-        """Return the fault's best advice, followed by that of other faults if it also helps here."""
-        others = [trial for trial in self.best.values() if fault in trial.improved]
-        others.sort(key=lambda trial: costs(trial.improved[fault], self.options.rate))
-        distinct = {trial.candidate.remedies: trial for trial in (self.best[fault], *others)}
-        return tuple(self._advice(trial, fault) for trial in distinct.values())
+    def helps(self, failure: Failure) -> bool:
+        """Return whether the fault costs clearly less, in complete runs that do not rely on a stand-in's fast start."""
+        runs = [each for each in self.after.results if each.fault == failure.run.fault and each.hits(self.workload)]
+        after = self._worst(self.after, failure.run.key)
+        is_lucky = after is None and any(self.workload in each.measured.racing for each in runs)
+        is_complete = bool(runs) and not any(each.measured.flaw for each in runs)
+        return is_complete and not is_lucky and is_better(after, failure)
 
-    def _helps(self, row: Row) -> bool:
-        return is_better(row, self.rows[row.fault], self.options.rate)
-
-    def _wins(self, candidate: Candidate, row: Row) -> bool:
-        """Between similar results, the smaller change wins."""
-        rival = self.best.get(row.fault)
-        if rival is None or not self._helps(row):
-            return self._helps(row)
-        theirs = rival.improved[row.fault]
-        if set(candidate.remedies) < set(rival.candidate.remedies):
-            return not has_gain(theirs, row, self.options.rate)
-        return is_better(row, theirs, self.options.rate)
-
-    def _copy_with(self, candidate: Candidate) -> Baseline | None:
-        """Return None unless the changed application serves the same users on the same nodes."""
-        try:
-            if self.manifests:
-                copy = deploy(with_changes(self.manifests, candidate.changes), self.options)
-            else:
-                changes = [change.partial_object() for change in candidate.changes]
-                copy = from_checkpoint(self.baseline.checkpoint, self.options, changes)
-        except BadInput:
-            return None
-        scopes = {(each.nodes, frozenset(each.services), frozenset(each.workloads)) for each in (copy, self.baseline)}
-        has_same_load = copy.rates.items() <= self.baseline.rates.items()  # a live copy keeps the users that it has
-        return copy if len(scopes) == 1 and has_same_load and not copy.start_incident else None
-
-    def _run(
-        self, copy: Baseline, faults: list[str], progress: Progress
-    ) -> Generator[Progress, None, list[Row] | None]:
-        """Return the rows of `faults`, or None as soon as one is worse than without the remedy."""
-        found: list[Row] = []
-        if not faults:
-            return found
-        with closing(table.rows(copy, replace(self.options, faults=tuple(faults)), self.workers)) as items:
-            for item in items:
-                if isinstance(item, Progress):
-                    yield progress
-                elif is_worse(item, self.rows[item.fault], self.options.rate):
-                    return None
-                else:
-                    found.append(item)
-        return found if {row.fault for row in found}.issuperset(faults) else None
-
-    def _advice(self, trial: Trial, fault: str) -> Advice:
-        remedies = [REMEDIES[key] for key in trial.candidate.remedies]
-        patch = patch_of(trial.candidate.changes, self.manifests, self.baseline.redact)
-        notes = (*(remedy.caveat for remedy in remedies), patch.note)
+    def advice(self, key: str) -> Advice:
+        """Return the patch with the workload's own figures for one row."""
+        remedies = [REMEDIES[each] for each in self.remedies]
+        before, after = self._worst(self.before, key), self._worst(self.after, key)
         return Advice(
-            remedy="+".join(trial.candidate.remedies),
+            remedy="+".join(self.remedies),
             title=remedies[0].title,
-            file=patch.file,
-            line=patch.line,
-            diff=patch.text,
-            before=self.rows[fault].figures,
-            after=trial.improved[fault].figures,
-            form=patch.form,
+            file=self.patch.file,
+            line=self.patch.line,
+            diff=self.patch.text,
+            before=before.figures if before else Figures(),
+            after=after.figures if after else Figures(),
+            form=self.patch.form,
             also=tuple(remedy.title for remedy in remedies[1:]),
-            notes=tuple(filter(None, notes)),
+            notes=tuple(filter(None, (*(remedy.caveat for remedy in remedies), self.patch.note))),
         )
+
+    def _worst(self, table: Table, key: str) -> Failure | None:
+        """If no placement is worse than the scheduler's, that one is the worst. No remedy is about lost data."""
+        failures = failures_in(each for each in table.results if key in (each.key, WORST + each.key))
+        return worst(each for each in failures if each.workload == self.workload and each.impact != Impact.DATA_LOSS)

@@ -1,15 +1,17 @@
-"""What a remedy must know of a workload: its related objects, and whether several of its Pods can run at once. Pure."""
+"""What a finding must know of a workload: its related objects, and whether two of its Pods can run at once. Pure."""
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from core.analysis.resilience.manifests import Document
+from core.analysis.resilience.measuring.application import RESOURCES
+from core.analysis.resilience.stores import EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
+from core.kubernetes.controllers.workloads.replicas import scaled
 from core.lib.kube.objects import Obj
 from core.lib.kube.selectors import matches, set_selector
 
 KINDS = ("Deployment", "StatefulSet", "DaemonSet")
-STATELESS_VOLUMES = {"name", "configMap", "downwardAPI", "emptyDir", "image", "projected", "secret"}
 SHARED_ACCESS = {"ReadWriteMany", "ReadOnlyMany"}
 
 # The simulation does not notice that two such servers hold different data, so a trial cannot rule them out.
@@ -20,9 +22,7 @@ DATA_STORE_NAME = re.compile(
     r"|redpanda|scylla|solr|sql|valkey|vault|weaviate|wordpress|zipkin|zookeeper|db\d*\b|\b(?:nats|registry)\b"
 )
 DATA_STORE_PORTS = {1433, 1521, 1883, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 9200, 11211, 27017}
-EMBEDDED_DATABASE = re.compile(
-    r"sqlite|jdbc:(?:h2|hsqldb):(?:file|mem)|(?:db|database)\w{0,9}=h2$|=\.?/[\w./-]+\.db$", re.I
-)
+SINGLETON = re.compile(r"\b(?:beat|controller|cron|operator|scheduler)\b")
 DATA_DIRECTORY = re.compile(r"/(?:data|db|uploads)(?:/|$)|^/var/lib/(?!nginx)")
 
 
@@ -46,7 +46,7 @@ class Workload:
     @property
     def pod_spec(self) -> Any:
         """The spec of its Pod template."""
-        return self.spec["template"]["spec"]
+        return self.spec.get("template", self.obj)["spec"]
 
     @property
     def is_deployment(self) -> bool:
@@ -60,11 +60,60 @@ class Workload:
         count = autoscaler["spec"].get("minReplicas") if autoscaler else self.spec.get("replicas")
         return 1 if count is None else int(count)
 
-    def neighbors(self, kind: str) -> list[Obj]:
-        """Return the objects of `kind` in its namespace."""
+    @property
+    def is_single(self) -> bool:
+        """Whether it may run only one Pod."""
+        return self.replicas <= 1 and self.obj["kind"] != "DaemonSet"
+
+    @property
+    def is_owned(self) -> bool:
+        """Whether another object manages it."""
+        return bool(self.obj["metadata"].get("ownerReferences"))
+
+    @property
+    def is_recreated(self) -> bool:
+        """Whether a rollout first stops all its Pods."""
+        return bool((self.spec.get("strategy") or {}).get("type") == "Recreate")
+
+    @property
+    def max_unavailable(self) -> int:
+        """The number of Pods that a Deployment's rollout stops before a new one is ready."""
+        rolling = (self.spec.get("strategy") or {}).get("rollingUpdate") or {}
+        limit = "100%" if self.is_recreated else rolling.get("maxUnavailable")
+        count = scaled("25%" if limit is None else limit, self.replicas, up=False)
+        return count or int(rolling.get("maxSurge") in (0, "0%"))
+
+    @property
+    def store(self) -> Store | None:
+        """The data store that it runs."""
+        return store_of(self.obj, self.neighbors("ConfigMap", "data"))
+
+    @property
+    def spare(self) -> int:
+        """The number of Pods that it can lose without stopping."""
+        return (self.replicas - 1) // (2 if self.store and self.store.needs_majority else 1)
+
+    def evictions(self) -> int:
+        """Return how many Pods its first budget allows to be evicted at once."""
+        if not self.budgets():
+            return self.replicas
+        spec = self.budgets()[0]["spec"]
+        total = sum(each.replicas for each in self.under_same_budget())
+        if spec.get("maxUnavailable") is not None:
+            return scaled(spec["maxUnavailable"], total, up=True)
+        return total - scaled(spec.get("minAvailable") or 0, total, up=True)
+
+    def under_same_budget(self) -> list["Workload"]:
+        """Return the workloads that one of its budgets selects, including itself."""
+        own = self.budgets()
+        selected = (each for each in workloads_of(self.objects).values() if each.obj is self.obj or not each.is_owned)
+        return [each for each in selected if any(budget in own for budget in each.budgets())]
+
+    def neighbors(self, kind: str, field: str = "spec") -> list[Obj]:
+        """Return the objects of `kind` in its namespace that have `field`."""
         namespace = namespace_of(self.obj)
         return [
-            obj for obj in self.objects if obj["kind"] == kind and namespace_of(obj) == namespace and obj.get("spec")
+            obj for obj in self.objects if obj["kind"] == kind and namespace_of(obj) == namespace and obj.get(field)
         ]
 
     def autoscaler(self) -> Obj | None:
@@ -102,49 +151,44 @@ class Workload:
     def is_stateless(self) -> bool:
         """Return whether nothing suggests that a second Pod would split, lock or corrupt its data.
 
-        A workload without a Service can be a scheduler or a consumer that must run only once.
+        A controller, or a workload that serves at most metrics, may have to run only once.
         """
-        return bool(self.services()) and not (
+        names = [port.get("name") or "" for each in self.services() for port in each["spec"].get("ports") or ()]
+        is_singleton = self.is_single and (self.is_recreated or SINGLETON.search(self.name))
+        return any("metrics" not in name for name in names) and not is_singleton and not self.has_data()
+
+    def has_data(self) -> bool:
+        """Return whether anything suggests that each Pod keeps data of its own."""
+        return bool(
             self.obj["kind"] == "StatefulSet"
-            or self.has_exclusive_volume()
+            or self.store
+            or self.exclusive_volumes()
             or DATA_STORE_NAME.search(self.name)
             or DATA_STORE_PORTS.intersection(self._target_ports())
             or any(map(self._stores_data, self.pod_spec["containers"]))
         )
 
-    def has_exclusive_volume(self) -> bool:
-        """Return whether a volume has data that Pods on two nodes cannot share."""
+    def exclusive_volumes(self) -> list[Obj]:
+        """Return the volumes with data that Pods on two nodes cannot share."""
         claims = self.neighbors("PersistentVolumeClaim")
         shared = {claim["metadata"]["name"] for claim in claims if SHARED_ACCESS & set(claim["spec"]["accessModes"])}
         persistent = [volume for volume in self.pod_spec.get("volumes") or () if volume.keys() - STATELESS_VOLUMES]
-        return any((volume.get("persistentVolumeClaim") or {}).get("claimName") not in shared for volume in persistent)
+        return [each for each in persistent if (each.get("persistentVolumeClaim") or {}).get("claimName") not in shared]
 
     def _stores_data(self, container: Obj) -> bool:
-        if any(map(EMBEDDED_DATABASE.search, self._settings(container))):
+        if any(map(EMBEDDED_DATABASE.search, settings_of(container, self.neighbors("ConfigMap", "data")))):
             return True
         repository = re.sub(r"^[^/]*[.:][^/]*/|[:@][^/]*$", "", container["image"])
         local = {volume["name"] for volume in self.pod_spec.get("volumes") or () if "emptyDir" in volume}
         paths = [mount["mountPath"] for mount in container.get("volumeMounts") or () if mount["name"] in local]
         return bool(DATA_STORE_NAME.search(repository)) or any(map(DATA_DIRECTORY.search, paths))
 
-    def _settings(self, container: Obj) -> Iterator[str]:
-        """Yield the arguments, and `NAME=value` for the variables and the ConfigMaps that they come from."""
-        variables = container.get("env") or ()
-        yield from map(str, container.get("args") or ())
-        yield from (f"{each['name']}={each.get('value')}" for each in variables)
-        references = [(each.get("valueFrom") or {}).get("configMapKeyRef") for each in variables]
-        references += [each.get("configMapRef") for each in container.get("envFrom") or ()]
-        keys = {(namespace_of(self.obj), each.get("name")) for each in references if each}
-        for obj in self.objects:
-            if obj["kind"] == "ConfigMap" and (namespace_of(obj), obj["metadata"].get("name")) in keys:
-                yield from (f"{name}={value}" for name, value in (obj.get("data") or {}).items())
-
     def _target_ports(self) -> list[int | str]:
         ports = (port for service in self.services() for port in service["spec"].get("ports") or ())
         return [port.get("targetPort") or port["port"] for port in ports if port.get("protocol") in (None, "TCP")]
 
     def _labels(self) -> Any:
-        return (self.spec["template"].get("metadata") or {}).get("labels") or {}
+        return (self.spec.get("template", self.obj).get("metadata") or {}).get("labels") or {}
 
 
 def namespace_of(obj: Obj) -> str:
@@ -152,7 +196,7 @@ def namespace_of(obj: Obj) -> str:
     return obj["metadata"].get("namespace") or "default"
 
 
-def workloads_of(objects: list[Obj]) -> list[Workload]:
-    """Return the workloads that run Pods. An owner would undo a change, so owned ones are left out."""
-    found = (Workload(obj, objects) for obj in objects if obj["kind"] in KINDS and obj["apiVersion"] == "apps/v1")
-    return [each for each in found if each.replicas and not each.obj["metadata"].get("ownerReferences")]
+def workloads_of(objects: list[Obj]) -> dict[str, Workload]:
+    """Return the workloads by `Kind/namespace/name`."""
+    found = (obj for obj in objects if obj["kind"] in RESOURCES and obj["apiVersion"] in ("v1", "apps/v1"))
+    return {Document(obj).key: Workload(obj, objects) for obj in found if obj.get("spec")}

@@ -38,6 +38,7 @@ class Measurement:
     racing        the workloads that at some time had only terminating Pods to do their work
     replaced      the Pods from before the fault that are gone
     blockers      what keeps the drain or the rollout from finishing;  blocked_node  where a drain of all nodes stops
+    blocking      the workloads to which the blockers belong
     workloads     the failures that each workload has caused itself, if any
     lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
     uncertain     the StatefulSets that may have lost a primary or a majority
@@ -62,6 +63,7 @@ class Measurement:
     uncertain: tuple[str, ...] = ()
     unknown_hooks: tuple[str, ...] = ()
     latency_ms: int = 0  # the mean of the users' requests during a delay
+    blocking: tuple[str, ...] = ()
 
 
 def measure(runner: Runner, application: Application, target: Target) -> Measurement:
@@ -172,6 +174,7 @@ class Run:
             incident=self._incident(figures, affected),
             flaw=self._flaw(),
             latency_ms=self._latency_ms() if self.target.delay_s else 0,
+            blocking=self._blocking(),
             workloads=workloads,
             lost_majority=tuple(sorted(self.outages.lost_majority)),
             lost_data=tuple(sorted(self.outages.lost_data)),
@@ -239,6 +242,10 @@ class Run:
             budgets = [] if pod.is_deleting else self._budgets_of(pod.obj)
             blockers.update(budgets or [_pod_label(pod.obj)])
         return blockers
+
+    def _blocking(self) -> tuple[str, ...]:
+        names = {self.target.rollout, *(pod.workload for pod in self._awaited())} if self._blockers() else set()
+        return tuple(sorted(names & self.application.workloads.keys()))
 
     def _budgets_of(self, pod: Obj) -> list[str]:
         budgets = self.runner.all("poddisruptionbudgets.policy", key_of(pod).namespace)

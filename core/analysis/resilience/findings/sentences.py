@@ -1,0 +1,48 @@
+"""Describes a failure. `retold` translates the clauses on both sides of a comma separately. Pure."""
+
+from core.analysis.resilience.findings.failures import Failure
+from core.analysis.resilience.results import Impact
+from core.lib.language import noted
+
+EVENTS = {
+    "node": noted("When a node is lost"),
+    "drain": noted("When a node is drained"),
+    "zone": noted("When a zone is lost"),
+    "rollout": noted("During a rollout"),
+    "drain-all": noted("When all nodes are drained in turn"),
+    "lost-dependency": noted("When a dependency is lost for a minute"),
+    "slow-dependency": noted("When a dependency is slow for a minute"),
+    "crash": noted("When a Pod crashes"),
+    "bad-release": noted("After a defective release"),
+    "spike": noted("When the traffic triples"),
+}
+"""Among failures with the same impact, a finding shows that of the earliest fault."""
+
+
+def cost_of(failure: Failure) -> str:
+    """Return a sentence with the fault and its effect."""
+    event = EVENTS.get(failure.run.fault) or noted("During the experiment {name}", name=failure.run.fault)
+    return f"{event}, {effect_of(failure)}"
+
+
+def effect_of(failure: Failure | None) -> str:
+    """Return the clause that ends a sentence about a run."""
+    if failure is None:
+        return noted("it keeps working.")
+    if failure.impact == Impact.DATA_LOSS:
+        return noted("the data is lost.")
+    if failure.impact == Impact.BLOCKED:
+        return (
+            noted("the old Pods are never replaced.") if failure.run.target.rollout else noted("the drain is blocked.")
+        )
+    figures = failure.figures
+    percent = max(round(100 * figures.outage_share), 1)
+    if figures.is_ongoing and failure.has_lost_majority:
+        return noted("it loses its majority and does not recover.")
+    if figures.is_ongoing and failure.is_down:
+        return noted("it stops and does not recover.")
+    if figures.is_ongoing:
+        return noted("{percent} % of its requests fail and it does not recover.", percent=percent)
+    if failure.is_down:
+        return noted("it stops for {seconds} s.", seconds=figures.outage_s)
+    return noted("{percent} % of its requests fail for {seconds} s.", percent=percent, seconds=figures.outage_s)
