@@ -76,6 +76,7 @@ class Command(BaseCommand):
 
     def run_faults(self, manifests: Manifests, options: Options, jobs: int) -> Report:
         set_up_django()
+        gc.freeze()  # collections then skip the loaded modules, also in forks and at the exit
         gc.enable()  # unlike most jobs, this process makes many copies
         self.shown: set[str] = set()
         try:
