@@ -43,7 +43,7 @@ def detached_scheduler(objects: Listed, now: float, seed: str = "") -> Scheduler
 
 
 def decide_again(objects: Listed, decision: Decided, now: float, before: Iterable[Decided] = ()) -> Decided | None:
-    """The `decision` made anew on `objects`, in which its pod has no node yet; None if it would not be tried there.
+    """The `decision` made again on `objects`, in which its pod has no node yet; None if it would not be tried there.
     `before`: what was decided with the same knowledge, the oldest first, for the scheduler counts on it at once."""
     scheduler = detached_scheduler(objects, now, decision.pod)
     waiting = scheduler.queue.pods.get(decision.pod)
