@@ -127,10 +127,11 @@ class Trial:
 
     def helps(self, failure: Failure) -> bool:
         """Return whether the fault costs clearly less, in complete runs that do not rely on a stand-in's fast start."""
-        runs = [each for each in self.after.results if each.fault == failure.run.fault and each.hits(self.workload)]
+        runs = [each for each in self.after.results if each.hits(self.workload)]
+        repeated = [each for each in runs if each.fault == failure.run.fault]
         after = self._worst(self.after, failure.run.key)
-        is_lucky = after is None and any(self.workload in each.measured.racing for each in runs)
-        is_complete = bool(runs) and not any(each.measured.flaw for each in runs)
+        is_lucky = after is None and any(self.workload in each.measured.racing for each in repeated)
+        is_complete = bool(repeated) and not any(each.measured.flaw for each in runs)
         return is_complete and not is_lucky and is_better(after, failure)
 
     def advice(self, key: str) -> Advice:

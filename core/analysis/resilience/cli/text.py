@@ -85,7 +85,9 @@ def _timelines(report: Report) -> Iterator[str]:
         if row.is_judged and (row.reason or row.verdict != Verdict.SURVIVED):
             is_stuck = row.figures.recovery_s is None  # then the timeline does not say why
             incident = _incident(row.incident, is_explained=is_stuck) if row.incident else []
-            yield from _section(f"{row.fault}: {row.target_title}", filter(None, (row.reason, *row.unjudged, *incident)))
+            yield from _section(
+                f"{row.fault}: {row.target_title}", filter(None, (row.reason, *row.unjudged, *incident))
+            )
 
 
 def objective_result(objective: Objective, report: Report) -> Iterator[str]:

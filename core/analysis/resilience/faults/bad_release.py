@@ -7,6 +7,7 @@ from core.analysis.incidents.selection import selects
 from core.analysis.resilience.faults.fault import Fault, about_images
 from core.analysis.resilience.faults.rollout import release
 from core.analysis.resilience.measuring.application import Application, Target, label_of
+from core.analysis.resilience.measuring.safeguards import always_passes
 from core.kubernetes.runtime.annotations import ANNOTATION
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -26,6 +27,7 @@ def targets(application: Application) -> Iterator[Target]:
             setting = f"{container['name']}.{SETTING}"
             annotation = ANNOTATION + (setting if len(setting) <= NAME_MAX else SETTING)
             probes = [container[each] for each in ("startupProbe", "readinessProbe") if each in container]
+            probes = [each for each in probes if application.is_first_baseline or not always_passes(each)]
             is_opaque = bool(probes) and all("exec" in probe for probe in probes) and _keeps_old_pods(workload)
             yield replace(
                 release(name, workload, title, {annotation: NEVER}),

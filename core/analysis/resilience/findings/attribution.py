@@ -32,7 +32,7 @@ def diagnose(documents: Sequence[Document], runs: Iterable[Result]) -> list[Diag
         workload = workloads.get(failure.workload) or _as_deployed(failure)
         weakness, field = _cause(workload, failure)
         document = next((each for each in documents if each.obj is field.obj), Document(field.obj))
-        first = Diagnosis(_finding(workload, failure, weakness, document, field.path), weakness, [])
+        first = Diagnosis(_finding(workload, failure, weakness, document, field), weakness, [])
         found.setdefault((failure.workload, weakness.key), first).failures.append(failure)
     return sorted(map(_with_faults, found.values()), key=lambda each: list(Impact).index(each.finding.impact))
 
@@ -53,17 +53,17 @@ def _cause(workload: Workload, failure: Failure) -> tuple[Weakness, Field]:
     return next((each, field) for each in fitting if (field := each.field(workload)))
 
 
-def _finding(workload: Workload, failure: Failure, weakness: Weakness, document: Document, path: str) -> Finding:
+def _finding(workload: Workload, failure: Failure, weakness: Weakness, document: Document, field: Field) -> Finding:
     run = failure.run
     return Finding(
         workload=failure.workload,
         weakness=weakness.key,
         impact=Impact.UNAVOIDABLE if weakness.key == UNAVOIDABLE.key else failure.impact,
         subject=document.key,
-        path=path,
+        path=field.path,
         file=document.file,
-        line=document.line_of(path),
-        text=weakness.text.format(name=workload.name, replicas=workload.replicas),
+        line=document.line_of(field.path),
+        text=weakness.text.format(name=workload.name, replicas=workload.replicas, container=field.container),
         cost=cost_of(failure),
         outcome="" if weakness.remedies else weakness.no_patch,
         figures=failure.figures,

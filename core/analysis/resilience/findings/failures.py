@@ -46,6 +46,11 @@ class Failure:
         return self.figures.outage_share >= DOWN_SHARE
 
     @property
+    def is_of_node_agent(self) -> bool:
+        """Whether the workload is a DaemonSet without a Service, whose figures count the outage of any one node."""
+        return self.workload.startswith("DaemonSet/") and not self.run.application.services_of(self.workload)
+
+    @property
     def is_crowded(self) -> bool:
         """Whether the target had more of the Pods than an even spread over the zones would give it."""
         application = self.run.application

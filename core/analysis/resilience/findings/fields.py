@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from core.analysis.resilience.advice.workloads import Workload
-from core.analysis.resilience.measuring.safeguards import ALWAYS_PASSES
+from core.analysis.resilience.measuring.safeguards import always_passes
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import HOSTNAME
 from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
@@ -17,6 +17,7 @@ class Field(NamedTuple):
 
     obj: Obj
     path: str = ""
+    container: str = ""
 
 
 def whole(workload: Workload) -> Field:
@@ -105,7 +106,7 @@ def wrong_probe(workload: Workload) -> Field | None:
         probe = server.get("readinessProbe") or {}
         others = (each for each in workload.pod_spec["containers"] if each is not server)
         ports = {port["containerPort"] for each in others for port in maps_at(each, "ports")}
-        if ALWAYS_PASSES.fullmatch(_command(probe)) or any(each.get("port") in ports for each in all_maps(probe)):
+        if always_passes(probe) or any(each.get("port") in ports for each in all_maps(probe)):
             return _in_first(workload, [server], "readinessProbe")
     return None
 
@@ -115,16 +116,19 @@ def dependent_probe(workload: Workload, name: str) -> Field | None:
     others = {each["metadata"]["name"] for each in workload.neighbors("Service") if each not in workload.services()}
     for container in workload.pod_spec["containers"]:
         probe = container.get(name) or {}
-        text = " ".join([_command(probe), *(each.get("host") or "" for each in all_maps(probe))])
+        command = (probe.get("exec") or {}).get("command") or ()
+        text = " ".join(["", *command[1:], *(each.get("host") or "" for each in all_maps(probe))])
         if others.intersection(re.findall(r"(?:[\s=@]|//)([\w-]+)", text)):
             return _in_first(workload, [container], name)
     return None
 
 
 def missing_hook(workload: Workload) -> Field | None:
-    """A server without a preStop hook."""
-    unhooked = [each for each in _servers(workload) if not any(maps_at(each, "lifecycle.preStop"))]
-    return _in_first(workload, unhooked, "lifecycle.preStop") if workload.services() else None
+    """The first server, if none has a preStop hook."""
+    has_hook = any(any(maps_at(each, "lifecycle.preStop")) for each in _servers(workload))
+    return (
+        _in_first(workload, _servers(workload), "lifecycle.preStop") if workload.services() and not has_hook else None
+    )
 
 
 def unready_addresses(workload: Workload) -> Field | None:
@@ -138,13 +142,11 @@ def _servers(workload: Workload) -> list[Obj]:
     return [container for container, _ in workload.servers()] or workload.pod_spec["containers"][:1]
 
 
-def _command(probe: Obj) -> str:
-    return " ".join((probe.get("exec") or {}).get("command") or ())
-
-
 def _in_first(workload: Workload, containers: list[Obj], path: str) -> Field | None:
-    indexes = map(workload.pod_spec["containers"].index, containers)
-    return next((_in_pod(workload, f"containers[{index}].{path}") for index in indexes), None)
+    if not containers:
+        return None
+    index = workload.pod_spec["containers"].index(containers[0])
+    return _in_pod(workload, f"containers[{index}].{path}")._replace(container=containers[0]["name"])
 
 
 def _in_pod(workload: Workload, path: str) -> Field:

@@ -18,6 +18,18 @@ EVENTS = {
 }
 """Among failures with the same impact, a finding shows that of the earliest fault."""
 
+# For an outage that ends, and for one that does not.
+TOTAL = noted("it stops for {seconds} s."), noted("it stops and does not recover.")
+NO_MAJORITY = noted("it has no majority for {seconds} s."), noted("it loses its majority and does not recover.")
+ON_NODE = (
+    noted("some node lacks a working Pod for {seconds} s."),
+    noted("at least one node stays without a working Pod."),
+)
+PARTIAL = (
+    noted("{percent} % of its requests fail for {seconds} s."),
+    noted("{percent} % of its requests fail and it does not recover."),
+)
+
 
 def cost_of(failure: Failure) -> str:
     """Return a sentence with the fault and its effect."""
@@ -35,14 +47,15 @@ def effect_of(failure: Failure | None) -> str:
         return (
             noted("the old Pods are never replaced.") if failure.run.target.rollout else noted("the drain is blocked.")
         )
+    return _outage(failure)
+
+
+def _outage(failure: Failure) -> str:
     figures = failure.figures
     percent = max(round(100 * figures.outage_share), 1)
-    if figures.is_ongoing and failure.has_lost_majority:
-        return noted("it loses its majority and does not recover.")
-    if figures.is_ongoing and failure.is_down:
-        return noted("it stops and does not recover.")
-    if figures.is_ongoing:
-        return noted("{percent} % of its requests fail and it does not recover.", percent=percent)
-    if failure.is_down:
-        return noted("it stops for {seconds} s.", seconds=figures.outage_s)
-    return noted("{percent} % of its requests fail for {seconds} s.", percent=percent, seconds=figures.outage_s)
+    ending, endless = PARTIAL
+    if failure.is_of_node_agent:
+        ending, endless = ON_NODE
+    elif failure.is_down:
+        ending, endless = NO_MAJORITY if failure.has_lost_majority else TOTAL
+    return (endless if figures.is_ongoing else ending).format(percent=percent, seconds=figures.outage_s)

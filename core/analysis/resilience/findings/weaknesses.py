@@ -43,6 +43,24 @@ def _evicts_too_many(workload: Workload, failure: Failure) -> bool:
     return is_stopped and workload.replicas > 1 and workload.evictions() > workload.spare
 
 
+def _follows_dependency(workload: Workload, failure: Failure) -> bool:
+    run, application = failure.run, failure.run.application
+    called = application.called.intersection(application.calls.get(failure.workload, ()))
+    has_failed = any(
+        application.services_of(each) & called for each in run.measured.workloads.keys() - {failure.workload}
+    )
+    return run.fault in DEPENDENCIES or (has_failed and not (workload.is_single and run.hits(failure.workload)))
+
+
+NO_SPREADING = Weakness(
+    "no-spreading",
+    noted("The Pods of {name} can share a node or a zone."),
+    fields.spreading,
+    LOSSES,
+    lambda workload, failure: failure.is_crowded and workload.replicas > 1,
+    remedies=("spread",),
+    no_patch=noted("No patch: tighten the rules that already place its Pods."),
+)
 UNAVOIDABLE = Weakness(
     "unavoidable",
     noted("A failed Pod of {name} gets requests until Kubernetes notices."),
@@ -123,14 +141,14 @@ WEAKNESSES = (
         "dependent-liveness-probe",
         noted("The liveness probe of {name} depends on another Service."),
         partial(fields.dependent_probe, name="livenessProbe"),
-        when=lambda _, failure: failure.run.fault in DEPENDENCIES or len(failure.run.measured.workloads) > 1,
+        when=_follows_dependency,
         no_patch=NEEDS_CHECK,
     ),
     Weakness(
         "dependent-readiness-probe",
         noted("The readiness probe of {name} depends on another Service."),
         partial(fields.dependent_probe, name="readinessProbe"),
-        when=lambda _, failure: failure.run.fault in DEPENDENCIES or len(failure.run.measured.workloads) > 1,
+        when=_follows_dependency,
         no_patch=noted("No patch: keep the probe only if every request needs that Service."),
     ),
     Weakness(
@@ -144,7 +162,7 @@ WEAKNESSES = (
         "one-replica",
         noted("{name} has one replica, which a StatefulSet does not replace until you delete its lost node or Pod."),
         fields.replicas,
-        DISRUPTIONS + RELEASES,
+        LOSSES,
         lambda workload, _: workload.is_single and workload.obj["kind"] == "StatefulSet",
         no_patch=noted("No patch: more replicas help only if the application replicates its data."),
     ),
@@ -177,15 +195,8 @@ WEAKNESSES = (
         impacts=FAILING + BLOCKED,
         no_patch=noted("No patch: use a ReadWriteMany volume, or a volume for each Pod."),
     ),
-    Weakness(
-        "no-spreading",
-        noted("The Pods of {name} can share a node or a zone."),
-        fields.spreading,
-        LOSSES,
-        lambda workload, failure: failure.is_crowded and workload.replicas > 1,
-        remedies=("spread",),
-        no_patch=noted("No patch: tighten the rules that already place its Pods."),
-    ),
+    NO_SPREADING._replace(text=noted("The Pods of {name} can share a zone."), faults=("zone",)),
+    NO_SPREADING,
     Weakness(
         "no-budget",
         noted("{name} has no PodDisruptionBudget."),
@@ -229,6 +240,15 @@ WEAKNESSES = (
     ),
     Weakness(
         "no-readiness-probe",
+        noted("The container {container} of {name} has no readiness probe."),
+        fields.missing_probe,
+        ("bad-release",),
+        lambda workload, _: len(workload.pod_spec["containers"]) > 1,
+        remedies=HANDOVER,
+        no_patch=NEEDS_CHECK,
+    ),
+    Weakness(
+        "no-readiness-probe",
         noted("{name} has no readiness probe."),
         fields.missing_probe,
         (*RELEASES, *DRAINS, "crash"),
@@ -246,7 +266,7 @@ WEAKNESSES = (
     UNAVOIDABLE._replace(
         text=noted("{name} has one Pod on each node, and no other Pod does its work."),
         faults=("crash", *RELEASES),
-        when=lambda workload, _: workload.obj["kind"] == "DaemonSet" and not workload.services(),
+        when=lambda _, failure: failure.is_of_node_agent,
         no_patch=noted("This affects only the nodes whose Pods restart."),
     ),
     Weakness(

@@ -18,12 +18,17 @@ def is_probed(service: Obj, pod: Obj) -> bool:
     ports = {port for each in servers for port in _ports(each)}
     for container in serving_containers(pod["spec"]):
         for probe in filter(None, map(container.get, ("startupProbe", "readinessProbe"))):
-            if ALWAYS_PASSES.fullmatch(" ".join(probe.get("exec", {}).get("command", ()))):
+            if always_passes(probe):
                 continue
             request = probe.get("httpGet") or probe.get("tcpSocket") or probe.get("grpc") or {}
             if container in servers or request.get("port") in ports:
                 return True
     return False
+
+
+def always_passes(probe: Obj) -> bool:
+    """Return whether a probe runs a command such as `true`."""
+    return bool(ALWAYS_PASSES.fullmatch(" ".join((probe.get("exec") or {}).get("command") or ())))
 
 
 def has_pre_stop(service: Obj, pod: Obj) -> bool:
