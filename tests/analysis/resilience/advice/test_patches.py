@@ -18,6 +18,8 @@ from tests.support.analysis.resilience.advice.examples import WEB, all_candidate
 
 SCRIPT = {"args": ["echo ü 🙂\n# no comment\n"]}
 DESIGNS = [
+    web(budget(maxUnavailable=3), replicas=3),
+    web(pod={"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "web"}}]}),
     web(budget(minAvailable="100%"), pod={"tolerations": [{"key": "a-b", "operator": "Exists"}]}, container=SCRIPT),
     web(replicas=2, strategy={"type": "Recreate"}, container={"lifecycle": {}}),
     web(
@@ -102,7 +104,7 @@ def test_a_patch_names_its_line_and_changes_no_other():
 
 def test_a_line_that_also_holds_a_secret_gives_commands_with_the_same_effect():
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"key": "open-sesame"}}
-    for candidate, patch, tried in patches(STYLES["json list"](web(secret))):
+    for candidate, patch, tried in patches(STYLES["json list"](web(secret, budget(maxUnavailable=1)))):
         *command, body = shlex.split(patch.text)
         assert command == ["kubectl", "patch", "deployment", "web", "-n", "default", "-p"]
         assert "sesame" not in body
@@ -119,7 +121,8 @@ def test_a_diff_that_would_also_change_an_alias_is_not_offered():
 
 
 def test_the_entries_for_a_kustomization_build_the_objects_that_were_tried():
-    files = {"web.yaml": WEB, "kustomization.yaml": "resources: [web.yaml]\nnamePrefix: prod-\nnamespace: shop\n"}
+    text = f"{WEB}---\n{yaml.dump(budget(maxUnavailable=1))}"
+    files = {"web.yaml": text, "kustomization.yaml": "resources: [web.yaml]\nnamePrefix: prod-\nnamespace: shop\n"}
     found = list(patches(files))
     assert {patch.form for _, patch, _ in found} == {"kustomize"}
     for _, patch, tried in found:

@@ -2,8 +2,7 @@
 
 import pytest
 
-from core.analysis.resilience.advice.candidates import candidates
-from core.analysis.resilience.results import Row, Verdict
+from core.analysis.resilience.findings.weaknesses import WEAKNESSES
 from tests.support.analysis.resilience.advice.examples import all_candidates, budget, named_web, web
 
 CLAIM = {"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "web"}}]}
@@ -25,8 +24,8 @@ def mounted_at(path):
 
 @pytest.mark.parametrize("image", STORES)
 def test_a_data_store_never_gets_a_second_pod(image):
-    assert remedies(web(container={"image": image}, strategy={"type": "Recreate"})) == {"tolerations"}
-    assert remedies(web(container={"image": image})) == {"tolerations"}
+    assert remedies(web(container={"image": image}, strategy={"type": "Recreate"})) == set()
+    assert remedies(web(container={"image": image})) == set()
 
 
 @pytest.mark.parametrize(
@@ -36,15 +35,18 @@ def test_a_data_store_never_gets_a_second_pod(image):
         web(pod=CLAIM),
         web(pod={"volumes": [{"name": "v", "hostPath": {"path": "/srv"}}]}),
         web(kind="StatefulSet"),
-        web(replicas=0),
     ],
 )
-def test_a_pod_that_cannot_simply_move_gets_no_remedy(objects):
-    assert remedies(objects) == set()
+def test_a_pod_that_cannot_simply_move_gets_no_second_one(objects):
+    assert remedies(objects) <= {"recreate"}
 
 
-def test_a_worker_without_a_service_is_only_replaced_sooner():
-    assert remedies(web()[:1]) == {"tolerations"}
+def test_a_workload_that_may_have_to_run_alone_gets_no_remedy():
+    controller, exporter = web(), web()
+    controller[0]["metadata"]["name"] = "shop-controller"
+    exporter[1]["spec"]["ports"][0]["name"] = "http-metrics"
+    for objects in (web()[:1], controller, exporter, web(strategy={"type": "Recreate"})):
+        assert remedies(objects) == set()
 
 
 def test_shared_and_scratch_volumes_allow_replicas_but_local_data_does_not():
@@ -82,11 +84,10 @@ def test_the_budget_of_a_database_keeps_a_majority(replicas, is_loosened):
     assert ("loosen-budget" in remedies(objects)) == is_loosened
 
 
-def test_no_advice_relies_on_the_fast_start_of_a_simulated_server():
-    for candidate in all_candidates(web()):
-        assert "drain" not in candidate.faults or "replicas" in candidate.remedies
-        assert "pre-stop" not in candidate.remedies or "readiness-probe" in candidate.remedies
+def test_a_hook_comes_only_with_a_probe():
+    assert all("readiness-probe" in each.remedies for each in WEAKNESSES if "pre-stop" in each.remedies)
 
 
-def test_a_workload_without_a_part_in_the_failure_is_left_alone():
-    assert not list(candidates(web(), [Row("node", "", Verdict.FAILED, workloads=("Deployment/default/other",))]))
+def test_a_budget_of_several_workloads_is_left_alone():
+    other = web(replicas=3)[0] | {"metadata": {"name": "canary"}}
+    assert "loosen-budget" not in remedies(web(other, budget(maxUnavailable=0), replicas=3))

@@ -1,6 +1,7 @@
 """Advice is offered only if its copy does better, and no other row gets worse."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -8,8 +9,12 @@ import yaml
 from core.analysis.resilience.advice import trials
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import Baseline, deploy
+from core.analysis.resilience.findings.attribution import diagnose
 from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.measuring.application import Target
+from core.analysis.resilience.measuring.run import Measurement
 from core.analysis.resilience.results import Figures, Incident, Options, Row, Verdict
+from core.analysis.resilience.table import Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web
 
 WORKLOADS = ("Deployment/default/web",)
@@ -20,35 +25,43 @@ def manifests_of(objects):
     return read_files({"web.yaml": yaml.dump_all(objects).encode()})
 
 
-def row(fault, failed, verdict=None):
-    verdict = verdict or (Verdict.FAILED if failed else Verdict.SURVIVED)
-    return Row(fault, "", verdict, figures=Figures(failed=failed), workloads=WORKLOADS)
+def run(fault, seconds=0, **fields):
+    figures = dict.fromkeys(WORKLOADS if seconds else (), Figures(outage_s=seconds, outage_share=1))
+    application = SimpleNamespace(unrelated=(), workloads=WORKLOADS)
+    return Result(fault, Target("", ""), Measurement(workloads=figures, **fields), application)
+
+
+def table_of(results):
+    table = Table(BASELINE, Options(), 1)
+    table.results = results
+    table.rows = {each.fault: Row(each.fault, "", Verdict.FAILED) for each in results}
+    table.run = lambda **_: ()
+    return table
 
 
 def offered(monkeypatch, after, copy=BASELINE):
-    """Return the remedies that are offered if every copy has the rows `after`."""
+    """Return the remedies that are offered if the copy has the runs `after`."""
     monkeypatch.setattr(trials, "deploy", lambda *_: copy)
-    monkeypatch.setattr(
-        trials.table, "rows", lambda _, options, __: (each for each in after if each.fault in options.faults)
-    )
-    items = trials.advise(manifests_of(web()), BASELINE, [row("crash", 100), row("quorum", 0)], Options(), 1)
+    monkeypatch.setattr(trials, "Table", lambda *_, **__: table_of(after))
+    manifests, table = manifests_of(web()), table_of([run("crash", 100), run("drain")])
+    items = trials.advise(manifests, table, diagnose(manifests.documents, table.results))
     return [advice.remedy for item in items if isinstance(item, Row) for advice in item.advice]
 
 
-def test_the_smallest_change_with_the_same_result_is_offered(monkeypatch):
-    assert offered(monkeypatch, [row("crash", 30), row("quorum", 0)]) == ["replicas"]
+def test_a_patch_has_only_the_remedies_for_the_faults_that_failed(monkeypatch):
+    assert offered(monkeypatch, [run("crash", 30), run("drain")]) == ["replicas"]
 
 
 @pytest.mark.parametrize(
     "after",
     [
-        [row("crash", 95), row("quorum", 0)],
-        [row("crash", 0, Verdict.NOT_JUDGED), row("quorum", 0)],
-        [replace(row("crash", 1), unjudged=("The worst target depends on a start time.",)), row("quorum", 0)],
-        [row("crash", 0), row("quorum", 1)],
-        [row("crash", 0), row("quorum", 0, Verdict.BLOCKED)],
-        [row("crash", 0), row("quorum", 0, Verdict.NOT_JUDGED)],
-        [row("crash", 0)],
+        [run("crash", 95), run("drain")],
+        [run("crash", flaw="The run was cut short."), run("drain")],
+        [run("crash", racing=WORKLOADS), run("drain")],
+        [run("crash"), run("drain", 1)],
+        [run("crash"), run("drain", blocking=WORKLOADS)],
+        [run("crash"), run("drain", flaw="The run was cut short.")],
+        [run("drain")],
     ],
 )
 def test_a_doubtful_gain_or_any_loss_gives_no_advice(monkeypatch, after):
@@ -59,15 +72,7 @@ def test_a_doubtful_gain_or_any_loss_gives_no_advice(monkeypatch, after):
     "fields", [{"nodes": 4}, {"services": ()}, {"rates": {"default/web": 3}}, {"start_incident": Incident("quota")}]
 )
 def test_a_copy_that_is_not_comparable_gives_no_advice(monkeypatch, fields):
-    assert offered(monkeypatch, [row("crash", 0), row("quorum", 0)], replace(BASELINE, **fields)) == []
-
-
-def test_a_large_application_gets_two_trials(monkeypatch):
-    copies = []
-    monkeypatch.setattr(trials, "deploy", lambda manifests, _: copies.append(manifests) or replace(BASELINE, nodes=4))
-    large = replace(BASELINE, workloads=WORKLOADS * 40)
-    list(trials.advise(manifests_of(web()), large, [row("drain", 9), row("node", 9)], Options(), 1))
-    assert len(copies) == 2
+    assert offered(monkeypatch, [run("crash"), run("drain")], replace(BASELINE, **fields)) == []
 
 
 @pytest.mark.long

@@ -1,11 +1,10 @@
-"""The tutorial's application, and its candidates if every fault fails."""
+"""The tutorial's application, and the remedies that fit it."""
 
 import yaml
 
-from core.analysis.resilience.advice.candidates import candidates
-from core.analysis.resilience.faults.registry import FAULTS
+from core.analysis.resilience.advice.candidates import candidate_for
+from core.analysis.resilience.advice.remedies import REMEDIES
 from core.analysis.resilience.manifests import Document
-from core.analysis.resilience.results import Row, Verdict
 from tests.support.machine import ROOT
 
 WEB = (ROOT / "docs/examples/web/web.yaml").read_text()
@@ -29,5 +28,7 @@ def budget(**spec):
 
 
 def all_candidates(objects):
-    workloads = tuple(Document(obj).key for obj in objects)
-    return list(candidates(objects, [Row(fault.key, "", Verdict.FAILED, workloads=workloads) for fault in FAULTS]))
+    """Return each remedy that fits a workload alone, and all of them together."""
+    choices = [*([key] for key in REMEDIES), REMEDIES]
+    found = (candidate_for(Document(obj).key, keys, objects) for obj in objects for keys in choices)
+    return [each for each in found if each.changes]
