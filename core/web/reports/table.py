@@ -135,11 +135,6 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
     return context
 
 
-def replayable(finding: Finding) -> Experiment | None:
-    """Return the finding's experiment, unless it ran on the worst placement, which a run does not store."""
-    return None if finding.is_worst_placement else finding.experiment
-
-
 def _replay_speed(experiment: Experiment | None) -> int:
     """Return a speed at which the replay takes about a minute at most."""
     return 10 if experiment and experiment.seconds > 60 else 1
@@ -154,7 +149,7 @@ def _finding(report: Report, finding: Finding) -> dict[str, Any]:
         "tone": presentation.IMPACTS[finding.impact][1],
         "location": presentation.location(finding),
         "patch": finding.advice and diffs.index(finding.advice.diff) + 1,
-        "replay_speed": replayable(finding) and _replay_speed(finding.experiment),
+        "replay_speed": finding.experiment and _replay_speed(finding.experiment),
     }
 
 

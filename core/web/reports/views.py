@@ -25,7 +25,7 @@ from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
-from core.web.reports.table import Column, Result, context_of, replayable
+from core.web.reports.table import Column, Result, context_of
 
 CLUSTERS_MAX = 12  # links on the page outside a cluster
 REPLAY_POLICY = "frame-ancestors 'self'"  # a recording has the rest of its policy in its markup
@@ -126,8 +126,9 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
 def _experiment(request: HttpRequest, report: Report) -> Experiment | None:
     for index, finding in enumerate(report.findings or ()):
         if str(index) == request.GET.get("finding"):
-            return replayable(finding)
-    return next((row.experiment for row in report.rows if row.fault == request.GET.get("fault")), None)
+            return finding.experiment
+    rows = (*report.rows, *report.extra_rows)
+    return next((row.experiment for row in rows if row.fault == request.GET.get("fault")), None)
 
 
 def _requester(visitor: Visitor) -> Requester:

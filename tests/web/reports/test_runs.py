@@ -128,6 +128,7 @@ def test_a_run_keeps_its_diagram_and_replays_the_findings_of_its_own_placement(c
     assert [f"finding={index}" in page for index in range(3)] == [False, True, False]
     monkeypatch.setattr(JobClient, "results", lambda _, get_arguments: [repr(get_arguments()[1])])
     assert client.get(f"{PAGE}replay.html?run=1&finding=1").text == repr(SINGLE.experiment)
+    assert client.get(f"{PAGE}replay.html?run=1&fault=drain-all").status_code == 200
     for index in ("0", "2", "9", "x"):
         assert client.get(f"{PAGE}replay.html?run=1&finding={index}").status_code == 404
 

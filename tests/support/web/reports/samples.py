@@ -63,7 +63,7 @@ SINGLE = Finding(
     experiment=Experiment(seconds=365),
     advice=Advice("replicas", "Run more replicas.", "web.yaml", 6, DIFF, NODE.figures, Figures()),
 )
-UNSPREAD = replace(SINGLE, weakness="no-spread", text="web is not spread.", is_worst_placement=True)
+UNSPREAD = replace(SINGLE, weakness="no-spread", text="web is not spread.", is_worst_placement=True, experiment=None)
 STUCK = Finding("StatefulSet/shop/db", "pinned", Impact.NO_RECOVERY, text="db is pinned.", faults=("zone",))
 DETECTION = Finding(WEB, "detection", Impact.UNAVOIDABLE, cost="A third fails for 50 s.")
 ENDLESS = Row(
@@ -73,5 +73,5 @@ WITH_FINDINGS = replace(
     ONE_REPLICA,
     rows=(NODE, ENDLESS, QUORUM, SPIKE),
     findings=(STUCK, SINGLE, UNSPREAD, DETECTION),
-    extra_rows=(Row("drain-all", "All nodes are drained", Verdict.SURVIVED),),
+    extra_rows=(Row("drain-all", "All nodes are drained", Verdict.SURVIVED, experiment=Experiment()),),
 )
