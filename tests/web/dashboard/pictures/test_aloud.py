@@ -245,6 +245,7 @@ def test_a_resilience_report(visit: Visit, tmp_path: Path) -> None:
     upload = {"name": "web.yaml", "mimeType": "text/yaml", "buffer": MANIFEST}
     one.page.set_input_files("#choose-files", upload)
     expect(one.page.locator("#run-again")).to_be_visible(timeout=300_000)
+    one.see("#finding-0 [data-field]")  # it is hidden until the diagram is drawn
     one.page.locator("#finding-0 [data-field]").press("Enter")
     expect(one.page.locator(".is-selected[data-row=finding-0]")).to_be_focused()
     one.page.keyboard.press("Enter")
