@@ -109,6 +109,18 @@ def test_a_bare_pod_is_a_finding_unless_it_is_idle():
     assert (finding.workload, finding.weakness) == ("Pod/default/web", "bare-pod")
 
 
+def test_a_sidecar_needs_a_probe_unless_it_only_exports_metrics():
+    deployment, service, _ = server("web")
+    service["spec"]["ports"][0]["name"] = "http"
+    for name, port in (("metrics", 9100), ("admin", 9000)):
+        sidecar = {"name": name, "image": f"registry.example.com/{name}:1", "ports": [{"containerPort": port}]}
+        deployment["spec"]["template"]["spec"]["containers"].append(sidecar)
+        service["spec"]["ports"].append({"name": name, "port": port})
+    report = report_of([deployment, service], "bad-release")
+    assert [each.text for each in report.findings] == ["The container admin of web has no readiness probe."]
+    assert [name.rpartition("/")[2] for name in report.rows[0].targets] == ["main", "admin"]
+
+
 def test_a_failure_without_a_known_cause_blames_no_field():
     spec = {"action": "pod-kill", "mode": "all", "selector": {"labelSelectors": {"app": "web"}}}
     chaos = named("chaos-mesh.org/v1alpha1", "PodChaos", "all", **spec)

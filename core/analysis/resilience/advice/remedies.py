@@ -69,6 +69,8 @@ def _surge(workload: Workload) -> None:
     rolling = strategy.get("rollingUpdate") or {}
     if workload.is_recreated:
         strategy["type"] = "RollingUpdate"
+    elif rolling and workload.max_unavailable > 1:
+        rolling["maxUnavailable"] = 1  # with 0, anti-affinity or a quota could block the rollout
     elif rolling and workload.max_unavailable:
         rolling["maxUnavailable"] = 0
         if rolling.get("maxSurge") in (0, "0%"):

@@ -6,6 +6,7 @@ from typing import Any
 
 from core.analysis.resilience.manifests import Document
 from core.analysis.resilience.measuring.application import RESOURCES
+from core.analysis.resilience.measuring.safeguards import is_auxiliary
 from core.analysis.resilience.stores import EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
 from core.kubernetes.controllers.workloads.replicas import scaled
 from core.lib.kube.objects import Obj
@@ -144,7 +145,7 @@ class Workload:
             ports = [port for port in self._target_ports() if port in declared]
             if len(containers) == 1:
                 ports += [port for port in self._target_ports() if isinstance(port, int)]
-            if ports:
+            if ports and (container is containers[0] or not is_auxiliary(container)):
                 found.append((container, ports[0]))
         return found
 

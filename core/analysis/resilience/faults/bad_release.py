@@ -7,7 +7,7 @@ from core.analysis.incidents.selection import selects
 from core.analysis.resilience.faults.fault import Fault, about_images
 from core.analysis.resilience.faults.rollout import release
 from core.analysis.resilience.measuring.application import Application, Target, label_of
-from core.analysis.resilience.measuring.safeguards import always_passes
+from core.analysis.resilience.measuring.safeguards import always_passes, is_auxiliary
 from core.kubernetes.runtime.annotations import ANNOTATION
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -53,6 +53,8 @@ def _serving_containers(application: Application, workload: Obj) -> list[Obj]:
     services = (each for each in application.services.values() if selects(each, workload))
     ports = {port["targetPort"] for each in services for port in each["spec"].get("ports") or ()}
     first, *others = _containers(workload)
+    if not application.is_first_baseline:
+        others = [each for each in others if ports and not is_auxiliary(each)]
 
     def is_target(container: Obj) -> bool:
         return any(ports & {port["containerPort"], port.get("name")} for port in container.get("ports") or ())
