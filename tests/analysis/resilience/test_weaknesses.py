@@ -28,7 +28,7 @@ APP, STORE, BUDGET, SCALER = "Deployment", "StatefulSet", "PodDisruptionBudget",
 PROBE, HOOK, LIVENESS = (f"{CONTAINER}.{name}" for name in ("readinessProbe", "lifecycle.preStop", "livenessProbe"))
 SPREADING, SELECTOR = f"{POD}.topologySpreadConstraints", f"{POD}.nodeSelector"
 UNAVAILABLE, ANTI_AFFINITY = "spec.strategy.rollingUpdate.maxUnavailable", f"{POD}.affinity.podAntiAffinity.{APART}"
-CHECKS_DATABASE = {"exec": {"command": ["nc", "-z", "-w", "1", "db", "5432"]}}
+CHECKS_DATABASE = {"exec": {"command": ["nc", "-z", "-w", "1", "db", "5432"]}, "initialDelaySeconds": 60}
 EMPTY_DIR = {"spec.volumeClaimTemplates": None, f"{POD}.volumes": [{"name": "data", "emptyDir": {}}]}
 
 # The design, the changed object and fields, a fault, and the expected weakness and field.

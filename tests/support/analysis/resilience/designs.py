@@ -80,6 +80,7 @@ def _autoscaled():
 def _with_database():
     password = {"name": "POSTGRES_PASSWORD", "value": "open-sesame"}
     database = store("db", "postgres:16", 5432, "/var/lib/postgresql", env=[password])
+    del database[1]["spec"]["clusterIP"]
     return server("web", env=[{"name": "DATABASE_URL", "value": "postgres://db:5432/app"}]) + database
 
 
