@@ -14,7 +14,7 @@ EVENTS = {
     "slow-dependency": noted("When a dependency is slow for a minute"),
     "crash": noted("When a Pod crashes"),
     "bad-release": noted("After a defective release"),
-    "spike": noted("When the traffic triples"),
+    "spike": noted("When the traffic triples at its estimated capacity"),
 }
 """Among failures with the same impact, a finding shows that of the earliest fault."""
 
