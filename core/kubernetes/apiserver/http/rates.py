@@ -32,7 +32,7 @@ class Rates:
         limits, now = cluster.limits, self._now()
         with self._lock:
             full_at = self._buckets.full_at(cluster.pk, now) + 1 / limits.requests
-            is_allowed = round((full_at - now) * limits.requests, 3) <= limits.burst
+            is_allowed = round(full_at - now, 6) <= limits.burst / limits.requests
             if is_allowed:
                 self._buckets.set_full_at(cluster.pk, full_at)
         return is_allowed
