@@ -13,7 +13,7 @@ from core.analysis.resilience.findings.attribution import diagnose
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.measuring.application import Target
 from core.analysis.resilience.measuring.run import Measurement
-from core.analysis.resilience.results import Figures, Incident, Options, Row, Verdict
+from core.analysis.resilience.results import FIRST_BASELINE, Figures, Incident, Options, Row, Verdict
 from core.analysis.resilience.table import Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web
 
@@ -85,3 +85,10 @@ def test_a_live_cluster_with_a_blocked_drain_gets_a_command_that_loosens_its_bud
     (advice,) = report.rows[0].advice
     assert report.rows[0].verdict == Verdict.BLOCKED
     assert advice.diff == "kubectl patch poddisruptionbudget web -n default -p '\nspec:\n  minAvailable: 2'\n"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_baseline_of_a_game_day_gets_advice_in_its_rows():
+    *_, report = analyze(manifests_of(web()), Options(faults=("drain",), baseline=FIRST_BASELINE), workers=1)
+    assert (report.findings, report.extra_rows) == (None, ())
+    assert ["replicas" in each.remedy for each in report.rows[0].advice] == [True]
