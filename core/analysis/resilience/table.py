@@ -8,7 +8,7 @@ from functools import partial
 from typing import NamedTuple
 
 from core.analysis.resilience.baseline import Baseline
-from core.analysis.resilience.baseline.worst_placement import worst_placement
+from core.analysis.resilience.baseline.worst_placement import PlacementFailed, worst_placement
 from core.analysis.resilience.faults import chaos_mesh
 from core.analysis.resilience.faults.drain_all import DRAIN_ALL
 from core.analysis.resilience.faults.fault import Fault
@@ -17,7 +17,7 @@ from core.analysis.resilience.measuring.application import Application, Target, 
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import Measurement, measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, Experiment, Options, Progress, Row
+from core.analysis.resilience.results import FIRST_BASELINE, Experiment, Options, Progress, Row, Verdict
 from core.analysis.resilience.verdicts import row_of
 from core.lib.kube.pods import node_of, workload_of
 from core.lib.language import noted
@@ -27,6 +27,7 @@ from core.simulator.jobs.fork_map import can_fork, fork_map
 
 WORKERS_MAX = 4
 ABORTED = Measurement(flaw=noted("The simulation failed, or exceeded its limit of CPU time or memory."))
+NOT_PLACED = noted("The manifests allow a worse placement, but the report could not start the Pods in it.")
 WORST = "worst-"
 WORST_TITLES = {
     "drain": noted("A node is drained in the worst placement"),
@@ -93,8 +94,14 @@ class Table:
         faults = [fault for fault in known if not self.options.faults or fault.key in self.options.faults]
         yield from self._run(self.baseline, [*faults, DRAIN_ALL] if DRAIN_ALL.key in extra else faults)
         repeated = [fault for fault in FAULTS if WORST + fault.key in extra]
-        if repeated and (packed := worst_placement(self.baseline, self.options)):
-            yield from self._run(packed, repeated)
+        try:
+            if repeated and (packed := worst_placement(self.baseline, self.options)):
+                yield from self._run(packed, repeated)
+        except PlacementFailed:
+            self.extra_rows += [
+                Row(WORST + each.key, WORST_TITLES[each.key], Verdict.NOT_JUDGED, reason=NOT_PLACED)
+                for each in repeated
+            ]
 
     def _run(self, baseline: Baseline, faults: Sequence[Fault]) -> Generator[Progress | Row, None, None]:
         application = survey(baseline.checkpoint, baseline.workloads, self.options, baseline.calls)

@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 import yaml
 
+from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import from_checkpoint
 from core.analysis.resilience.baseline.worst_placement import preference_assumptions, worst_placement
 from core.analysis.resilience.faults.drain_all import DRAIN_ALL
@@ -12,14 +13,15 @@ from core.analysis.resilience.injection import replay
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.run import measure
 from core.analysis.resilience.measuring.survey import survey
-from core.analysis.resilience.results import FIRST_BASELINE, Options
+from core.analysis.resilience.presentation import conditions
+from core.analysis.resilience.results import FIRST_BASELINE, Objective, Options
 from core.analysis.resilience.verdicts import row_of
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.requests import Request
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.simulator.jobs.runner import state_of
-from tests.support.analysis.resilience.inputs.samples import deployed, manifest, web
+from tests.support.analysis.resilience.inputs.samples import deployed, manifest, read, web
 from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -104,3 +106,11 @@ def test_only_a_budget_protects_slow_replicas_from_an_upgrade(available, verdict
     cordoned = [key_of(node).name for node in replayed.all("nodes") if node["spec"].get("unschedulable")]
     assert len(cordoned) == (verdict == "blocked")
     assert row.reason == "".join(f"The drain of {node} is blocked by PodDisruptionBudget web." for node in cordoned)
+
+
+def test_a_placement_that_cannot_be_built_is_not_judged_and_misses_no_objective(monkeypatch):
+    monkeypatch.setattr(f"{worst_placement.__module__}.SECONDS_MAX", 0)
+    *_, report = analyze(read(web(SLOW, replicas=2)), Options(faults=("drain",), advice=False), workers=1)
+    assert [row.verdict for row in report.extra_rows] == ["failed", "not-judged"]
+    assert "Not judged: worst-drain." in conditions(report)
+    assert Objective(max_failed=0).is_met(report)

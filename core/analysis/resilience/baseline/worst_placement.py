@@ -33,19 +33,25 @@ PREFERENCE = noted("{object} only prefers to spread its Pods. The report assumes
 Move = tuple[Obj, str]  # a Pod, and the node for its replacement
 
 
+class PlacementFailed(Exception):
+    """A worse placement exists, but the Pods did not move there or did not become ready."""
+
+
 def worst_placement(baseline: Baseline, options: Options) -> Baseline | None:
-    """Return a baseline with `packed` and `packed_targets`, or None if no placement is worse or it does not start."""
+    """Return a baseline with `packed` and `packed_targets`, or None if no placement is worse. Raises PlacementFailed."""
     if options.baseline == FIRST_BASELINE or baseline.start_incident or not _replicated(baseline):
         return None
     with temporary_copy(baseline.checkpoint) as runner:
         moves, targets = _plan(runner, _replicated(baseline))
+        if not moves:
+            return None
         try:
-            if not moves or not _move(runner, moves):
-                return None
+            has_moved = _move(runner, moves)
         except (ApiError, NothingToDo, UnknownTarget):  # such as an admission policy that forbids the deletion
-            return None
-        if Startup(runner, Plan([Document(clone(obj)) for obj in baseline.objects], is_live=True)).wait():
-            return None
+            has_moved = False
+        plan = Plan([Document(clone(obj)) for obj in baseline.objects], is_live=True)
+        if not has_moved or Startup(runner, plan).wait():
+            raise PlacementFailed
         packed = tuple(sorted({workload_of(pod) for pod, _ in moves}))
         return replace(baseline, checkpoint=runner.state(), packed=packed, packed_targets=tuple(sorted(targets)))
 
