@@ -123,7 +123,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
 LOGIN_URL = "login"
 
 # Where `install_clients` puts kubectl and Helm. They take precedence over those on the PATH.
-CLIENTS_DIR = DATA_DIR / "bin"
+CLIENTS_DIR = DATA_DIR / paths.CLIENTS
 PROGRAM_CANDIDATES = {name: programs.candidates(name, CLIENTS_DIR) for name in ("kubectl", "helm", "diff")}
 _programs = programs.in_use(PROGRAM_CANDIDATES, DATA_DIR)
 # The kubectl that works in the page's terminal (core.terminal.kubectl.cli.binary); without one the verbs built in there do.

@@ -9,6 +9,7 @@ from contextlib import contextmanager
 
 from core.lib.instance.environment import refuse
 from core.lib.instance.instances import DATA
+from core.lib.instance.paths import CLIENTS, DEFAULT_DATA
 
 COMMANDS = frozenset(["resilience"])
 SIGNALED = 128  # a shell reports this plus the number of the signal
@@ -23,6 +24,8 @@ def temporary_data() -> Iterator[None]:
         directory = tempfile.TemporaryDirectory(prefix="cluster-viz-")
     except OSError as error:
         raise refuse(f"cannot create a temporary folder ({error.strerror}); set TMPDIR to a writable one") from None
+    clients = os.path.join(os.environ.get(DATA) or DEFAULT_DATA, CLIENTS)
+    os.environ["PATH"] = os.pathsep.join([os.path.expanduser(clients), *os.get_exec_path()])
     with directory as folder:
         os.environ.update({DATA: folder, "DATABASE_URL": "sqlite://:memory:", "REDIS_URL": f"unix://{folder}/unused"})
         yield

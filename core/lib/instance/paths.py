@@ -17,6 +17,7 @@ RESOURCES = ROOT if IS_CHECKOUT else PACKAGE
 TEMPLATES = RESOURCES / "templates"
 STATIC = RESOURCES / "static"
 
+CLIENTS = "bin"  # in the data folder; `install_clients` puts kubectl and Helm there
 SCRIPT = "cluster-viz"
 SCRIPT_PATH = "CLUSTER_VIZ_SCRIPT"  # the variable in which the script passes its own path to child processes
 COMMAND = "./manage.py" if IS_CHECKOUT else SCRIPT

@@ -225,3 +225,18 @@ def test_a_row_is_progress_as_soon_as_it_is_known(monkeypatch, capsys, verbosity
     monkeypatch.setattr(resilience, "analyze", analyze)
     monkeypatch.setattr(resilience, "set_up_django", lambda: None)
     call_command("resilience", ROOT / "docs/examples/web", "--jobs=3", verbosity=verbosity)
+
+
+def test_the_command_finds_the_kubectl_in_the_data_folder(shell, tmp_path):
+    kubectl = tmp_path / "bin/kubectl"
+    kubectl.parent.mkdir()
+    kubectl.touch(0o700)
+    script = """
+from cluster_viz.standalone import temporary_data
+with temporary_data():
+    from cluster_viz.settings import KUBECTL
+print(KUBECTL)
+"""
+    environment = {"CLUSTER_VIZ_DATA": str(tmp_path), "TMPDIR": shell["env"]["TMPDIR"]}
+    result = subprocess.run([sys.executable, "-c", script], **(shell | {"cwd": ROOT, "env": environment}), check=True)
+    assert result.stdout == f"{kubectl}\n"
