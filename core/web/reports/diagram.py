@@ -54,8 +54,12 @@ def _add_findings(document: Document, view: ClusterView, findings: Sequence[Find
             continue
         card, obj = drawn[name]
         word, tone = IMPACTS[finding.impact]
-        row = Row(f"finding-{index}", finding.weakness, note=tr(word), tone=tone)
-        if finding.path and name == finding.subject:
+        row = Row(f"finding-{index}", tr("Finding"), note=tr(word), tone=tone)
+        if finding.weakness == "no-budget":
+            row.key, row.value = "PodDisruptionBudget:", tr("not set")
+        elif finding.subject and name != finding.subject:
+            row.key = finding.subject.partition("/")[0]
+        elif finding.path:
             row.key = shortened(finding.path.rpartition(".")[2]) + ":"
             row.value = shortened(redact(_value(obj, finding.path)))
         card.rows.append(row)

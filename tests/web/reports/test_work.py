@@ -39,12 +39,17 @@ def test_the_diagram_has_each_finding_on_its_field_and_no_secret():
     manifest = MANIFEST.replace(b"envFrom:", f"args: [{PASSWORD}]\n          envFrom:".encode())
     baseline = deploy(read_files({"web.yaml": manifest}), Options(nodes=1))
     others = [replace(SINGLE, path=f"spec.template.spec.containers[0].{name}") for name in ("lifecycle", "args[0]")]
+    others += [replace(SINGLE, weakness=key, path="") for key in ("no-budget", "unexplained")]
+    others.append(replace(SINGLE, subject="PodDisruptionBudget/default/web", path="spec.minAvailable"))
     diagrams = diagrams_of(baseline, [STUCK, SINGLE, *others, DETECTION])
     (card,) = (card for card in diagrams["en"]["cards"] if card["rows"])
     assert [(row["id"], row["key"], row["value"]) for row in card["rows"]] == [
         ("finding-1", "replicas:", "1"),
         ("finding-2", "lifecycle:", "not set"),
         ("finding-3", "args[0]:", "[redacted]"),
+        ("finding-4", "PodDisruptionBudget:", "not set"),
+        ("finding-5", "Finding", ""),
+        ("finding-6", "PodDisruptionBudget", ""),
     ]
     assert "nicht gesetzt" in json.dumps(diagrams["de"])
     for value in (PASSWORD, b64encode(PASSWORD.encode()).decode()):
