@@ -130,17 +130,28 @@ def changed_findings(earlier: Report, later: Report) -> list[str]:
     """Return the findings that are gone or new."""
     if earlier.findings is None or later.findings is None:
         return []
-    gone = [tr("Gone: {finding}", finding=text) for text in _only_in(earlier, later)]
-    return gone + [tr("New: {finding}", finding=text) for text in _only_in(later, earlier)]
+    gone = _only_in(earlier, later, marked("Gone: {finding}"), marked("Only in the earlier run: {finding}"))
+    new = _only_in(later, earlier, marked("New: {finding}"), marked("Only in the later run: {finding}"))
+    return [*gone, *new]
 
 
-def _only_in(report: Report, other: Report) -> Iterator[str]:
+def _only_in(report: Report, other: Report, certain: str, uncertain: str) -> Iterator[str]:
     known = {(each.workload, each.weakness) for group in avoidable(other).values() for each in group}
-    judged = {row.fault for row in (*other.rows, *other.extra_rows) if row.is_judged}
     for finding in chain(*avoidable(report).values()):
         if (finding.workload, finding.weakness) not in known:
-            doubt = "" if judged.intersection(finding.faults) else tr("Only one of the runs judged its fault.")
-            yield f"{retold(finding.text)} {doubt}".strip()
+            doubt = _doubt(finding, report, other)
+            yield tr(uncertain if doubt else certain, finding=f"{retold(finding.text)} {doubt}".strip())
+
+
+def _doubt(finding: Finding, report: Report, other: Report) -> str:
+    """Return why `other` could have missed a finding. If no placement is worse, `node` stands for `worst-node`."""
+    judged = {row.fault: row.is_judged for row in (*other.rows, *other.extra_rows)}
+    if not any(judged.get(key, judged.get(key.partition("-")[2])) for key in finding.faults):
+        return tr("Only one of the runs judged its fault.")
+    untested = {each.text for each in other.untested} - {each.text for each in report.untested}
+    if untested or other.options.services not in ((), report.options.services):
+        return tr("The other run may not have tested its workload.")
+    return ""
 
 
 def affected(row: Row) -> str:

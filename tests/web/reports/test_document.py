@@ -99,11 +99,27 @@ def test_a_report_without_findings_names_its_gaps(changes, gap):
 def test_a_comparison_lists_the_findings_that_are_gone_or_new():
     later = replace(THREE_REPLICAS, findings=(replace(SINGLE, line=9), replace(SINGLE, weakness="a", text="No hook.")))
     assert presentation.changed_findings(WITH_FINDINGS, later) == [
-        "Gone: db is pinned. Only one of the runs judged its fault.",
+        "Only in the earlier run: db is pinned. Only one of the runs judged its fault.",
         "Gone: web is not spread.",
         "New: No hook.",
     ]
     assert presentation.changed_findings(ONE_REPLICA, later) == []
+
+
+@pytest.mark.parametrize(
+    ("changes", "label"),
+    [
+        ({}, "Gone"),
+        ({"extra_rows": (Row("worst-node", "", Verdict.NOT_JUDGED),)}, "Only in the earlier run"),
+        ({"untested": (Assumption("web is a template."),)}, "Only in the earlier run"),
+        ({"options": Options(services=("api",))}, "Only in the earlier run"),
+    ],
+)
+def test_a_finding_is_gone_only_if_the_later_run_could_have_shown_it(changes, label):
+    earlier = replace(ONE_REPLICA, findings=(replace(SINGLE, faults=("worst-node",)),))
+    (text,) = presentation.changed_findings(earlier, replace(earlier, findings=(), **changes))
+    assert text.startswith(f"{label}: ")
+    assert text.endswith(SINGLE.text) == (label == "Gone")
 
 
 def test_the_file_has_the_findings_then_each_patch_once_and_then_the_faults():
