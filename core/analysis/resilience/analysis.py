@@ -60,5 +60,6 @@ def analyze(
         untested=baseline.untested,
         start_incident=baseline.start_incident,
         start_fix=start_fix_of(manifests, baseline, options),
+        has_calculated_failures=any(each.application.assumed or each.measured.lost_majority for each in table.results),
         digest=digest_of(baseline.objects, baseline.redact),
     )

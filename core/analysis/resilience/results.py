@@ -289,6 +289,7 @@ class Report:
     findings: tuple[Finding, ...] | None = None  # worst first; None in a report of an earlier release
     extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; no objective counts them
     start_fix: StartFix | None = None
+    has_calculated_failures: bool = False  # of assumed calls or lost majorities, which a replay does not show
 
     def to_json(self) -> dict[str, Any]:
         """Return the report as a value that can be written as JSON."""

@@ -3,6 +3,7 @@
 import json
 import queue
 import threading
+from dataclasses import replace
 
 import pytest
 from django.contrib.auth.models import User
@@ -131,6 +132,13 @@ def test_a_run_keeps_its_diagram_and_replays_the_findings_of_its_own_placement(c
     assert client.get(f"{PAGE}replay.html?run=1&fault=drain-all").status_code == 200
     for index in ("0", "2", "9", "x"):
         assert client.get(f"{PAGE}replay.html?run=1&finding={index}").status_code == 404
+
+
+@pytest.mark.parametrize("is_calculated", [False, True])
+def test_the_page_says_which_failures_a_replay_omits(client, children, is_calculated):
+    upload(client)
+    children.send(StoredBaseline(b"x", ""), replace(WITH_FINDINGS, has_calculated_failures=is_calculated))
+    assert ("A replay can show fewer" in client.get(PAGE).text) == is_calculated
 
 
 def test_a_run_is_compared_with_the_previous_one_of_its_files(client, children):
