@@ -38,7 +38,7 @@ def table_row(row: Row) -> str:
     return COLUMNS.format(fault, presentation.number(figures.failed), outage, recovery, f"{title}: {result}")
 
 
-def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool) -> Iterator[str]:
+def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool = True) -> Iterator[str]:
     """Yield the whole report. The last line repeats the headline, where a terminal still shows it."""
     headline = f"{presentation.headline(report)}."
     yield headline
