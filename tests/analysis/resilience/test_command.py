@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
+from bench.resilience import ROW
+from core.analysis.resilience.cli.text import HEADER, table_row
 from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
@@ -240,3 +242,8 @@ print(KUBECTL)
     environment = {"CLUSTER_VIZ_DATA": str(tmp_path), "TMPDIR": shell["env"]["TMPDIR"]}
     result = subprocess.run([sys.executable, "-c", script], **(shell | {"cwd": ROOT, "env": environment}), check=True)
     assert result.stdout == f"{kubectl}\n"
+
+
+def test_the_benchmark_recognizes_every_row_and_no_progress():
+    assert all(ROW.search(table_row(replace(NODE, verdict=verdict))) for verdict in Verdict)
+    assert not ROW.search(f"[1/2] Starting the application\n{HEADER}\n")
