@@ -3,6 +3,7 @@
 import gzip
 import json
 import re
+import shutil
 from base64 import b64decode, b64encode
 from dataclasses import replace
 
@@ -70,3 +71,12 @@ def test_an_incident_is_german_for_a_german_reader():
 def test_bad_input_gives_its_file_and_line():
     *_, (problem,) = work.report({"web.yaml": b"apiVersion: v1\nkind: Pod\n\tname: x\n"}, Options(), 1)
     assert (problem.file, problem.line) == ("web.yaml", 3)
+
+
+@pytest.mark.system
+def test_an_upload_that_needs_kubectl_gets_findings_with_their_lines(settings):
+    settings.KUBECTL = shutil.which("kubectl")
+    files = {"app/web.yaml": MANIFEST, "app/kustomization.yaml": b"resources: [web.yaml]\nsortOptions: {order: fifo}"}
+    *_, diagrams, report = work.report(files, Options(faults=("drain",), advice=False), 1)
+    assert [(each.weakness, each.file, each.line) for each in report.findings] == [("one-replica", "app/web.yaml", 6)]
+    assert PASSWORD not in json.dumps([diagrams, report.to_json()])

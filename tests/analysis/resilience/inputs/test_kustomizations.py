@@ -80,3 +80,12 @@ def test_a_missing_file_of_secrets_gets_placeholders(is_real):
     (secret,) = plan_for(found, Options())[0].of_kind("Secret")
     assert (secret.obj["data"], secret.obj["stringData"]) == ({"A": "MQ=="}, {"B": "placeholder"})
     assert lines_with(found.assumptions, ".env is missing") == [2]
+
+
+def test_a_patch_keeps_the_port_of_another_protocol_or_the_report_warns(is_real):
+    patch = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80, protocol: UDP}]}"
+    found = build("patches: [{path: p}]", web().replace("port: 80", "port: 80, protocol: TCP"), p=patch)
+    if is_real:
+        assert {port["protocol"] for port in found.documents[0].obj["spec"]["ports"]} == {"TCP", "UDP"}
+    else:
+        assert lines_with(found.assumptions, "Its result can differ") == [1]

@@ -90,3 +90,11 @@ def test_an_incident_has_its_line_and_a_tried_fix(case, line, change):
     assert incident.explanation
     assert incident.advice
     assert change in fix.text
+
+
+def test_a_fix_hides_a_value_that_a_secret_has_too():
+    text = web().replace("labels: {app: web}", f"labels: {{app: web, key: {PASSWORD}}}")
+    text = text.replace("selector: {app: web}", f"selector: {{app: web, key: x{PASSWORD[1:]}}}")
+    *_, report = analyze(read(text + manifest("Secret", "db", stringData={"A": PASSWORD})), Options(), workers=1)
+    assert "spec.selector.key to “[redacted]”" in report.start_fix.changes[0].text
+    assert PASSWORD not in str(report.to_json())
