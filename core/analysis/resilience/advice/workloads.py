@@ -11,6 +11,7 @@ from core.analysis.resilience.stores import EMBEDDED_DATABASE, STATELESS_VOLUMES
 from core.kubernetes.controllers.workloads.replicas import scaled
 from core.lib.kube.objects import Obj
 from core.lib.kube.selectors import matches, set_selector
+from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 KINDS = ("Deployment", "StatefulSet", "DaemonSet")
 SHARED_ACCESS = {"ReadWriteMany", "ReadOnlyMany"}
@@ -124,6 +125,14 @@ class Workload:
             if (target.get("kind"), target.get("name")) == (self.obj["kind"], self.name):
                 return autoscaler
         return None
+
+    def has_other_autoscaler(self) -> bool:
+        """Return whether KEDA or the cluster-proportional autoscaler sets its replicas."""
+        targets = (each for obj in self.neighbors("ScaledObject") for each in maps_at(obj, "spec.scaleTargetRef"))
+        flag = f"'--target=deployment/{self.name}'"
+        return (
+            any(each.get("name") == self.name for each in targets) or flag in str(self.neighbors("Deployment")).lower()
+        )
 
     def budgets(self) -> list[Obj]:
         """Return the PodDisruptionBudgets that select its Pods."""

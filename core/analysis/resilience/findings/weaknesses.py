@@ -159,6 +159,13 @@ WEAKNESSES = (
         no_patch=noted("No patch: add a third member, also in the store's own configuration."),
     ),
     Weakness(
+        "unknown-replicas",
+        noted("The autoscaler of {name} is not simulated, so the report assumes one replica."),
+        fields.replicas,
+        when=lambda workload, _: workload.is_single and workload.has_other_autoscaler(),
+        no_patch=noted("No patch: set replicas to the autoscaler's minimum, and run the report again."),
+    ),
+    Weakness(
         "one-replica",
         noted("{name} has one replica, which a StatefulSet does not replace until you delete its lost node or Pod."),
         fields.replicas,
