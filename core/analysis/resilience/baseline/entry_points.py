@@ -19,7 +19,7 @@ from core.lib.language import noted
 from core.simulator.engine.injection.traffic import NOT_HTTP
 from core.simulator.jobs.runner import Runner
 
-AUXILIARY = re.compile(r"(?:metrics|exporter|webhook|admission)(?:-service|-svc|-server)?$")
+AUXILIARY = re.compile(r"(?:metrics|exporter|webhook|admission|injector)(?:-service|-svc|-server)?$")
 
 CALLS = noted("The configuration of {object} names Service {name}. The report assumes that every request needs it.")
 

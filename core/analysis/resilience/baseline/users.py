@@ -15,6 +15,7 @@ from core.analysis.resilience.baseline.entry_points import Service, assume_calls
 from core.analysis.resilience.baseline.replicas import AUTOSCALERS
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.manifests.model import bad_input
+from core.analysis.resilience.measuring.application import background_services
 from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
 from core.journal.events import Outcome
 from core.journal.traffic import counted_between
@@ -83,7 +84,8 @@ class Users:
             routes = references_of(ClusterView.bare(self.runner.cluster), Kind.BACKEND)
             self._routed = self.plan.routed | {f"{end.namespace}/{end.name}" for each in routes for end in each.found}
         named = self._named()
-        usable = [each for each in named or self._services if self._is_usable(each)]
+        candidates = self._services if self._is_first_baseline else self._candidates()
+        usable = [each for each in named or candidates if self._is_usable(each)]
         kept = [] if named else list(filter(self._has_users, usable))
         for each in kept:
             self.plan.assume(each.document, "", OWN_USERS)
@@ -105,6 +107,11 @@ class Users:
             if name not in known:
                 raise bad_input(UNKNOWN.format(name=name, names=", ".join(each.name for each in self._services) or "-"))
         return [each for each in self._services if {each.name, each.document.name} & set(self.options.services)]
+
+    def _candidates(self) -> list[Service]:
+        services = {each.name: each.obj for each in self._services}
+        skipped = background_services(services, self.assumed_calls.values()) - self._routed
+        return [each for each in self._services if each.name not in skipped or self._has_users(each)]
 
     def _is_usable(self, service: Service) -> bool:
         spec, document = service.obj["spec"], service.document

@@ -1,10 +1,12 @@
 """What a run without a fault has shown about the application, and the targets that faults choose in it."""
 
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Experiment
 from core.analysis.resilience.stores import Store
+from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import workload_of
 
@@ -127,3 +129,13 @@ def label_of(name: str) -> str:
     """Return `Deployment web` for `Deployment/default/web`."""
     kind, _, key = name.partition("/")
     return f"{kind} {key.removeprefix('default/')}"
+
+
+def background_services(services: dict[str, Obj], calls: Collection[Collection[str]]) -> set[str]:
+    """Return the Services for metrics or for one of several members, unless a workload's `calls` depend on just that one."""
+    specs = {name: each["spec"] for name, each in services.items()}
+    ports = {name: spec.get("ports") or [{}] for name, spec in specs.items() if spec["type"] == "ClusterIP"}
+    metrics = {name for name in ports if all("metrics" in port.get("name", "") for port in ports[name])}
+    members = {name for name, spec in specs.items() if POD_NAME_LABEL in spec.get("selector", ())}
+    needed = (each for each in (*calls, members) if len(members.intersection(each)) == 1)
+    return metrics.difference(*calls) | members.difference(*needed)

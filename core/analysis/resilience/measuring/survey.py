@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from core.analysis.incidents.objects import selects
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.resilience.measuring.application import RESOURCES, Application, name_of
+from core.analysis.resilience.measuring.application import RESOURCES, Application, background_services, name_of
 from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.requests import RequestCounter
@@ -60,6 +60,9 @@ def _survey(
 
     counter = RequestCounter(runner, generators)
     runner.run(SECONDS)
+    if options.baseline != FIRST_BASELINE and not options.services:
+        skipped = background_services(services, list(calls.values())) - counter.outside.keys()
+        services = {name: each for name, each in services.items() if name not in skipped}
     covered = _covered(counter, services, own, follow_calls=not callers)
     watched = dict(_uncovered(covered, services, workloads, own))
     watched |= _cluster_services(runner, pods, needs_dns=bool(callers))
