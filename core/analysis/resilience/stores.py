@@ -24,7 +24,7 @@ class Product(NamedTuple):
 
 PRODUCTS = (
     Product("zookeeper|clickhouse-keeper|etcd|consul|cockroach(db)?|minio|rabbitmq|redpanda|rqlite", ALWAYS),
-    Product("vault|openbao", r"storage\W+raft", no_data=r"storage\W+(?!raft|file|inmem)\w+\W*\{"),
+    Product("vault|openbao", r"storage\W+raft", no_data=r"storage\W+(?!raft|file|inmem)\w+\W*\{", has_primary=True),
     Product("kafka", r"process.roles\W[^\n]*controller"),
     Product("nats", r"jetstream|^--?js$", no_data=r"\A(?!.*(jetstream|^--?js$))"),
     Product("(elastic|open)search", r"\A(?!.*node.(master\W+false|roles[=:](?![^\n]*(master|manager))))", "coordinat"),

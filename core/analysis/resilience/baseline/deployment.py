@@ -10,12 +10,12 @@ from core.analysis.resilience.baseline.nodes import Nodes, nodes_for
 from core.analysis.resilience.baseline.placement import adapt_placement
 from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.baseline.settling import redacting, require_workloads, settle
-from core.analysis.resilience.baseline.stand_ins import declare_target_ports, lift_cpu_limits
+from core.analysis.resilience.baseline.stand_ins import declare_target_ports, lift_cpu_limits, simplify_sentinel_probes
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.faults.chaos_mesh import warnings_of
 from core.analysis.resilience.manifests.model import Manifests, bad_input
 from core.analysis.resilience.redaction import Redactor
-from core.analysis.resilience.results import Assumption, Options
+from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.objects import clone
 from core.lib.kube.pods import containers_of
@@ -93,6 +93,8 @@ def _install(runner: Runner, plan: Plan, options: Options) -> None:
     first = ("Namespace", "ConfigMap")  # a ConfigMap can describe an image
     apply_all(runner, plan.of_kind(*first))
     declare_target_ports(runner, plan)
+    if options.baseline != FIRST_BASELINE:
+        simplify_sentinel_probes(plan)
     lift_cpu_limits(runner, plan, options.rate)
     apply_all(runner, [each for each in plan.documents if each.kind not in first])
     replicas.limit_autoscalers(runner, plan)

@@ -184,7 +184,7 @@ def _replace_image(container: Obj) -> None:
 
 def _replace_probes(container: Obj) -> None:
     """The probes keep their timing, which decides how long a new Pod is not ready."""
-    ports = [port["containerPort"] for port in container.get("ports", ()) if port["protocol"] == "TCP"]
+    ports = [port.get("containerPort") for port in container.get("ports", ()) if port.get("protocol", "TCP") == "TCP"]
     for name in PROBES:
         if container.get(name, {}).pop("exec", None):
             container[name] |= {"tcpSocket": {"port": ports[0]}} if ports else {"exec": {"command": ["true"]}}

@@ -1,5 +1,6 @@
 """Keeps what the simulator invents about a stand-in, its ports and its CPU time, from failing requests."""
 
+from core.analysis.resilience.baseline.gaps import PROBES, SIMPLE_PROBES
 from core.analysis.resilience.baseline.images import stand_ins_of
 from core.analysis.resilience.baseline.plan import Plan, spec_of
 from core.lib.kube.objects import Obj
@@ -14,6 +15,16 @@ PORT = noted(
     "No container declares port {port}, which {object} targets. The report assumes that the image listens on it."
 )
 NO_LIMIT = noted("{object} runs without its low CPU limit, because the CPU time of its image is unknown.")
+
+
+def simplify_sentinel_probes(plan: Plan) -> None:
+    """No simulated Sentinel promotes a replica, so a probe of the link to a lost primary would fail for good."""
+    for template in plan.templates():
+        has_sentinel = any("sentinel" in each.get("name", "") for each, _ in template.containers())
+        for container, path in template.containers():
+            if has_sentinel and any("exec" in container.get(name, {}) for name in PROBES):
+                SIMPLE_PROBES.change(container)
+                plan.assume(template.document, path, SIMPLE_PROBES.message, name=container.get("name"))
 
 
 def declare_target_ports(runner: Runner, plan: Plan) -> None:

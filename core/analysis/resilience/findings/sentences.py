@@ -25,6 +25,7 @@ ON_NODE = (
     noted("some node lacks a working Pod for {seconds} s."),
     noted("at least one node stays without a working Pod."),
 )
+NO_FAILOVER = noted("{percent} % of its requests fail for {seconds} s. A failover can change that.")
 PARTIAL = (
     noted("{percent} % of its requests fail for {seconds} s."),
     noted("{percent} % of its requests fail and it does not recover."),
@@ -58,4 +59,6 @@ def _outage(failure: Failure) -> str:
         ending, endless = ON_NODE
     elif failure.is_down:
         ending, endless = NO_MAJORITY if failure.has_lost_majority else TOTAL
+    elif failure.workload in failure.run.measured.uncertain:
+        ending = NO_FAILOVER
     return (endless if figures.is_ongoing else ending).format(percent=percent, seconds=figures.outage_s)

@@ -119,8 +119,13 @@ class Outages:
         if store and store.needs_majority and is_minority:
             self.lost_majority.add(name)
             self.without_majority |= {name, *self.application.services_of(name)}
-        elif may_elect and (is_minority or (store and store.has_primary)):
+        elif (may_elect and (is_minority or (store and store.has_primary))) or self._is_controller(name):
             self.uncertain.add(name)
+
+    def _is_controller(self, name: str) -> bool:
+        """Of the replicas that only work on the Kubernetes API, usually one holds a lease and the others wait."""
+        is_client = any(image in self.application.api_clients for image in self.application.stand_ins[name])
+        return is_client and name.startswith("Deployment/") and not self.application.services_of(name)
 
     def _check_data(self, name: str) -> None:
         """A ready member of a StatefulSet has copied the data from the others. Any other Pod has the only copy."""

@@ -41,7 +41,7 @@ class Measurement:
     blocking      the workloads to which the blockers belong
     workloads     the failures that each workload has caused itself, if any
     lost_majority the stores that had no majority at some time;  lost_data  those whose data was deleted
-    uncertain     the StatefulSets that may have lost a primary or a majority
+    uncertain     the workloads that may have lost a primary or a majority
     unknown_hooks the workloads whose Pods stopped at once, because their preStop hook is not simulated
     """
 
