@@ -18,6 +18,7 @@ FIRST_UNAVAILABLE = noted("Unavailable, although the users' requests may not sho
 UNAVAILABLE = noted("Partly or wholly down, judged by the state of the Pods: {names}.")
 NO_MAJORITY = noted("Without a majority of its members: {names}.")
 LOST_DATA = noted("The data of {names} is lost, because it is not on a persistent volume.")
+LEFT_DATA = noted("The data of {names} stays behind on the old node, because it is on a hostPath volume.")
 UNCERTAIN = noted("{names} may lose a primary or a majority. Failover is not simulated.")
 UNKNOWN_HOOK = noted("The preStop hook of {names} is not simulated, so its effect is unknown.")
 ASSUMED_CALL = noted("The report assumes that each request to {services} needs {service}.")
@@ -172,7 +173,8 @@ def _reason(application: Application, target: Target, measured: Measurement) -> 
         return DRAIN_BLOCKED.format(node=target.drain or measured.blocked_node, blockers=listed(measured.blockers))
     unavailable = FIRST_UNAVAILABLE if application.is_first_baseline else UNAVAILABLE
     return (
-        _about(LOST_DATA, application, measured.lost_data)
+        _about(LEFT_DATA, application, sorted(application.host_paths.intersection(measured.lost_data)))
+        or _about(LOST_DATA, application, measured.lost_data)
         or _about(NO_MAJORITY, application, measured.lost_majority)
         or _about(unavailable, application, measured.unavailable if measured.figures.uncounted_s else ())
         or _about(INCOMPLETE, application, measured.incomplete)

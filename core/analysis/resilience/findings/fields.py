@@ -42,7 +42,7 @@ def data(workload: Workload) -> Field | None:
         return None
     if store.volume:
         names = [each["name"] for each in workload.pod_spec["volumes"]]
-        return _in_pod(workload, f"volumes[{names.index(store.volume)}].emptyDir")
+        return in_pod(workload, f"volumes[{names.index(store.volume)}].emptyDir")
     containers = [each for each in workload.pod_spec["containers"] if each["name"] == store.container]
     return _in_first(workload, containers, "volumeMounts")
 
@@ -51,13 +51,13 @@ def pinned(workload: Workload, suffixes: tuple[str, ...] = (HOSTNAME, "metadata.
     """A requirement for one value of a node label. The default is the node's name."""
     pod, affinity = workload.pod_spec, f"affinity.nodeAffinity.{REQUIRED}"
     if pod.get("nodeName"):
-        return _in_pod(workload, "nodeName")
+        return in_pod(workload, "nodeName")
     if any(key.endswith(suffixes) for key in pod.get("nodeSelector") or ()):
-        return _in_pod(workload, "nodeSelector")
+        return in_pod(workload, "nodeSelector")
     terms = list(maps_at(pod, f"{affinity}.nodeSelectorTerms"))
     rules = (each for each in all_maps(terms) if each.get("operator") == "In" and each["key"].endswith(suffixes))
     is_pinned = len(terms) == 1 and any(len(each["values"]) == 1 for each in rules)
-    return _in_pod(workload, affinity) if is_pinned else None
+    return in_pod(workload, affinity) if is_pinned else None
 
 
 def budget(workload: Workload) -> Field:
@@ -69,14 +69,14 @@ def budget(workload: Workload) -> Field:
 def exclusive_claim(workload: Workload) -> Field | None:
     """A claim that all its Pods mount, although only one node can."""
     claims = (each for each in workload.exclusive_volumes() if "persistentVolumeClaim" in each)
-    return next((_in_pod(workload, f"volumes[{workload.pod_spec['volumes'].index(each)}]") for each in claims), None)
+    return next((in_pod(workload, f"volumes[{workload.pod_spec['volumes'].index(each)}]") for each in claims), None)
 
 
 def anti_affinity(workload: Workload) -> Field | None:
     """A rule or a host port that keeps its Pods apart."""
     path = f"affinity.podAntiAffinity.{REQUIRED}"
     if any(maps_at(workload.pod_spec, path)):
-        return _in_pod(workload, path)
+        return in_pod(workload, path)
     containers = workload.pod_spec["containers"]
     bound = [each for each in containers if any(port.get("hostPort") for port in maps_at(each, "ports"))]
     return _in_first(workload, bound, "ports")
@@ -84,7 +84,7 @@ def anti_affinity(workload: Workload) -> Field | None:
 
 def spreading(workload: Workload) -> Field:
     """Its topology spread constraints."""
-    return _in_pod(workload, "topologySpreadConstraints")
+    return in_pod(workload, "topologySpreadConstraints")
 
 
 def strategy(workload: Workload) -> Field:
@@ -146,8 +146,9 @@ def _in_first(workload: Workload, containers: list[Obj], path: str) -> Field | N
     if not containers:
         return None
     index = workload.pod_spec["containers"].index(containers[0])
-    return _in_pod(workload, f"containers[{index}].{path}")._replace(container=containers[0]["name"])
+    return in_pod(workload, f"containers[{index}].{path}")._replace(container=containers[0]["name"])
 
 
-def _in_pod(workload: Workload, path: str) -> Field:
+def in_pod(workload: Workload, path: str) -> Field:
+    """A field of its Pod spec."""
     return Field(workload.obj, f"spec.template.spec.{path}" if "template" in workload.spec else f"spec.{path}")

@@ -43,7 +43,8 @@ def effect_of(failure: Failure | None) -> str:
     if failure is None:
         return noted("it keeps working.")
     if failure.impact == Impact.DATA_LOSS:
-        return noted("the data is lost.")
+        is_left = failure.workload in failure.run.application.host_paths
+        return noted("it starts on another node without its data.") if is_left else noted("the data is lost.")
     if failure.impact == Impact.BLOCKED:
         return (
             noted("the old Pods are never replaced.") if failure.run.target.rollout else noted("the drain is blocked.")

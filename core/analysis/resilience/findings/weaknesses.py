@@ -70,6 +70,14 @@ UNAVOIDABLE = Weakness(
 )
 WEAKNESSES = (
     Weakness(
+        "host-path-data",
+        noted("{name} keeps its data on a hostPath volume."),
+        partial(fields.in_pod, path="volumes"),
+        when=lambda _, failure: failure.workload in failure.run.application.host_paths,
+        impacts=(Impact.DATA_LOSS,),
+        no_patch=noted("No patch: on a cluster with several nodes, use a volume that can follow the Pod."),
+    ),
+    Weakness(
         "ephemeral-data",
         noted("{name} keeps its data outside a persistent volume."),
         fields.data,

@@ -73,6 +73,7 @@ class Application:
     backends    the workloads behind each Service
     calls       the Services that each workload calls;  assumed  those with a call that is not simulated
     unrelated   the workloads and Services that no row counts: idle ones, and those outside `Options.services`
+    host_paths  the stores whose data stays behind when a Pod moves to another node
     """
 
     workloads: dict[str, Obj]
@@ -99,6 +100,7 @@ class Application:
     assumed: set[str] = field(default_factory=set)
     unrelated: set[str] = field(default_factory=set)
     stores: dict[str, Store] = field(default_factory=dict)
+    host_paths: set[str] = field(default_factory=set)
 
     @property
     def own_pods(self) -> list[Obj]:

@@ -129,6 +129,10 @@ class Outages:
 
     def _check_data(self, name: str) -> None:
         """A ready member of a StatefulSet has copied the data from the others. Any other Pod has the only copy."""
+        if name in self.application.host_paths:
+            nodes = {node_of(pod.obj) for pod in self._first.pods_of(name)}
+            if any(pod.is_serving and node_of(pod.obj) not in nodes for pod in self._sample.pods_of(name)):
+                self.lost_data.add(name)
         if name not in self._copies or not self.application.stores[name].is_ephemeral:
             return
         members, present = len(self._first.pods_of(name)), self._data_of(name)

@@ -11,12 +11,12 @@ from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.measuring.requests import RequestCounter
 from core.analysis.resilience.results import FIRST_BASELINE, Options
-from core.analysis.resilience.stores import is_idle, store_of
+from core.analysis.resilience.stores import NOT_DATA, is_idle, store_of
 from core.kubernetes.runtime.references import DOCKER_HUB
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, node_of, workload_of
-from core.lib.kube.storage import CLAIMS
+from core.lib.kube.storage import CLAIMS, claimed_by, claims_of
 from core.linux.kernel.task import Task
 from core.linux.programs.assumptions import is_unknown_image
 from core.linux.programs.omitted_files import STAND_INS
@@ -25,6 +25,7 @@ from core.simulator.engine.injection.chaos import field_of
 from core.simulator.engine.injection.traffic import NOT_HTTP
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.runner import Runner
+from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 SECONDS = 20
 RATE_MIN = 5  # requests per second that a Service needs for a short outage to show
@@ -100,7 +101,26 @@ def _survey(
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
     application = replace(application, is_first_baseline=False, stores=stores)
+    application = replace(application, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)
+
+
+def _host_paths(runner: Runner, application: Application) -> Iterator[str]:
+    """A PersistentVolume with a node affinity keeps its Pod with the data. The members of a StatefulSet copy theirs."""
+    volumes = (each for each in runner.all("persistentvolumes") if "nodeAffinity" not in each["spec"])
+    claims = {claimed_by(each) for each in volumes if "hostPath" in each["spec"]}
+    for pod in application.own_pods:
+        name, spec = workload_of(pod), pod["spec"]
+        store = application.stores.get(name)
+        if not store or (
+            not name.startswith("Deployment/") and application.workloads[name]["spec"].get("replicas") != 1
+        ):
+            continue
+        local = {each["name"] for each in spec.get("volumes", ()) if "hostPath" in each}
+        local |= {volume for volume, claim in claims_of(pod).items() if f"{key_of(pod).namespace}/{claim}" in claims}
+        mounts = maps_at(spec, "containers.volumeMounts")
+        if any(each["name"] in local and not NOT_DATA.search(each["mountPath"]) for each in mounts):
+            yield name
 
 
 def _with_calls(application: Application, counter: RequestCounter, named: Mapping[str, Collection[str]]) -> Application:
