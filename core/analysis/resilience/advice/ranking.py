@@ -14,9 +14,11 @@ def worst(failures: Iterable[Failure]) -> Failure | None:
 
 
 def is_better(after: Failure | None, before: Failure) -> bool:
-    """Return whether a block or an endless outage is gone, or else the cost has fallen clearly."""
+    """Return whether a block, an endless outage or a lost majority is gone, or else the cost has fallen clearly."""
     if after is None:
         return True
+    if after.impact == before.impact == Impact.NO_RECOVERY:
+        return before.has_lost_majority and not after.has_lost_majority
     if after.impact in (Impact.DATA_LOSS, Impact.NO_RECOVERY, Impact.BLOCKED):
         return False
     return before.impact not in (Impact.OUTAGE, Impact.BRIEF_ERRORS) or after.cost <= before.cost * CLEAR_GAIN

@@ -7,7 +7,7 @@ from typing import Any
 from core.analysis.resilience.manifests import Document
 from core.analysis.resilience.measuring.application import RESOURCES
 from core.analysis.resilience.measuring.safeguards import is_auxiliary
-from core.analysis.resilience.stores import EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
+from core.analysis.resilience.stores import CLIENT, EMBEDDED_DATABASE, STATELESS_VOLUMES, Store, settings_of, store_of
 from core.kubernetes.controllers.workloads.replicas import scaled
 from core.lib.kube.objects import Obj
 from core.lib.kube.selectors import matches, set_selector
@@ -24,6 +24,7 @@ DATA_STORE_NAME = re.compile(
     r"|redpanda|scylla|solr|sql|valkey|vault|weaviate|wordpress|zipkin|zookeeper|db\d*\b|\b(?:nats|registry)\b"
 )
 DATA_STORE_PORTS = {1433, 1521, 1883, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 9200, 11211, 27017}
+REPLICATION = re.compile(r"repl|slave|sentinel|cluster(?!\.local|-?ip)|wsrep|patroni|storage\W", re.I)
 SINGLETON = re.compile(r"\b(?:beat|controller|cron|operator|scheduler)\b")
 DATA_DIRECTORY = re.compile(r"/(?:data|db|uploads)(?:/|$)|^/var/lib/(?!nginx)")
 
@@ -89,6 +90,20 @@ class Workload:
     def store(self) -> Store | None:
         """The data store that it runs."""
         return store_of(self.obj, self.neighbors("ConfigMap", "data"))
+
+    @property
+    def is_stateful(self) -> bool:
+        """Whether more than a name, a port or a path shows that it keeps data."""
+        return bool(self.obj["kind"] == "StatefulSet" or self.store or self.exclusive_volumes())
+
+    @property
+    def is_unreplicated(self) -> bool:
+        """Whether it is a Deployment of several database servers, and no setting connects them."""
+        if not (self.is_deployment and self.replicas > 1 and self.store and self.store.has_primary):
+            return False
+        configmaps, volumes = self.neighbors("ConfigMap", "data"), self.pod_spec.get("volumes") or ()
+        settings = (text for each in self.pod_spec["containers"] for text in settings_of(each, configmaps, volumes))
+        return not any(map(REPLICATION.search, settings))
 
     @property
     def spare(self) -> int:
@@ -169,11 +184,14 @@ class Workload:
 
     def has_data(self) -> bool:
         """Return whether anything suggests that each Pod keeps data of its own."""
+        configmaps = self.neighbors("ConfigMap", "data")
+        settings = (text for each in self.pod_spec["containers"] for text in settings_of(each, configmaps))
+        if self.is_stateful or any(map(EMBEDDED_DATABASE.search, settings)):
+            return True
+        if CLIENT.search(self.name) or self.autoscaler():
+            return False
         return bool(
-            self.obj["kind"] == "StatefulSet"
-            or self.store
-            or self.exclusive_volumes()
-            or DATA_STORE_NAME.search(self.name)
+            DATA_STORE_NAME.search(self.name)
             or DATA_STORE_PORTS.intersection(self._target_ports())
             or any(map(self._stores_data, self.pod_spec["containers"]))
         )
@@ -186,8 +204,6 @@ class Workload:
         return [each for each in persistent if (each.get("persistentVolumeClaim") or {}).get("claimName") not in shared]
 
     def _stores_data(self, container: Obj) -> bool:
-        if any(map(EMBEDDED_DATABASE.search, settings_of(container, self.neighbors("ConfigMap", "data")))):
-            return True
         repository = re.sub(r"^[^/]*[.:][^/]*/|[:@][^/]*$", "", container["image"])
         local = {volume["name"] for volume in self.pod_spec.get("volumes") or () if "emptyDir" in volume}
         paths = [mount["mountPath"] for mount in container.get("volumeMounts") or () if mount["name"] in local]

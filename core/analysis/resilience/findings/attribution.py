@@ -30,6 +30,8 @@ def diagnose(documents: Sequence[Document], runs: Iterable[Result]) -> list[Diag
     found: dict[tuple[str, str], Diagnosis] = {}
     for failure in sorted(failures_in(runs), key=_order):
         workload = workloads.get(failure.workload) or _as_deployed(failure)
+        if failure.run.packed and workload.is_unreplicated:  # no placement would make it sound
+            continue
         weakness, field = _cause(workload, failure)
         document = next((each for each in documents if each.obj is field.obj), Document(field.obj))
         first = Diagnosis(_finding(workload, failure, weakness, document, field), weakness, [])

@@ -46,9 +46,14 @@ class Failure:
         return self.figures.outage_share >= DOWN_SHARE
 
     @property
+    def has_service(self) -> bool:
+        """Whether a Service that the report judges selects the workload."""
+        return bool(self.run.application.services_of(self.workload))
+
+    @property
     def is_of_node_agent(self) -> bool:
         """Whether the workload is a DaemonSet without a Service, whose figures count the outage of any one node."""
-        return self.workload.startswith("DaemonSet/") and not self.run.application.services_of(self.workload)
+        return self.workload.startswith("DaemonSet/") and not self.has_service
 
     @property
     def is_crowded(self) -> bool:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from core.analysis.resilience.advice.workloads import Workload
 from core.analysis.resilience.measuring.safeguards import always_passes
+from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import HOSTNAME
 from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
@@ -134,7 +135,8 @@ def missing_hook(workload: Workload) -> Field | None:
 def unready_addresses(workload: Workload) -> Field | None:
     """A Service with a virtual IP that also forwards to Pods that are not ready."""
     name = "publishNotReadyAddresses"
-    proxied = (each for each in workload.services() if each["spec"].get("clusterIP") != "None")
+    shared = (each for each in workload.services() if POD_NAME_LABEL not in each["spec"]["selector"])
+    proxied = (each for each in shared if each["spec"].get("clusterIP") != "None")
     return next((Field(each, f"spec.{name}") for each in proxied if each["spec"].get(name)), None)
 
 

@@ -39,7 +39,8 @@ class Weakness(NamedTuple):
 
 
 def _evicts_too_many(workload: Workload, failure: Failure) -> bool:
-    is_stopped = failure.has_lost_majority or failure.is_down or failure.impact != Impact.BRIEF_ERRORS
+    is_slow = failure.impact != Impact.BRIEF_ERRORS and not fields.unready_addresses(workload)
+    is_stopped = failure.has_lost_majority or failure.is_down or is_slow
     return is_stopped and workload.replicas > 1 and workload.evictions() > workload.spare
 
 
@@ -129,6 +130,14 @@ WEAKNESSES = (
         BLOCKED,
         ("stop-first", *HANDOVER),
     ),
+    Weakness(
+        "no-replication",
+        noted("{name} runs {replicas} database servers, but no setting makes them replicate their data."),
+        fields.replicas,
+        DISRUPTIONS,
+        lambda workload, _: workload.is_unreplicated,
+        no_patch=noted("No patch: run one server, or set up replication in a StatefulSet."),
+    ),
     UNAVOIDABLE,
     Weakness(
         "one-node",
@@ -188,8 +197,8 @@ WEAKNESSES = (
         DISRUPTIONS + RELEASES,
         lambda workload, failure: (
             workload.is_single
-            and workload.has_data()
-            and (failure.run.fault != "bad-release" or workload.max_unavailable)
+            and workload.is_stateful
+            and (failure.run.fault != "bad-release" or not workload.is_deployment)
         ),
         no_patch=noted("No patch: more replicas help only if they share or replicate its data."),
     ),
@@ -201,6 +210,14 @@ WEAKNESSES = (
         lambda workload, _: workload.is_single,
         remedies=REPLICATION,
         no_patch=RUNS_ALONE,
+    ),
+    Weakness(
+        "stops-first",
+        noted("A rollout of {name} stops its only Pod before the new one is ready."),
+        fields.strategy,
+        ("bad-release",),
+        lambda workload, _: workload.is_single and workload.is_stateful and workload.max_unavailable,
+        no_patch=noted("No patch: this is the safe order for a Pod with data. Be ready to roll back."),
     ),
     Weakness(
         "shared-claim",
@@ -248,7 +265,8 @@ WEAKNESSES = (
         "no-pre-stop",
         noted("{name} has no preStop hook, so a stopping Pod still gets requests."),
         fields.missing_hook,
-        (*DRAINS, "rollout"),
+        DRAINS + RELEASES,
+        lambda _, failure: failure.has_service,
         impacts=(Impact.BRIEF_ERRORS,),
         remedies=("pre-stop", "readiness-probe"),
         no_patch=noted("No patch: this is harmless if its clients reconnect and retry."),
@@ -267,7 +285,7 @@ WEAKNESSES = (
         noted("{name} has no readiness probe."),
         fields.missing_probe,
         (*RELEASES, *DRAINS, "crash"),
-        lambda workload, failure: failure.run.fault == "bad-release" or (workload.services() and not failure.is_down),
+        lambda _, failure: failure.run.fault == "bad-release" or (failure.has_service and not failure.is_down),
         remedies=HANDOVER,
         no_patch=NEEDS_CHECK,
     ),
