@@ -44,7 +44,7 @@ def test_each_gap_gets_an_assumption_in_its_file():
     files = {f"{name}.yaml": web(name=name, **fields) for name, fields in GAPS.items()}
     baseline = deployed(files)
     assert (baseline.start_incident, baseline.untested) == (None, ())
-    assert len(baseline.services) == len(GAPS)
+    assert set(baseline.services) == {f"default/{name}" for name in GAPS if name != "low-memory"}  # a store
     assert {note.file for note in baseline.assumptions} >= set(files)
 
 
