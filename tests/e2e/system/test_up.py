@@ -129,6 +129,7 @@ def test_wrappers_that_fail_are_skipped_by_every_process(tmp_path: Path):
             with open_terminal(server, "/clusters/demo/") as terminal:
                 return run(terminal, "kubectl get nodes").output
 
+        eventually(lambda: machine.cluster("demo").get("/api/v1/nodes/worker-1")["kind"] == "Node")
         assert "worker-1" in list_nodes()
         os.kill(machine.children()["web"], signal.SIGKILL)
         eventually(lambda: "web exited" in machine.log() and machine.answers())

@@ -2,10 +2,12 @@
 
 import socket
 import threading
+from math import inf
 
 import pytest
 
 from core.simulator.faults import act
+from core.simulator.processes.shared_state import shared
 from tests.support.simulator.engine.streams.inline import with_pods
 from tests.support.terminal.workstation.learner import learner_at
 
@@ -34,6 +36,7 @@ def refuse_connection(_socket, address):
 
 
 def test_clients_reach_what_is_published_and_open_no_socket(monkeypatch):
+    monkeypatch.setattr(shared(), "_retry_at", inf)  # the server would offer each typed line to its own Redis
     world = with_pods()
     with learner_at(world) as shell:
         shell.run(

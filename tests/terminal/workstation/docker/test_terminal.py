@@ -24,7 +24,7 @@ def test_images_reach_the_nodes_without_a_registry():
             assert result.status == 0, result.out
             shell.run(f"kubectl run {tag} --image=app:{tag} --image-pull-policy=Never --restart=Never")
         shell.run("kubectl run always --image=app:kind --image-pull-policy=Always")
-        world.run(9)
+        world.run(16)  # well between the second and the third pull, because a slow command also advances the clock
         assert [shell.run(f"kubectl logs {tag}").out.strip() for tag in LOADS] == list(LOADS)
         assert "ImagePullBackOff" in shell.run("kubectl get pod always").out
         assert "docker.io/library/app:env\n" in shell.run("minikube image ls").out
