@@ -13,7 +13,7 @@ from urllib.parse import quote
 from core.analysis.resilience.results import Assumption, Incident
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN
-from core.terminal.kubectl.cli.kustomize.items import maps_at
+from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
 
 HIDDEN = "[redacted]"
 LENGTH_MIN = 3  # a shorter value cannot be told from the figures and words of a report
@@ -25,9 +25,10 @@ PASSWORD = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Redactor:
-    """Replaces each of `values` in a text."""
+    """Replaces each of `values` in a text, except inside the `public` names, in which anyone could fill the gap."""
 
     values: tuple[str, ...] = field(default=(), repr=False)
+    public: tuple[str, ...] = (ADMIN.name,)
 
     @classmethod
     def of(cls, objects: Iterable[Obj]) -> Self:
@@ -38,6 +39,7 @@ class Redactor:
         """
         values: set[str] = set()
         names: set[str] = set()
+        public = {ADMIN.name}
         for obj in objects:
             if obj.get("kind") == "Secret":
                 values.update(form for value in _values(obj) for form in _forms(value))
@@ -45,14 +47,16 @@ class Redactor:
                 name = str(obj["metadata"].get("name"))
                 names.update((name, *name.split("-"), str(obj["metadata"].get("namespace", "default"))))
                 names.update(map(str, _identifiers(obj)))
+                public.update(_image_names(obj))
         hidden = (value for value in values - names if len(value) >= LENGTH_MIN)
-        return cls(tuple(sorted(hidden, key=lambda value: (-len(value), value))))
+        return cls(tuple(sorted(hidden, key=lambda value: (-len(value), value))), tuple(sorted(public, reverse=True)))
 
     def __call__(self, text: str) -> str:
         """Return the text without the values."""
         for value in self.values:
-            parts = text.split(ADMIN.name) if value in ADMIN.name else [text]  # anyone could fill a gap in that name
-            text = ADMIN.name.join(_without(part, value) for part in parts)
+            names = "|".join(re.escape(name) for name in self.public if value in name and value != name)
+            parts = re.split(f"({names})", text) if names else [text]
+            text = "".join(part if index % 2 else _without(part, value) for index, part in enumerate(parts))
         return text
 
     def notes(self, notes: Iterable[Assumption]) -> tuple[Assumption, ...]:
@@ -79,6 +83,12 @@ def _without(text: str, value: str) -> str:
     if len(value) >= WORD_MAX:
         return _without_beginning(text.replace(value, HIDDEN), value)
     return re.sub(rf"(?<![^\W_]){re.escape(value)}(?![^\W_])", HIDDEN, text) if value in text else text
+
+
+def _image_names(obj: Obj) -> Iterator[str]:
+    for image in (str(each["image"]) for each in all_maps(obj) if "image" in each):
+        name = image.removeprefix("docker.io/").removeprefix("library/")
+        yield from (image, name, name.rsplit(":", 1)[0])
 
 
 def _identifiers(obj: Obj) -> Iterator[object]:
