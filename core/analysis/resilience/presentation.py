@@ -93,7 +93,9 @@ def _gaps(report: Report) -> list[str]:
     if uncertain:
         sentences.append(tr("Could be worse: {faults}.", faults=", ".join(uncertain)))
     if count := len(report.untested):
-        sentences.append(trn("{count} workload is untested.", "{count} workloads are untested.", count))
+        sentences.append(
+            trn("{count} part of the input is untested.", "{count} parts of the input are untested.", count)
+        )
     return sentences
 
 

@@ -101,6 +101,7 @@ def _assumed_loss(row: Row, application: Application, target: Target) -> Row:
         verdict=Verdict.FAILED,
         reason=ASSUMED_CALL.format(services=names, service=label_of(f"Service/{target.ignored}")),
         figures=replace(outage, requests=round(sum(application.rates.values()) * seconds), failed=sum(counts.values())),
+        workloads=tuple(sorted({each for name in counts for each in application.backends.get(name, ())})),
         services={name: replace(outage, requests=count, failed=count) for name, count in counts.items()},
     )
 

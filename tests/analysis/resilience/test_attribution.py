@@ -89,3 +89,9 @@ def test_a_missing_hook_explains_the_errors_of_a_stalled_release():
 def test_a_proxy_that_is_named_after_its_store_gets_replicas():
     (finding,) = report_of(changed(server("vault-proxy"), APP, SINGLE), "crash", advice=True).findings
     assert finding.advice.remedy == "replicas"
+
+
+def test_a_service_without_users_also_forwards_to_pods_that_are_not_ready():
+    api = changed(server("api"), "Service", {"spec.publishNotReadyAddresses": True})
+    web = server("web", env=[{"name": "API_URL", "value": "http://api:8080"}])
+    assert weaknesses([*web, *api], "bad-release") == ["unready-addresses"]

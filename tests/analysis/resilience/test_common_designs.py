@@ -30,6 +30,7 @@ def test_a_variable_makes_a_database_a_dependency():
     env = [{"name": "DATABASE_URL", "value": "postgres://db:80/app"}]
     report = report_of([workload("web", container={"env": env}), service("web"), *DATABASE], "lost-dependency")
     assert (report.services, report.rows[0].verdict) == (("default/web",), "failed")
+    assert report.rows[0].workloads == ("Deployment/default/web",)
     assert report.has_calculated_failures
 
 

@@ -70,6 +70,7 @@ def test_a_missing_safeguard_gives_the_finding_for_its_field(case):
     assert (finding.weakness, finding.path) == (weakness, path)
     assert finding.subject.startswith(kind if values else APP)
     assert finding.is_worst_placement == (weakness == "no-spreading")
+    assert ("does not delay its own shutdown" in finding.text) == (weakness == "no-pre-stop")
     has_patch = weakness not in WITHOUT_PATCH and design != "database"
     assert bool(finding.advice) == has_patch, finding.outcome
     assert finding.outcome.startswith("With " if has_patch else "No patch: ")
@@ -88,14 +89,16 @@ def test_a_single_database_loses_its_data_and_does_not_hide_its_caller():
     assert report.extra_rows == ()
 
 
-def test_a_claim_that_blocks_a_rollout_gets_the_recreate_strategy():
+@pytest.mark.parametrize("is_lucky", [False, True])
+def test_a_claim_that_blocks_a_rollout_gets_the_recreate_strategy(is_lucky):
     values = {
         "spec.replicas": 1,
         f"{POD}.volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}],
         f"{CONTAINER}.volumeMounts": [{"name": "data", "mountPath": "/data"}],
     }
     objects = [*changed(server("web"), APP, values), named("v1", "PersistentVolumeClaim", "data", **DISK)]
-    (finding,) = report_of(objects, "rollout", advice=True).findings
+    (finding,) = report_of(objects, "rollout", advice=True, nodes=3 if is_lucky else 6).findings
+    assert finding.cost.endswith("if it is scheduled to another node.") == is_lucky
     assert (finding.weakness, finding.advice.remedy) == ("claim-blocks-rollout", "recreate")
     assert finding.outcome.startswith("With the patch, it stops for")
 
@@ -118,6 +121,7 @@ def test_a_sidecar_needs_a_probe_unless_it_only_exports_metrics():
         service["spec"]["ports"].append({"name": name, "port": port})
     report = report_of([deployment, service], "bad-release")
     assert [each.text for each in report.findings] == ["The container admin of web has no readiness probe."]
+    assert report.findings[0].cost.endswith("requests that need the container admin fail.")
     assert [name.rpartition("/")[2] for name in report.rows[0].targets] == ["main", "admin"]
 
 

@@ -85,7 +85,7 @@ def test_a_comparison_has_the_rows_of_both_runs_and_only_the_changed_fields():
         ({"rows": (NODE, SPIKE)}, "Not judged: spike."),
         ({"extra_rows": (SPIKE,)}, "Not judged: spike."),
         ({"rows": (replace(NODE, unjudged=("cut short",)),)}, "Could be worse: node."),
-        ({"untested": (Assumption("db"),)}, "1 workload is untested."),
+        ({"untested": (Assumption("db"),)}, "1 part of the input is untested."),
         ({"options": Options(faults=("node",))}, "Selected faults: node."),
     ],
 )

@@ -13,7 +13,7 @@ from core.analysis.resilience.findings.failures import Failure, failures_in
 from core.analysis.resilience.findings.sentences import effect_of
 from core.analysis.resilience.manifests import BadInput, Manifests
 from core.analysis.resilience.results import Advice, Figures, Finding, Impact, Options, Progress, Row
-from core.analysis.resilience.table import WORST, Table
+from core.analysis.resilience.table import NOT_PLACED, WORST, Table
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
@@ -127,6 +127,8 @@ class Trial:
 
     def helps(self, failure: Failure) -> bool:
         """Return whether the fault costs clearly less, in complete runs that do not rely on a stand-in's fast start."""
+        if any(row.fault == failure.run.key and row.reason == NOT_PLACED for row in self.after.extra_rows):
+            return False
         runs = [each for each in self.after.results if each.hits(self.workload)]
         repeated = [each for each in runs if each.fault == failure.run.fault]
         after = self._worst(self.after, failure.run.key)

@@ -12,6 +12,7 @@ from core.analysis.resilience.findings.weaknesses import UNAVOIDABLE, WEAKNESSES
 from core.analysis.resilience.manifests import Document
 from core.analysis.resilience.results import Finding, Impact
 from core.analysis.resilience.table import Result
+from core.lib.language import noted
 
 FAULT_ORDER = {fault: index for index, fault in enumerate(EVENTS)}
 
@@ -57,6 +58,10 @@ def _cause(workload: Workload, failure: Failure) -> tuple[Weakness, Field]:
 
 def _finding(workload: Workload, failure: Failure, weakness: Weakness, document: Document, field: Field) -> Finding:
     run = failure.run
+    text = weakness.text.format(name=workload.name, replicas=workload.replicas, container=field.container)
+    is_handover = weakness.key == "no-pre-stop" or (weakness.key == "no-readiness-probe" and not run.target.defect)
+    if is_handover and run.application.stand_ins[failure.workload]:
+        text = noted("{finding} The report assumes that the program does not delay its own shutdown.", finding=text)
     return Finding(
         workload=failure.workload,
         weakness=weakness.key,
@@ -65,7 +70,7 @@ def _finding(workload: Workload, failure: Failure, weakness: Weakness, document:
         path=field.path,
         file=document.file,
         line=document.line_of(field.path),
-        text=weakness.text.format(name=workload.name, replicas=workload.replicas, container=field.container),
+        text=text,
         cost=cost_of(failure),
         outcome="" if weakness.remedies else weakness.no_patch,
         figures=failure.figures,

@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from math import ceil
 
+from core.analysis.resilience.advice.workloads import Workload
+from core.analysis.resilience.findings.fields import pinned
 from core.analysis.resilience.results import Figures, Impact
 from core.analysis.resilience.table import Result
 from core.lib.kube.objects import key_of, labels_of
@@ -46,6 +48,15 @@ class Failure:
         return self.figures.outage_share >= DOWN_SHARE
 
     @property
+    def sidecar(self) -> str:
+        """The container with the defect of a release, unless it is the first one."""
+        workload, _, name = self.run.target.name.rpartition("/")
+        if workload != self.workload:
+            return ""
+        first = self.run.application.workloads[workload]["spec"]["template"]["spec"]["containers"][0]
+        return "" if name == first["name"] else name
+
+    @property
     def has_service(self) -> bool:
         """Whether a Service that the report judges selects the workload."""
         return bool(self.run.application.services_of(self.workload))
@@ -84,8 +95,18 @@ def _failures(run: Result) -> Iterator[Failure]:
         yield Failure(name, run, _impact(figures), figures)
     for name in measured.lost_data:
         yield Failure(name, run, Impact.DATA_LOSS, measured.workloads.get(name, Figures()))
-    for name in measured.blocking:
+    for name in measured.blocking or _blocked_elsewhere(run):
         yield Failure(name, run, Impact.BLOCKED, Figures())
+
+
+def _blocked_elsewhere(run: Result) -> list[str]:
+    """Return the Deployment whose rollout has finished only because the new Pod landed on the node with its disk."""
+    name = run.target.rollout
+    if not (name.startswith("Deployment/") and run.target.experiment and name in run.application.attached):
+        return []
+    workload = Workload(run.application.workloads[name], [])
+    is_placed = pinned(workload) or "podAffinity" in workload.pod_spec.get("affinity", ())
+    return [] if workload.max_unavailable or is_placed else [name]
 
 
 def _at_entries(run: Result) -> dict[str, Figures]:

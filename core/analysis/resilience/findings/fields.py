@@ -4,8 +4,7 @@ import re
 from typing import NamedTuple
 
 from core.analysis.resilience.advice.workloads import Workload
-from core.analysis.resilience.measuring.safeguards import always_passes
-from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
+from core.analysis.resilience.measuring.safeguards import always_passes, ignores_readiness
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import HOSTNAME
 from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
@@ -134,10 +133,8 @@ def missing_hook(workload: Workload) -> Field | None:
 
 def unready_addresses(workload: Workload) -> Field | None:
     """A Service with a virtual IP that also forwards to Pods that are not ready."""
-    name = "publishNotReadyAddresses"
-    shared = (each for each in workload.services() if POD_NAME_LABEL not in each["spec"]["selector"])
-    proxied = (each for each in shared if each["spec"].get("clusterIP") != "None")
-    return next((Field(each, f"spec.{name}") for each in proxied if each["spec"].get(name)), None)
+    services = filter(ignores_readiness, workload.services())
+    return next((Field(each, "spec.publishNotReadyAddresses") for each in services), None)
 
 
 def _servers(workload: Workload) -> list[Obj]:

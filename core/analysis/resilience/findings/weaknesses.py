@@ -303,6 +303,13 @@ WEAKNESSES = (
         no_patch=noted("This affects only the nodes whose Pods restart."),
     ),
     Weakness(
+        "capacity",
+        noted("{name} has too little estimated capacity for a traffic spike."),
+        fields.replicas,
+        ("spike",),
+        no_patch=noted("No patch: run a load test before you add replicas or CPU."),
+    ),
+    Weakness(
         "unexplained",
         noted("{name} has a failure that no known weakness explains."),
         fields.whole,

@@ -74,6 +74,7 @@ class Application:
     calls       the Services that each workload calls;  assumed  those with a call that is not simulated
     unrelated   the workloads and Services that no row counts: idle ones, and those outside `Options.services`
     host_paths  the stores whose data stays behind when a Pod moves to another node
+    attached    the workloads with a disk that can move, but that only one node can mount at a time
     """
 
     workloads: dict[str, Obj]
@@ -100,6 +101,7 @@ class Application:
     assumed: set[str] = field(default_factory=set)
     unrelated: set[str] = field(default_factory=set)
     stores: dict[str, Store] = field(default_factory=dict)
+    attached: set[str] = field(default_factory=set)
     host_paths: set[str] = field(default_factory=set)
 
     @property

@@ -6,7 +6,7 @@ from core.analysis.incidents.selection import selects
 from core.analysis.resilience.measuring.application import Application, Target
 from core.analysis.resilience.measuring.availability import PodState, Sample, failing_share
 from core.analysis.resilience.measuring.requests import RequestCounter, Series, figures_of_shares
-from core.analysis.resilience.measuring.safeguards import has_unknown_hook, pre_stop_hooks
+from core.analysis.resilience.measuring.safeguards import has_unknown_hook, ignores_readiness, pre_stop_hooks
 from core.analysis.resilience.results import Figures
 from core.lib.kube.pods import container_statuses, node_of
 
@@ -99,13 +99,20 @@ class Outages:
             services = application.services_of(name)
             unseen = [pod for pod in dead if pod.workload == name and services & application.assumed]
             if services:
-                shares[name] = failing_share(sample.pods_of(name) + unseen)
+                shares[name] = max(self._failing_share(each, sample.pods_of(name) + unseen) for each in services)
             else:
                 shares[name] = float(not sample.is_available(name, application.workloads[name]))
         for name in application.assumed:
             pods = [pod for each in application.backends[name] for pod in sample.pods_of(each)]
-            shares[name] = failing_share([pod for pod in pods + dead if selects(application.services[name], pod.obj)])
+            shares[name] = self._failing_share(
+                name, [pod for pod in pods + dead if selects(application.services[name], pod.obj)]
+            )
         return shares | dict.fromkeys(self.without_majority, 1.0)
+
+    def _failing_share(self, service: str, pods: list[PodState]) -> float:
+        if ignores_readiness(self.application.services[service]):
+            pods = [pod._replace(is_ready=True, is_deleting=False) for pod in pods if pod.obj["status"].get("podIP")]
+        return failing_share(pods)
 
     def _check_members(self, name: str) -> None:
         store = self.application.stores.get(name)

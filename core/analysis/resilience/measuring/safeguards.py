@@ -5,6 +5,7 @@ A run cannot always show this: a stand-in starts at once, and some Services get 
 
 import re
 
+from core.kubernetes.controllers.workloads.ordinals import POD_NAME_LABEL
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import serving_containers
 
@@ -25,6 +26,13 @@ def is_probed(service: Obj, pod: Obj) -> bool:
             if container in servers or request.get("port") in ports:
                 return True
     return False
+
+
+def ignores_readiness(service: Obj) -> bool:
+    """Return whether a Service balances its virtual IP over Pods that are not ready, too."""
+    spec = service["spec"]
+    is_balanced = spec.get("clusterIP") != "None" and POD_NAME_LABEL not in spec["selector"]
+    return is_balanced and bool(spec.get("publishNotReadyAddresses"))
 
 
 def always_passes(probe: Obj) -> bool:

@@ -100,9 +100,17 @@ def _survey(
         for name, obj in workloads.items()
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
-    application = replace(application, is_first_baseline=False, stores=stores)
+    application = replace(application, is_first_baseline=False, stores=stores, attached=set(_attached(runner, own)))
     application = replace(application, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)
+
+
+def _attached(runner: Runner, pods: list[Obj]) -> Iterator[str]:
+    volumes = (each for each in runner.all("persistentvolumes") if each["spec"]["accessModes"] == ["ReadWriteOnce"])
+    disks = {claimed_by(each) for each in volumes if not each["spec"].keys() & {"hostPath", "local", "nfs"}}
+    for pod in pods:
+        if any(f"{key_of(pod).namespace}/{claim}" in disks for claim in claims_of(pod).values()):
+            yield workload_of(pod)
 
 
 def _host_paths(runner: Runner, application: Application) -> Iterator[str]:

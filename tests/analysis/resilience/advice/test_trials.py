@@ -10,11 +10,12 @@ from core.analysis.resilience.advice import trials
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import Baseline, deploy
 from core.analysis.resilience.findings.attribution import diagnose
+from core.analysis.resilience.findings.failures import failures_in
 from core.analysis.resilience.manifests import read_files
 from core.analysis.resilience.measuring.application import Target
 from core.analysis.resilience.measuring.run import Measurement
 from core.analysis.resilience.results import FIRST_BASELINE, Figures, Incident, Options, Row, Verdict
-from core.analysis.resilience.table import Result, Table
+from core.analysis.resilience.table import NOT_PLACED, Result, Table
 from tests.support.analysis.resilience.advice.examples import budget, web
 
 WORKLOADS = ("Deployment/default/web",)
@@ -94,3 +95,16 @@ def test_the_baseline_of_a_game_day_gets_advice_in_its_rows():
     *_, report = analyze(manifests_of(web()), Options(faults=("drain",), baseline=FIRST_BASELINE), workers=1)
     assert (report.findings, report.extra_rows) == (None, ())
     assert ["replicas" in each.remedy for each in report.rows[0].advice] == [True]
+
+
+def test_a_worst_placement_that_cannot_be_built_proves_no_gain():
+    (failure,) = failures_in([run("node", 100)._replace(packed=WORKLOADS)])
+    trial = trials.Trial(WORKLOADS[0], ("spread",), None, None, table_of([run("node", 10)]))
+    assert trial.helps(failure)
+    trial.after.extra_rows.append(Row("worst-node", "", Verdict.NOT_JUDGED, reason=NOT_PLACED))
+    assert not trial.helps(failure)
+
+
+def test_a_failure_in_a_spike_is_about_capacity():
+    (diagnosis,) = diagnose(manifests_of(web()).documents, [run("spike", 100)])
+    assert diagnosis.finding.weakness == "capacity"

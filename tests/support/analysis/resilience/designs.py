@@ -97,8 +97,10 @@ def text_of(objects):
     return yaml.dump_all(map(clone, objects), sort_keys=False)
 
 
-def report_of(objects, *faults, advice=False):
-    *_, report = analyze(read_files({"app.yaml": text_of(objects).encode()}), Options(faults=faults, advice=advice))
+def report_of(objects, *faults, advice=False, **options):
+    *_, report = analyze(
+        read_files({"app.yaml": text_of(objects).encode()}), Options(faults=faults, advice=advice, **options)
+    )
     assert report.start_incident is None
     return report
 
