@@ -40,6 +40,8 @@ def row_of(fault: Fault, application: Application, runs: Sequence[tuple[Target, 
     rate = max(application.rates.values(), default=1)
     worst = max(rows, key=lambda row: _severity(row, rate))
     blocked = [row for row in (worst, *rows) if row.blockers]
+    if blocked and not worst.blockers and not application.is_first_baseline:
+        worst = replace(worst, target_title=fault.title)
     return replace(
         worst,
         verdict=Verdict.BLOCKED if blocked else worst.verdict,

@@ -24,6 +24,16 @@ MOUNT = {f"{CONTAINER}.volumeMounts": [{"name": "data", "mountPath": "/data"}]}
 REDIS = server("kv", "redis:7", 6379)[:2]
 
 
+def binding(role):
+    return {
+        "apiVersion": "rbac.authorization.k8s.io/v1",
+        "kind": "RoleBinding",
+        "metadata": {"name": "app"},
+        "roleRef": {"kind": "ClusterRole", "name": role},
+        "subjects": [{"kind": "ServiceAccount", "name": "default"}],
+    }
+
+
 def weaknesses(objects, fault):
     return [each.weakness for each in avoidable(report_of(objects, fault))]
 
@@ -43,14 +53,7 @@ def test_the_services_of_single_members_get_no_users():
 
 def test_a_controller_has_no_users_and_an_unknown_failover():
     objects = changed(server("sync"), "Service", {"spec.ports": [{"name": "metrics", "port": 8080}]})
-    binding = {
-        "apiVersion": "rbac.authorization.k8s.io/v1",
-        "kind": "RoleBinding",
-        "metadata": {"name": "sync"},
-        "roleRef": {"kind": "ClusterRole", "name": "edit"},
-        "subjects": [{"kind": "ServiceAccount", "name": "default"}],
-    }
-    report = report_of([*objects, binding], "crash")
+    report = report_of([*objects, binding("edit")], "crash")
     assert (report.services, report.findings, report.rows[0].verdict) == ((), (), Verdict.NOT_JUDGED)
 
 
@@ -95,3 +98,25 @@ def test_a_service_without_users_also_forwards_to_pods_that_are_not_ready():
     api = changed(server("api"), "Service", {"spec.publishNotReadyAddresses": True})
     web = server("web", env=[{"name": "API_URL", "value": "http://api:8080"}])
     assert weaknesses([*web, *api], "bad-release") == ["unready-addresses"]
+
+
+def test_a_claim_template_replaces_the_volume_of_its_name():
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+    objects = changed(DESIGNS["quorum"], "StatefulSet", {f"{POD}.volumes": volumes})
+    assert weaknesses(objects[:2], "drain") == ["no-budget"]
+
+
+def test_a_server_that_delegates_authorization_may_need_etcd():
+    (row,) = report_of([*server("web", "nginx:1.27", 80), binding("system:auth-delegator")], "quorum").rows
+    assert (row.verdict, row.reason) == (Verdict.NOT_JUDGED, "Deployment web may depend on the Kubernetes API.")
+
+
+def test_a_patch_does_not_promise_an_instant_failover():
+    controller = changed(server("sync"), APP, {f"{POD}.topologySpreadConstraints": None})[0]
+    (finding,) = report_of([controller, binding("edit")], "node", advice=True).findings
+    assert "another Pod can take over" in finding.outcome
+
+
+def test_a_hook_that_is_not_simulated_gives_no_finding_in_a_drain():
+    objects = server("web", lifecycle={"preStop": {"exec": {"command": ["/app/leave"]}}})
+    assert weaknesses(objects, "drain") == []

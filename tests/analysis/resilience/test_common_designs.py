@@ -3,7 +3,7 @@
 import pytest
 
 from core.analysis.resilience.advice import trials
-from tests.support.analysis.resilience.designs import DISK, named, report_of
+from tests.support.analysis.resilience.designs import DISK, changed, named, report_of
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -40,3 +40,19 @@ def test_one_trial_gives_a_patch_to_each_server_beside_a_database(monkeypatch):
     servers = [obj for name in ("web", "api") for obj in (workload(name, container={}), service(name))]
     (row,) = report_of([*servers, *DATABASE], "drain", advice=True).rows
     assert (len(row.advice), len(copies)) == (2, 1)
+
+
+def test_a_finding_names_the_disk_that_prevents_a_recovery():
+    (finding,) = report_of(DATABASE, "node").findings
+    assert "disk stays attached" in finding.text
+
+
+def test_a_row_does_not_blame_one_rollout_for_the_block_of_another():
+    blocked = changed(DATABASE, "Deployment", {"spec.strategy": None})
+    (row,) = report_of([*blocked, workload("web", container={}), service("web")], "rollout").rows
+    assert (row.verdict, row.target_title) == ("blocked", row.title)
+
+
+def test_a_row_names_a_workload_that_only_loses_data():
+    (row,) = report_of([workload("db", container={"image": "acme/couchdb:3"})], "rollout").rows
+    assert row.workloads == ("Deployment/default/db",)

@@ -20,6 +20,7 @@ from core.lib.language import noted
 
 TRYING = noted("Trying remedies")
 WITH_PATCH, WITH_WHOLE_PATCH = noted("With the patch"), noted("With all changes of its patch")
+FAILOVER = noted("another Pod can take over. The time for that is not simulated.")
 NOT_TRIED = noted("No patch: the changed application does not run on the same nodes under the same load.")
 NO_GAIN = noted("No patch: the usual change did not clearly help on a copy.")
 HARMFUL = noted("No patch: the usual change made the fault {name} worse on a copy.")
@@ -122,7 +123,10 @@ class Trial:
         if not self.helps(shown):
             return replace(diagnosis.finding, outcome=NO_GAIN)
         condition = WITH_PATCH if len(self.remedies) == 1 else WITH_WHOLE_PATCH
-        outcome = f"{condition}, {effect_of(self._worst(self.after, shown.run.key))}"
+        remaining = self._worst(self.after, shown.run.key)
+        repeated = (each for each in self.after.results if each.fault == shown.run.fault)
+        needs_failover = not remaining and any(self.workload in each.measured.uncertain for each in repeated)
+        outcome = f"{condition}, {FAILOVER if needs_failover else effect_of(remaining)}"
         return replace(diagnosis.finding, outcome=outcome, advice=self.advice(shown.run.key))
 
     def helps(self, failure: Failure) -> bool:

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from core.analysis.resilience.faults.fault import Fault, about_images, experiment
-from core.analysis.resilience.measuring.application import Application, Target
+from core.analysis.resilience.faults.fault import Fault, about_images, experiment, listed
+from core.analysis.resilience.measuring.application import Application, Doubt, Target, label_of
 from core.lib.language import noted
 
 SECONDS = 90
@@ -16,8 +16,11 @@ def targets(application: Application) -> Iterator[Target]:
     """Yield etcd."""
     verb = "pause" if application.is_kubeadm else "kill"  # a kubelet would restart a killed member at once
     fault = experiment(*(f"{verb} {member} for {SECONDS}s" for member in application.etcd_majority))
+    doubt = about_images(USES_API, application.api_clients)
+    if delegating := sorted(application.delegating - application.unrelated):
+        doubt = Doubt(USES_API.format(images=listed(map(label_of, delegating))))
     if application.workloads:
-        yield Target("etcd", TITLE, fault, SECONDS + AFTERWARD, doubt=about_images(USES_API, application.api_clients))
+        yield Target("etcd", TITLE, fault, SECONDS + AFTERWARD, doubt=doubt)
 
 
 FAULT = Fault("quorum", TITLE, targets)

@@ -67,8 +67,10 @@ def budget(workload: Workload) -> Field:
 
 
 def exclusive_claim(workload: Workload) -> Field | None:
-    """A claim that all its Pods mount, although only one node can."""
-    claims = (each for each in workload.exclusive_volumes() if "persistentVolumeClaim" in each)
+    """A claim that all its Pods mount, although only one node can. A claim template replaces the volume of its name."""
+    own = {each.get("name") for each in maps_at(workload.spec, "volumeClaimTemplates.metadata")}
+    volumes = (each for each in workload.exclusive_volumes() if each["name"] not in own)
+    claims = (each for each in volumes if "persistentVolumeClaim" in each)
     return next((in_pod(workload, f"volumes[{workload.pod_spec['volumes'].index(each)}]") for each in claims), None)
 
 

@@ -192,6 +192,17 @@ WEAKNESSES = (
     ),
     Weakness(
         "one-replica",
+        noted(
+            "{name} has one replica, whose disk stays attached to a lost node until you delete that node or the Pod."
+        ),
+        fields.replicas,
+        ("node",),
+        lambda workload, failure: workload.is_single and failure.workload in failure.run.application.attached,
+        (Impact.NO_RECOVERY,),
+        no_patch=noted("No patch: more replicas help only if they share or replicate its data."),
+    ),
+    Weakness(
+        "one-replica",
         noted("{name} has one replica."),
         fields.replicas,
         DISRUPTIONS + RELEASES,

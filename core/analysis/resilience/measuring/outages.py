@@ -91,7 +91,8 @@ class Outages:
         stopped = [pod for pod in self._stopped if application.services_of(pod.workload)]
         may_kill = self.target.experiment and self.target.experiment.text and not self.target.drain
         if not may_kill:  # a Pod that is killed runs no hook
-            hooked = {pod.workload for pod in stopped if has_unknown_hook(pod.obj)}
+            deleted = [pod for pod in sample.pods.values() if pod.is_deleting and application.services_of(pod.workload)]
+            hooked = {pod.workload for pod in stopped + deleted if has_unknown_hook(pod.obj)}
             self.unknown_hooks.update(filter(application.stand_ins.get, hooked))
         dead = [pod for pod in stopped if pod.workload not in application.stores and not pre_stop_hooks(pod.obj)]
         shares = {}

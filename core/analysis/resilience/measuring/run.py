@@ -154,10 +154,8 @@ class Run:
         workloads = {}
         if not self.application.is_first_baseline:
             workloads = self.outages.own_figures(self.counter, self.second)
-            affected = (
-                tuple(sorted({*workloads, *(pod.workload for pod in self._awaited())} - self.application.unrelated))
-                or affected
-            )
+            harmed = {*workloads, *self.outages.lost_data, *(pod.workload for pod in self._awaited())}
+            affected = tuple(sorted(harmed - self.application.unrelated)) or affected
             worst = max(services.values(), key=lambda each: each.failed, default=figures)
             figures = replace(figures, outage_share=worst.outage_share)
         return Measurement(

@@ -57,7 +57,7 @@ def _survey(
     services = {name_of(each): each for each in all_services if any(selects(each, pod) for pod in own)}
     stand_ins = {name: list(filter(_is_stand_in, tasks.get(name, ()))) for name in workloads}
     callers = _images(task for each in stand_ins.values() for task in each if not _is_database(task))
-    api_clients = {workload_of(pod) for pod in own if _has_role(runner, pod)}
+    api_clients = {workload_of(pod) for pod in own if _roles(runner, pod)}
 
     counter = RequestCounter(runner, generators)
     runner.run(SECONDS)
@@ -101,7 +101,8 @@ def _survey(
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
     application = replace(application, is_first_baseline=False, stores=stores, attached=set(_attached(runner, own)))
-    application = replace(application, host_paths=set(_host_paths(runner, application)))
+    delegating = {workload_of(pod) for pod in own if "system:auth-delegator" in _roles(runner, pod)}
+    application = replace(application, delegating=delegating, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)
 
 
@@ -206,14 +207,15 @@ def _images(tasks: Iterable[Task]) -> tuple[str, ...]:
     return tuple(sorted({task.spec.image.removeprefix(f"{DOCKER_HUB}/").removeprefix("library/") for task in tasks}))
 
 
-def _has_role(runner: Runner, pod: Obj) -> bool:
+def _roles(runner: Runner, pod: Obj) -> set[str]:
     account = "ServiceAccount", key_of(pod).namespace, pod["spec"].get("serviceAccountName")
-    return any(
-        (subject["kind"], subject.get("namespace") or key_of(binding).namespace, subject["name"]) == account
+    return {
+        binding["roleRef"]["name"]
         for resource in BINDINGS
         for binding in runner.all(resource)
         for subject in binding.get("subjects") or ()
-    )
+        if (subject["kind"], subject.get("namespace") or key_of(binding).namespace, subject["name"]) == account
+    }
 
 
 def _selected(service: Obj, pods: list[Obj]) -> set[str]:
