@@ -29,7 +29,8 @@ def _add_replicas(workload: Workload) -> None:
     if autoscaler is None:
         workload.spec["replicas"] = REPLICAS
     elif autoscaler["spec"]["maxReplicas"] > workload.replicas:
-        autoscaler["spec"]["minReplicas"] = min(REPLICAS, autoscaler["spec"]["maxReplicas"])
+        can_still_scale = autoscaler["spec"]["maxReplicas"] > REPLICAS
+        autoscaler["spec"]["minReplicas"] = REPLICAS if can_still_scale else REPLICAS - 1
 
 
 def _spread(workload: Workload) -> None:

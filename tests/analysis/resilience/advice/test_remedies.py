@@ -71,9 +71,10 @@ def test_an_embedded_database_rules_out_replicas(value, is_embedded):
         assert ("replicas" not in remedies(web(settings, container=container))) == is_embedded
 
 
-def test_the_replicas_of_an_autoscaled_workload_go_into_its_autoscaler():
+@pytest.mark.parametrize("most", [2, 3])
+def test_the_replicas_of_an_autoscaled_workload_go_into_its_autoscaler(most):
     target = {"kind": "Deployment", "name": "web"}
-    objects = web(named_web("autoscaling/v2", "HorizontalPodAutoscaler", scaleTargetRef=target, maxReplicas=2))
+    objects = web(named_web("autoscaling/v2", "HorizontalPodAutoscaler", scaleTargetRef=target, maxReplicas=most))
     (change,) = next(each.changes for each in all_candidates(objects) if each.remedies == ("replicas",))
     assert change.patch() == {"spec": {"minReplicas": 2}}
 
