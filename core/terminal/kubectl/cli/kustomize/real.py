@@ -9,7 +9,7 @@ from django.conf import settings
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize.loading import Kustomization, Source
 from core.terminal.kubectl.cli.line import Refused
-from core.terminal.kubectl.cli.sandbox import Sandbox, open_sandbox
+from core.terminal.kubectl.cli.sandbox import BaseSandbox, open_sandbox
 from core.terminal.kubectl.manifest.documents import TEXT_MAX, size_error
 from core.terminal.kubectl.process import Process
 from core.terminal.kubectl.threads import compute
@@ -35,7 +35,7 @@ async def build(process: Process, kustomization: Kustomization) -> str:
     return output.decode(errors="replace")
 
 
-def stage(sandbox: Sandbox, kustomization: Kustomization) -> str:
+def stage(sandbox: BaseSandbox, kustomization: Kustomization) -> str:
     """Write a kustomization into a new directory, and return its name. JSON leaves Kustomize no other way to read it."""
     directory = sandbox.new_name(kustomization.directory)
     (sandbox.home / directory).mkdir()
