@@ -37,6 +37,7 @@ os.kill(os.getpid(), 9)
 
 @pytest.fixture(scope="module", autouse=True)
 def as_web_process():
+    launcher._socket_name.cache_clear()  # an earlier test may have had other folders than a new process has
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(launcher, "is_web_process", True, raising=False)
         yield
