@@ -16,6 +16,7 @@ from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.passing_checks import CAUSE, passing_checks
 from tests.support.teaching.labs.drills.exams import fail, four_tasks, outcomes
 from tests.support.teaching.labs.drills.runs import NAME, Learner, broken_cluster
+from tests.support.wall_clock import stop_wall_clock
 
 __all__ = ["four_tasks", "passing_checks"]
 
@@ -106,6 +107,18 @@ def test_the_wait_for_a_set_up_is_given_back_once(monkeypatch, wall_clock):
     with timing.stopped_for_set_up(second_click.exam_id):  # as another web process does
         spent_after_opening(4, 10)
     assert spent() == 15
+
+
+def test_a_restart_does_not_give_a_set_up_back_again():
+    wall = stop_wall_clock()
+    Assigned("exam/cka").open()
+    timing.beat_all()
+    exam = Exam.objects.get()
+    with timing.stopped_for_set_up(exam.pk):
+        wall.time += 2
+    wall.time += 1
+    timing.credit_restart()
+    assert Exam.objects.get().deadline - exam.deadline == pytest.approx(3)
 
 
 def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
