@@ -53,7 +53,7 @@ def stopped_for_set_up(exam_id: int) -> Iterator[None]:
     before, started, entered = running.first(), WallClock().wall(), commands.count()
     yield
     with turn(), transaction.atomic():
-        beat(running)  # a restart gives back the time since the last heartbeat, which must not include the block
+        beat(running.exclude(heartbeat=None))  # or a restart would give the same time back again
         exam = running.select_for_update().first()
         if before is None or exam is None or commands.count() != entered:
             return
