@@ -1,4 +1,4 @@
-"""Every stage script that ships, played in virtual time: what a caption claims came true before it was shown."""
+"""Parsing and playing demo scripts. `demos/test_catalog.py` plays the built-in ones."""
 
 from pathlib import Path
 from typing import Any
@@ -8,84 +8,13 @@ import pytest
 from core.lib.kube.pods import is_ready
 from core.models import DemoRun
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import PAUSE, read_script
+from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
 from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.parsing.presentation import Presentation
-from core.web.dashboard.application.document import Query, document_of
-from core.web.dashboard.parts.names import DETAIL
-from core.web.dashboard.parts.rendering import detail_of, html_of
-from tests.support.scenarios import transcript
-from tests.support.teaching.labs.pictures import text_of
 from tests.support.teaching.labs.playing import VirtualHand, settle, shown
-from tests.support.web.dashboard.recorded_site import in_virtual_time
 
 pytestmark = pytest.mark.long
-
-FIVE_MINUTES = 300.0
-
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", sorted(SHIPPED.glob("*.txt")), ids=lambda path: path.stem)
-def test_script_is_true_from_the_first_caption_to_the_last(path: Path, rewrite: bool) -> None:
-    script = read_script(path)
-    play, hand = shown(script)
-    said: list[str] = [""]  # to `cluster`
-    for number in range(len(script.acts)):
-        settle(play, hand)
-        assert not play.row.problem, f"{path.name}, act {number + 1}: {play.row.problem}"
-        assert "{" not in play.caption
-        for part in filter(DETAIL.fullmatch, script.presentation(number, play.row.known).parts):
-            assert detail_of(hand.look(), part).groups, part
-        said += [output for _, output in play.said]
-        play.go_on(number)
-    transcript.run(path, lambda words, given: said.pop(0), rewrite=rewrite)
-    letters = sum(len(act.caption) for act in script.acts)
-    assert hand.waited + letters / 17 + PAUSE * len(script.acts) < FIVE_MINUTES
-
-
-DRAWN = {
-    # words of a caption → what the open part or the Application view shows
-    "**queue**": "queue full",
-    "queue fills": "queue full",
-    "**CPU limit**": "limit 200m",
-    "**throttles**": "throttled",
-    "One at first": "rounded up to 2",
-    "**maxReplicas**": "range 1 to 6",
-    "**maxUnavailable**": "maxUnavailable: 25%",
-    "**DNAT**": "DNAT 10.244.",
-    "**at random**": "4 requests",
-    "answer all ten": "4 requests",
-    "old addresses": "no Pod on this node has the address",
-    "its node's Lease": "heartbeat",
-    "**tolerates**": "toleration ends in",
-}
-
-
-def in_the_picture(hand: VirtualHand) -> object:
-    view = hand.look()
-    return [is_ready(pod) for pod in view.objects.all("pods", "default")], view.status["etcd"]["leader"]
-
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", sorted(SHIPPED.glob("*.txt")), ids=lambda path: path.stem)
-def test_scene_shows_what_it_names_until_the_presenter_moves_on(path: Path) -> None:
-    script = read_script(path)
-    play, hand = shown(script)
-    for number in range(len(script.acts)):
-        settle(play, hand)
-        assert not play.row.problem, play.caption
-        before = in_the_picture(hand)
-        if hand.speed:
-            hand.world.run(12 * hand.speed)
-        assert in_the_picture(hand) == before, play.caption
-        scene = script.presentation(number, play.row.known)
-        with in_virtual_time(hand.world):
-            drawn = "".join(html_of(detail_of(hand.look(), part)) for part in scene.parts)
-            if scene.level == "application":
-                drawn += text_of(document_of(hand.look(), Query(scene.focus)))
-        assert [text for words, text in DRAWN.items() if words in play.caption and text not in drawn] == []
-        play.go_on(number)
 
 
 def test_five_ship_in_their_order() -> None:

@@ -1,10 +1,11 @@
 """Demo scripts, which a presenter plays on a live cluster, one scene for each key press.
 
 A script has the syntax and the actions of `core.teaching.labs.runner`. Its comments are the captions, and blank lines
-separate the scenes. To add a demo, add a text file to `shipped/`.
+separate the scenes. To add a demo, add a text file to `core/teaching/catalog/demos/`.
 
     script, script_registry     parsing a script, and the built-in ones
     playback, views             the progress of a demo, and its page
+    virtual                     plays a whole demo in virtual time
 
 Start with: `script.py`.
 """

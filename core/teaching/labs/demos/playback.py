@@ -18,6 +18,7 @@ from core.teaching.labs.demos.script import DemoScene, Script
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.runner.actions import ActionContext, ActionFailed, ActionPending, ScriptAction, filled
 from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
+from core.terminal.workstation.task_files import decode_files, encode_files
 
 WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
 NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
@@ -26,7 +27,8 @@ NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the clus
 class Playback:
     """One running demo. `driver` applies its actions to the cluster."""
 
-    def __init__(self, row: DemoRun, script: Script, driver: ClusterDriver) -> None:
+    def __init__(self, row: DemoRun, script: Script, driver: ClusterDriver, *, can_go_back: bool = True) -> None:
+        self.can_go_back = can_go_back
         self.row = row
         self.script = script
         self.driver = driver
@@ -93,7 +95,7 @@ class Playback:
             return
         if not self._move(act=at + 1, line=0, busy=True, waits=None, problem=""):
             return
-        if self.act.actions:
+        if self.act.actions and self.can_go_back:
             kept = checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, f"{self.script.title}, {at + 1}")
             self._note(kept=kept.pk, since=self.row.since, said=[])
         else:
@@ -139,6 +141,7 @@ class Playback:
             if not self._move(busy=True):
                 return False
         context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
+        context.files = decode_files(self._files())
         problem = ""
         try:
             said = action.do(context)
@@ -149,7 +152,7 @@ class Playback:
                 self._move(waits=now)
             return False
         except Declined as error:
-            said, problem = str(error), "" if action.is_to_fail else str(error)
+            said, problem = str(error), "" if action.expects(error) else str(error)
         except (ActionFailed, BadExpression) as error:
             said, problem = "", str(error)
         return self._conclude(action, context, said.rstrip("\n"), problem)
@@ -164,10 +167,15 @@ class Playback:
         }
         if not problem:
             changes |= {"line": self.row.line + 1, "waits": None}
-        if not self._move(**changes):
-            return False
-        self._note(**{**self._record(), "said": [*self.said, [filled(action.typed, context.known), said]]})
-        return not problem
+        record = {**self._record(), "said": [*self.said, [filled(action.typed, context.known), said]]}
+        if (files := encode_files(context.files)) != self._files():
+            record["files"] = files
+        return self._move(**changes, acts={**self.row.acts, str(self.row.act): record}) and not problem
+
+    def _files(self) -> dict[str, str]:
+        """Return the workstation's home directory. Each scene that changes it stores a copy."""
+        records = (self.row.acts.get(str(scene), {}) for scene in range(self.row.act, -1, -1))
+        return next((record["files"] for record in records if "files" in record), {})
 
     def _since(self) -> Mark:
         """Return the position of the script's last change, or the current position if it has made none."""

@@ -16,6 +16,7 @@ its actions, and then one caption.
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby, takewhile
+from math import ceil
 from pathlib import Path
 from typing import Any
 
@@ -32,11 +33,13 @@ from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_a
 from core.teaching.labs.runner.scenario import Exchange, parse
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
+SEED = 1
 PAUSE_OPTION = "--pause-scenes"
 OPTIONS = (*SHAPE, PAUSE_OPTION)
 FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
+PREDICTION = 15.0  # seconds in which it answers a question
 AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
@@ -55,11 +58,17 @@ class DemoScene:
 
     actions: tuple[ScriptAction, ...]
     caption: str
+    line: int = 1  # of the caption
 
     def say(self, known: dict[str, Any], translations: Translations) -> str:
         """The caption for its reader, with what has a name by now."""
         numbers = {name: decimal(spoken(value)) for name, value in known.items() if isinstance(value, float)}
         return filled(translations.say(self.caption), known | numbers)
+
+    @property
+    def is_prediction(self) -> bool:
+        """Whether the caption ends with a bold question for the audience."""
+        return self.caption.endswith("?**")
 
     @property
     def needs_clock(self) -> bool:
@@ -88,11 +97,18 @@ class Script:
     acts: tuple[DemoScene, ...]
     translations: Translations = field(default_factory=Translations, compare=False)
     pauses_scenes: bool = True
+    file: str = ""
+    line: int = 1  # of the `cluster` command
 
     @cached_property
+    def seconds(self) -> float:
+        """The time that it takes to present the captions. Waiting for the cluster comes on top."""
+        return sum(len(act.caption) / LETTERS + PAUSE + PREDICTION * act.is_prediction for act in self.acts)
+
+    @property
     def minutes(self) -> int:
-        """That it takes to read and to think; what is waited for comes on top."""
-        return round(sum(len(act.caption) / LETTERS + PAUSE for act in self.acts) / 60) or 1
+        """The duration on the demo's card, rounded up to allow for the waiting."""
+        return ceil(self.seconds / 60)
 
     def speed_before(self, scene: int) -> float | None:
         """Return the speed that the script has set when a scene begins, if any."""
@@ -161,7 +177,7 @@ def read_script(path: Path) -> Script:
         pauses = options[PAUSE_OPTION] == "yes"
     else:
         pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
-    script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses)
+    script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
     _check_names(path.name, script, acts)
     return script
 
@@ -199,7 +215,7 @@ def _act(place: str, paragraph: list[Exchange]) -> DemoScene:
         raise BadLab(place, paragraph[-1].line, NO_CAPTION)
     for _, problem in misfits(caption(remarks)):
         raise BadLab(place, remarks[0].line, problem)
-    return DemoScene(tuple(_action(place, each) for each in actions), caption(remarks))
+    return DemoScene(tuple(_action(place, each) for each in actions), caption(remarks), remarks[0].line)
 
 
 def _action(place: str, exchange: Exchange) -> ScriptAction:

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET, require_POST
 from core.models import Cluster, DemoRun
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.script import SEED, Script
 from core.teaching.labs.demos.script_registry import script_named
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
@@ -45,7 +45,7 @@ def begin(request: HttpRequest, script: str) -> HttpResponse:
 
 def start_demo(script: Script) -> Cluster:
     """Create the cluster of a demo. Raises BadCluster."""
-    cluster = gallery.begin(script.beginning, gallery.free_name(script.name))
+    cluster = gallery.begin(script.beginning, gallery.free_name(script.name), SEED)
     DemoRun.objects.create(cluster=cluster, script=script.name)
     return cluster
 

@@ -1,6 +1,8 @@
 """The commands of a demo script. Each is parsed when the script is read, and runs when its scene is played.
 
 kubectl create configmap one    run a command, and show its output
+$ curl web | head -1            run a line of bash on the workstation, and show its output
+file web.yaml                   write the input lines to a file in the workstation's home directory
 kill etcd-0                     inject or recover from a fault: any verb of docs/reference/faults.md
 within 10s EXPRESSION           wait up to this long for the expression to be true
 let leader = EXPRESSION         store a value as {leader} in the script, and as answers.leader in CEL
@@ -16,18 +18,21 @@ focus service/default/web       fill the Application view with these subjects, i
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
+from pathlib import PurePosixPath
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import NothingThere
 from core.lib.language import noted
+from core.linux.kernel.encoding import from_text
+from core.linux.kernel.inodes import DIRECTORY, FILE, Inode, Tree
 from core.simulator.engine.clock import SPEEDS
 from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.labs.cel_context import CelContext, Mark
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, subject_problem
-from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver, Declined
+from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver, Declined, NeedsShell
 from core.teaching.labs.runner.scenario import Exchange
 from core.web.dashboard.inspect.registry import PANELS
 from core.web.dashboard.parts.names import parts_problem
@@ -35,11 +40,15 @@ from core.web.dashboard.parts.names import parts_problem
 PATIENCE = 10.0  # virtual seconds in which something must be sayable that is to have a name
 NAME = re.compile(r"\{([a-z]+)\}")
 TIME = re.compile(r"(\d+(?:\.\d+)?)s")
+PATH = re.compile(r"(?:\.?\w[\w.-]*/)*\.?\w[\w.-]*")
+PATH_MAX = 255
 
 LATE = noted("this condition was not met within {seconds:g} s: {text}")
 NO_TIME = "{word!r} is not a duration; write it in seconds, as in 10s"
 NO_NAME = "expected `let name = EXPRESSION`, with a name of lowercase letters"
 NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
+NO_PATH = "`file` needs a relative path, as in `file web.yaml`"
+NO_LINE = "`$` needs a command, as in `$ ls`"
 NO_PANEL = "unknown panel {kind!r}"
 NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
 
@@ -52,6 +61,10 @@ class ActionFailed(Exception):
     """The action has failed. The message says why."""
 
 
+class ShellFailed(Declined):
+    """A line of bash has exited with an error. The message is its output."""
+
+
 @dataclass(slots=True)
 class ActionContext:
     """The state in which an action runs.
@@ -59,12 +72,14 @@ class ActionContext:
     since    the script's last change to the cluster; `began`, `history` and `journal` start there
     known    the values that `let` has stored
     waited   virtual seconds since the action was first tried
+    files    the workstation's home directory
     """
 
     driver: ClusterDriver
     since: Mark
     known: dict[str, Any]
     waited: float = 0.0
+    files: Tree = field(default_factory=dict)
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression now. Raises NotYet or BadExpression."""
@@ -84,12 +99,14 @@ class ScriptAction:
 
     typed   the command line
     said    the output that the script expects
+    given   its input lines
     """
 
     line: int
     typed: str
     said: str
     do: Do
+    given: str = ""
 
     @property
     def word(self) -> str:
@@ -109,7 +126,11 @@ class ScriptAction:
     @property
     def is_to_fail(self) -> bool:
         """Whether the script expects an error."""
-        return self.said.startswith(DECLINES)
+        return self.word != "$" and self.said.startswith(DECLINES)
+
+    def expects(self, error: Declined) -> bool:
+        """Return whether the script allows for this error. In the shell, any expected output does."""
+        return bool(self.said) if isinstance(error, ShellFailed) else self.is_to_fail
 
 
 def read_action(exchange: Exchange) -> ScriptAction:
@@ -117,8 +138,9 @@ def read_action(exchange: Exchange) -> ScriptAction:
     word, _, rest = exchange.command.partition(" ")
     if word not in WORDS:
         raise ValueError(f"unknown action {word!r}; choose from: {', '.join(WORDS)}")
-    do = WORDS[word](exchange.command if word in TURNS else rest.strip(), "\n".join(exchange.given))
-    return ScriptAction(exchange.line, exchange.command, "\n".join(exchange.expected), do)
+    given = "\n".join(exchange.given)
+    do = WORDS[word](exchange.command if word in TURNS else rest.strip(), given)
+    return ScriptAction(exchange.line, exchange.command, "\n".join(exchange.expected), do, given)
 
 
 def filled(text: str, known: dict[str, Any]) -> str:
@@ -134,7 +156,42 @@ def spoken(value: Any) -> str:
 
 
 def _kubectl(typed: str, given: str) -> Do:
-    return lambda context: context.driver.kubectl(filled(typed, context.known), f"{given}\n" if given else "")
+    def do(context: ActionContext) -> str:
+        try:
+            return context.driver.kubectl(filled(typed, context.known), given and f"{given}\n", context.files)
+        except NeedsShell:
+            return _shell(typed, given)(context)
+
+    return do
+
+
+def _shell(typed: str, given: str) -> Do:
+    line = typed.removeprefix("$").strip()
+    if not line:
+        raise ValueError(NO_LINE)
+
+    def do(context: ActionContext) -> str:
+        stdin = given and filled(f"{given}\n", context.known)
+        result, context.files = context.driver.bash(filled(line, context.known), stdin, context.files)
+        if result.status:
+            raise ShellFailed(result.output.strip() or f"exit status {result.status}")
+        return result.output
+
+    return do
+
+
+def _file(path: str, given: str) -> Do:
+    if len(path) > PATH_MAX or not PATH.fullmatch(path):
+        raise ValueError(NO_PATH)
+
+    def do(context: ActionContext) -> str:
+        target, now = PurePosixPath("/", from_text(path)), context.driver.now()
+        for parent in target.parents:
+            context.files[str(parent)] = Inode(DIRECTORY, mode=0o755, mtime=now)
+        context.files[str(target)] = Inode(FILE, from_text(filled(f"{given}\n", context.known)), mtime=now)
+        return ""
+
+    return do
 
 
 def _turn(typed: str, given: str) -> Do:
@@ -247,9 +304,11 @@ def _seconds(word: str) -> float:
     return float(found[1])
 
 
-TURNS = frozenset({"kubectl", *VERBS})
+TURNS = frozenset({"kubectl", "$", *VERBS})
 WORDS: dict[str, Callable[[str, str], Do]] = {
     "kubectl": _kubectl,
+    "$": _shell,
+    "file": _file,
     "within": _within,
     "let": _let,
     "run": _run,

@@ -3,18 +3,29 @@
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
 from core.lib.language import noted
+from core.linux.kernel.encoding import to_text
+from core.linux.kernel.inodes import FILE, Tree
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.injection import dispatch
 from core.simulator.engine.loop import control
 from core.simulator.faults import NothingToDo, UnknownTarget
+from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.inputs import with_manifests
 from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import Refused, read
 from core.terminal.kubectl.client import Client
+from core.terminal.workstation.shell_result import ShellResult
 
 DECLINES = ("Error", "error")
 """The prefixes of output that reports an error."""
+SHELL_VERBS = ("exec", "cp", "config", "kustomize")
+SHELL_FLAGS = frozenset({"kustomize", "from-file", "from-env-file", "cert", "key", "stdin"})
+
+
+class NeedsShell(Exception):
+    """A kubectl command has not run, because it needs the workstation."""
 
 
 class Declined(Exception):
@@ -22,7 +33,7 @@ class Declined(Exception):
 
 
 class ClusterDriver:
-    """Acts on a live cluster as the user `login`. Tests subclass it to use virtual time."""
+    """Acts on a live cluster as the user `login`. Subclasses use virtual time."""
 
     def __init__(self, cluster: Cluster, login: str = "") -> None:
         self.cluster = cluster
@@ -41,13 +52,13 @@ class ClusterDriver:
         """Return the API client that the script uses. Raises ApiError."""
         return Client.of(self.cluster, self.login)
 
-    def kubectl(self, typed: str, text: str) -> str:
-        """Run the built-in kubectl and return its output up to the first wait. Raises Declined."""
+    def kubectl(self, typed: str, text: str, files: Tree | None = None) -> str:
+        """Run the built-in kubectl and return its output up to the first wait. Raises Declined or NeedsShell."""
         from core.terminal.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
 
         printed = ""
         try:
-            command = parse_command(read(typed).words[1:], text)
+            command = _with_files(parse_command(read(typed).words[1:], text), files or {})
             for piece in perform(self.client(), command):
                 if piece is None:
                     break
@@ -59,6 +70,10 @@ class ClusterDriver:
         if printed.startswith(DECLINES):
             raise Declined(printed)
         return printed
+
+    def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
+        """Run a line on a new workstation with this home directory. Return its result, and the files afterward."""
+        raise NotImplementedError
 
     def turn(self, verb: str, *ends: str) -> str:
         """Inject or recover from a fault, and return the result message. Raises Declined."""
@@ -78,3 +93,22 @@ class ClusterDriver:
             return
         control.set_speed(self.cluster, speed)
         control.resume(self.cluster)
+
+
+def _with_files(command: Command, files: Tree) -> Command:
+    """Read the plain files of `-f` and `--patch-file`. Raises NeedsShell for any other use of the workstation."""
+
+    def content(path: str) -> str:
+        inode = files.get(f"/{path}")
+        if inode is None or inode.kind != FILE:
+            raise NeedsShell
+        return to_text(inode.data)
+
+    if command.verb in SHELL_VERBS or SHELL_FLAGS & command.flags.keys():
+        raise NeedsShell
+    if path := command.value("patch-file"):
+        command = command.with_flags({"patch-file": [], "patch": [content(path)]})
+    paths = command.listed("filename")
+    if paths in ([], ["-"]):
+        return command
+    return with_manifests(command, [Manifest(path, content(path)) for path in paths])

@@ -114,6 +114,12 @@ class VirtualCluster(Runner, ClusterDriver):
         self.run(0)
         return result
 
+    def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
+        """Run a line on a new workstation with this home directory. Return its result, and the files afterward."""
+        self.reset_workstation(files)
+        with self:
+            return self.shell(line, stdin), self.home_files()
+
     def play(self, script: Script, *, ignores_errors: bool = False) -> None:
         """Run a script. Raises ScriptFailed, unless it `ignores_errors`."""
         known: dict[str, Any] = {}

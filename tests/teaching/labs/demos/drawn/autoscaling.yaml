@@ -1,0 +1,5 @@
+"**queue**": "queue full"
+"**CPU limit**": "limit 200m"
+"**throttles**": "throttled"
+"One at first": "rounded up to 2"
+"**maxReplicas**": "range 1 to 6"

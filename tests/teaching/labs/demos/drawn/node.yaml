@@ -1,0 +1,2 @@
+"its node's Lease": "heartbeat"
+"**tolerates**": "toleration ends in"

@@ -1,0 +1,2 @@
+"**maxUnavailable**": "maxUnavailable: 25%"
+"answer all ten": "4 requests"
