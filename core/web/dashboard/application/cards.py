@@ -8,7 +8,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import template_of
 from core.analysis.references.model import Address, Kind, Reference, State
 from core.lib.kube.objects import Obj, controller_of
-from core.lib.kube.pods import containers_of, workload_of
+from core.lib.kube.pods import container_statuses, containers_of, workload_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import tr, trn
 from core.web.dashboard.application.fields import shortened, values_at
@@ -92,7 +92,7 @@ class Cards:
                 continue
             owner, status = controller_of(pod), self._statuses.of("pods", pod)
             stacks = owners[f"{address[1]}/{owner['kind']}/{owner['name']}" if owner else address[1]]
-            images = tuple(container.get("image") for container in containers_of(pod["spec"]))
+            images = _images(pod)
             is_separate = path_of(address) in separate
             key: Hashable = (status, images, frozenset(traits[address])) if owner and not is_separate else address
             if key not in stacks and len(stacks) >= STACKS_MAX and not is_separate:
@@ -161,6 +161,12 @@ class Cards:
         if card.tone or self._statuses.of(address[0], self.objects[address])[1] != "wait":
             self.by_address[address] = card
             card.subjects.append(subject_of(address))
+
+
+def _images(pod: Obj) -> Hashable:
+    """Return the image and digest of each container. After a second push, one tag can stand for two digests."""
+    digests = {name: status.get("imageID") for name, status in container_statuses(pod).items()}
+    return tuple((container.get("image"), digests.get(container["name"])) for container in containers_of(pod["spec"]))
 
 
 def _traits(references: Sequence[Reference]) -> dict[Address, set[Hashable]]:

@@ -74,7 +74,7 @@ DETAILS = {
     "deployments": "spec.selector spec.strategy.rollingUpdate.*",
     "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",
     "ingressclasses": "spec.controller",
-    "nodes": "status.nodeInfo.kubeletVersion",
+    "nodes": "status.nodeInfo.kubeletVersion status.images.*",
     "persistentvolumeclaims": "spec.accessModes",
     "persistentvolumes": "spec.accessModes",
     "replicasets": "spec.replicas status.replicas",
@@ -148,7 +148,9 @@ def field_row(path: Path, value: Any) -> Row:
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
         case str() if name in ("imageID", "volumeName") and names[0] != "data":
-            value = shortened(value.rpartition("@")[2], ID_MAX, tail=4)
+            value = _short_id(value)
+        case {"names": [str(image_id), str(tag)]} if names == ["status", "images"]:
+            key, value = f"{tag.rpartition('/')[2]} →", _short_id(image_id)
         case {"path": {"value": prefix}} if name == "matches":
             headers = (text_of(part) for at, part in values_at(value, ["headers", "*", "*"]) if at[-1] != "type")
             value = " ".join([text_of(prefix), *headers])
@@ -161,6 +163,10 @@ def field_row(path: Path, value: Any) -> Row:
         case {"key": taint} if name in ("taints", "tolerations"):
             value, note = f"{taint}={value.get('value', '')}".removesuffix("="), text_of(value.get("effect", ""))
     return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value)), shortened(note), path=path)
+
+
+def _short_id(identifier: str) -> str:
+    return shortened(identifier.rpartition("@")[2], ID_MAX, tail=4)
 
 
 def text_of(value: Any, depth: int = 0) -> str:

@@ -15,6 +15,7 @@ from core.lib.kube.resources import REGISTRY
 from core.simulator.faults import act
 from core.teaching.labs.loading.loader import read_lab
 from core.web.common.access.rights import Permission
+from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.fields import field_rows
 from core.web.dashboard.application.objects import objects_of, subject_of
@@ -377,3 +378,18 @@ def test_a_cronjob_shows_its_schedule_once(world):
     subject = "object/cronjobs.batch/default/report"
     for document in (drawn(world), drawn(world, subject), drawn(world, opened=[subject])):
         assert text_of(document).count("@daily") == 1
+
+
+def test_pods_with_one_tag_and_two_digests_do_not_share_a_card(world):
+    view = ClusterView.of(world.cluster)
+    pods = {address: clone(obj) for address, obj in objects_of(view).items() if address[:2] == ("pods", "default")}
+    pods[min(pods)]["status"]["containerStatuses"][0]["imageID"] = "docker.io/library/nginx@sha256:other"
+    cards = Cards(view, pods, opened=())
+    cards.stack_pods([], separate=())
+    assert [cards.of(address).count for address in sorted(pods)] == [1, 2, 2]
+
+
+def test_an_open_node_lists_the_digest_of_each_cached_tag():
+    node = {"status": {"images": [{"names": [f"docker.io/cafe/menu@sha256:{'ab' * 32}", "docker.io/cafe/menu:1"]}]}}
+    (row,) = field_rows("nodes", node, is_open=True)
+    assert (row.key, row.value) == ("menu:1 →", "sha256:ababab…abab")
