@@ -46,7 +46,8 @@ export class DiagramFocus {
       Boolean(found?.has(subject)) ||
       highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
     const hasFocus = document.body.hasAttribute('data-has-focus');
-    return { expanded, selected, isPinned, hasFocus, hasSubjects: highlights.length > 0, firstStep: this.step.index };
+    const hasSubjects = highlights.length > 0 || document.body.classList.contains('showing');
+    return { expanded, selected, isPinned, hasFocus, hasSubjects, firstStep: this.step.index };
   }
 
   /**

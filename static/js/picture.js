@@ -126,14 +126,15 @@ export class Picture {
   /** Follow the size of the pane, the level and the size of the cluster. In one pane the scale only shrinks, so a rollout does not pulse. */
   fit(state) {
     const isBig = this.page.dataset.big === 'true';
-    const grow = growth(innerWidth, innerHeight, isBig);
+    const { offsetWidth: pageWidth, offsetHeight: pageHeight } = this.page; // a printed demo does not have the window's size
+    const grow = growth(pageWidth, pageHeight, isBig);
     if (grow !== this.grow) this.page.style.setProperty('--grow', grow);
     this.grow = grow;
     const { offsetWidth: width, offsetHeight: height } = this.viewport; // a scroll bar lies in the drawing's margin
     this.isShown = width > 0 && height > 0; // not in a collapsed pane, nor at the level `objects`
-    const pane = String([width, height, innerWidth, innerHeight, isBig, level(), this.open, this.part]);
+    const pane = String([width, height, pageWidth, pageHeight, isBig, level(), this.open, this.part]);
     if (pane === this.pane && state.tables === this.drawn?.tables) return;
-    const best = this.isShown ? scale(state, width, height, typeFor(innerHeight, isBig), level(), this.open, this.part) : 1;
+    const best = this.isShown ? scale(state, width, height, typeFor(pageHeight, isBig), level(), this.open, this.part) : 1;
     if (pane === this.pane && best >= this.scale) return;
     this.pane = pane;
     this.focus.forgetStep();

@@ -1,15 +1,12 @@
 // A stage script on the live stage: one key, or a presenter's remote, goes on and back. The server does what an act says and knows how
 // far it is; here its caption is shown, what it speaks of is lit, and while an act waits for something it is asked again.
 import { say, token } from './commands.js';
+import { KEYS, presentScene, removeLinks } from './demo/scene.js';
 import { tr } from './language.js';
-import { present } from './presentation.js';
-import { dim, light } from './spotlight.js';
 
 const EVERY = 400; // milliseconds between two looks at an act that waits
 const LATE = 9000; // and that a caption waits at most for the picture, which takes its time in slow motion
 const GLANCE = 2000; // and that a caption shows if the presenter moved on before it appeared
-const WHO = 'script';
-const KEYS = { PageDown: 'on', ArrowRight: 'on', ArrowDown: 'on', ' ': 'on', PageUp: 'back', ArrowLeft: 'back', ArrowUp: 'back' };
 const WRITES = 'input, textarea, select, dialog[open], [contenteditable], [role=slider], #shell';
 const PICTURE = '#stage svg .hit'; // there arrows lead from thing to thing
 
@@ -82,14 +79,10 @@ document.addEventListener('told', ({ detail }) => {
 /** The picture follows the caption; what waits is looked at again. */
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
-  const { act, level, layout, highlight, focus, parts, opens, waits, clockState } = told.dataset;
-  present({ level: act === arranged ? '' : level, parts: act === arranged ? null : parts.split(' '), highlight: highlight.split(' ').filter(Boolean), focus: focus.split(' ').filter(Boolean),
-    isDefaultFocus: !focus || focus.startsWith(highlight) }); // the default focus begins with the highlights
+  const { act, layout, opens, waits, clockState } = told.dataset;
+  presentScene(told, act !== arranged);
   if (layout && act !== arranged) document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout } }));
   arranged = act;
-  const links = [...told.querySelectorAll('[data-points]')].map((link) => link.dataset.points);
-  if (links.length && !highlight && waits === undefined) light(links, WHO);
-  else dim(WHO);
   if (queued === 'on' && told.querySelector('[role=alert]')) queued = ''; // the presenter must see that an action failed
   if (opens !== opened && waits === undefined) {
     opened = opens;
@@ -116,10 +109,8 @@ box.addEventListener('click', (event) => {
 
 const inspector = document.getElementById('inspector');
 
-/** A panel that the script opened is only for reading, so its links become text. */
 function simplifyPanel() {
-  if (!inspector.toggleAttribute('data-scripted', inspector.dataset.here === opened)) return;
-  for (const link of inspector.querySelectorAll('button.link, a:not(.button, .proof)')) link.replaceWith(...link.childNodes);
+  if (inspector.toggleAttribute('data-scripted', inspector.dataset.here === opened)) removeLinks(inspector);
 }
 new MutationObserver(simplifyPanel).observe(inspector, { attributeFilter: ['data-here'], childList: true, subtree: true });
 

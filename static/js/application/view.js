@@ -123,7 +123,7 @@ export class ApplicationView {
     this.isShown = this.scroller.offsetWidth > 0;
     if (!this.isShown) this.schedule.invalidate('change');
     if (!this.content || !this.isShown) return;
-    const zoom = typeFor(innerHeight, document.body.dataset.big === 'true') / SMALLEST;
+    const zoom = typeFor(document.body.offsetHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
     const content = withFailures(this.content);
     const cards = content.cards.map((card) => ({

@@ -18,7 +18,7 @@
  * @property {boolean} [hasParts] Whether a node shows its components.
  * @property {(subject: string) => boolean} [isPinned] Whether a subject is selected, highlighted or found by a filter.
  * @property {boolean} [hasFocus] Whether a step or scene sets `focus`.
- * @property {boolean} [hasSubjects] Whether a step or scene names subjects.
+ * @property {boolean} [hasSubjects] Whether a step names subjects, or a demo is running.
  * @property {Set<string>} [expanded] The groups that the user has unfolded: `node/NAME` and `control-plane`.
  * @property {number} [firstStep] The folding step to keep, although an earlier one fits.
  * @property {import('../model/traffic-summary.js').TrafficSummary} [traffic]

@@ -30,6 +30,9 @@
 
   document.documentElement.style.opacity = '0'; // until it has its styles
   addEventListener('DOMContentLoaded', async () => {
+    // An open document in a frame delays the `load` event, so that a program that prints the page waits for its content.
+    const frame = document.head.appendChild(document.createElement('iframe'));
+    frame.contentDocument?.open();
     try {
       await start();
     } catch (error) {
@@ -37,6 +40,8 @@
       throw error;
     } finally {
       document.documentElement.style.opacity = '';
+      frame.contentDocument?.close();
+      frame.remove();
     }
   });
 }

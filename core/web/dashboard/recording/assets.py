@@ -8,12 +8,14 @@ import posixpath
 import re
 from base64 import b64encode
 
+from django.templatetags.static import static
+
 from core.lib.instance.paths import STATIC
 from core.web.common.static import served_bytes
 
 ENTRY, STYLES = "js/recording/page.js", "css/recording.css"
 REPLACEMENTS = "js/recording/replacements/"
-NEED_A_SERVER = ("js/export/", "js/editor/", "js/matrix/", "js/terminal/")
+NEED_A_SERVER = ("js/export/", "js/editor/", "js/matrix/view.js", "js/terminal/")
 UNUSED_LIBRARIES = ("codemirror", "htmx", "xterm")
 ICON_PREFIX = "icon-"  # some icons have the ID of an element of the page
 
@@ -29,10 +31,10 @@ def source_of(path: str) -> str:
     return served_bytes(STATIC / path).decode()
 
 
-def player_files() -> dict[str, str]:
+def player_files(entry: str = ENTRY, styles: str = STYLES) -> dict[str, str]:
     """Return the text of each file that the player can load, by its path."""
     files: dict[str, str] = {}
-    waiting = [ENTRY, STYLES]
+    waiting = [entry, styles]
     while waiting:
         path = waiting.pop()
         if path not in files and not path.startswith(NEED_A_SERVER):
@@ -67,6 +69,11 @@ def _base64(path: str) -> str:
 def icon_sprite() -> str:
     """Return the icons as inline SVG."""
     return source_of("vendor/icons.svg").replace('<symbol id="', f'<symbol id="{ICON_PREFIX}')
+
+
+def with_inline_icons(html: str) -> str:
+    """Point the icons in rendered HTML at `icon_sprite`."""
+    return html.replace(f"{static('vendor/icons.svg')}#", f"#{ICON_PREFIX}")
 
 
 def licenses() -> str:

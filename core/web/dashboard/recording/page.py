@@ -7,7 +7,6 @@ from typing import Any
 
 import orjson
 from django.template.loader import render_to_string
-from django.templatetags.static import static
 
 from core.lib.language import ENGLISH, language
 from core.simulator.engine.history.past import cluster_then, position_at
@@ -45,25 +44,28 @@ def content_of(period: Period) -> Any:
 
 
 def recording_of(period: Period) -> bytes:
-    """Return the HTML file, in the current language. The template gets no request, so it cannot leak a session."""
+    """Return the HTML file, in the current language."""
+    context = {"menu_template": "recording/menu.html", "cluster": {"name": period.cluster.name}}
+    return standalone_page("recording/player.html", context, content_of(period), assets.ENTRY, assets.STYLES)
+
+
+def standalone_page(template: str, context: dict[str, Any], content: Any, entry: str, styles: str) -> bytes:
+    """Return a file in which the module `entry` plays `content`. Without a request, it cannot leak a session."""
     scripts = ["js/theme.js", *([] if language() == ENGLISH else [f"locale/{language()}.js"])]
     payload = {
-        "files": assets.player_files() | {path: assets.source_of(path) for path in scripts},
-        "styles": assets.STYLES,
-        "scripts": [*scripts, assets.ENTRY],
-        "content": content_of(period),
+        "files": assets.player_files(entry, styles) | {path: assets.source_of(path) for path in scripts},
+        "styles": styles,
+        "scripts": [*scripts, entry],
+        "content": content,
     }
-    context = {
+    context = context | {
         "base_template": "recording/base.html",
-        "menu_template": "recording/menu.html",
         "is_recording": True,
         "may": "look",
-        "cluster": {"name": period.cluster.name},
         "nonce": secrets.token_hex(16),
         "payload": b64encode(gzip.compress(orjson.dumps(payload), 6, mtime=0)).decode(),
         "loader": assets.source_of("js/recording/loader.js"),
         "icons": assets.icon_sprite(),
         "licenses": assets.licenses(),
     }
-    page = render_to_string("recording/player.html", context)
-    return page.replace(f"{static('vendor/icons.svg')}#", f"#{assets.ICON_PREFIX}").strip().encode()
+    return assets.with_inline_icons(render_to_string(template, context)).strip().encode()

@@ -53,16 +53,19 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
         return gone(request, str(error), subject or kind)
     template, panel = found
     was = view.now - cluster.started if view.is_past else None
-    fallback = f"{TEMPLATES}/panel.html"  # for a panel without a template of its own
-    templates = [f"{TEMPLATES}/{template}.html", fallback]
     context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
     context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
     context["buttons"] = action_bar(panel)
     context["part"] = part_about(view, kind, subject)
     context["is_drill"] = EXPLANATIONS in view.hidden
-    response = render(request, templates, context)
+    response = render(request, panel_templates(template), context)
     response.headers["Cache-Control"] = "no-store"
     return response
+
+
+def panel_templates(name: str) -> list[str]:
+    """Return a panel's own template, and the fallback for a panel without one."""
+    return [f"{TEMPLATES}/{name}.html", f"{TEMPLATES}/panel.html"]
 
 
 def requested_view(request: HttpRequest, cluster: Cluster) -> ClusterView:

@@ -116,6 +116,13 @@ function isPaintedOver({ left, top, right, bottom }) {
   return canvas.getContext('2d').getImageData(...area).data.some(Boolean);
 }
 
+function scrollingViews() {
+  return [...document.querySelectorAll('#stage [data-scrolls]')].filter(isVisible).flatMap((view) => {
+    const [x, y] = [view.scrollWidth - view.clientWidth, view.scrollHeight - view.clientHeight];
+    return Math.max(x, y) > TOLERANCE ? [`${nameOf(view.closest('[id]'))} scrolls by ${x} × ${y} px`] : [];
+  });
+}
+
 function outOfSight(subjects) {
   const pane = document.getElementById('drawing');
   const isInSight = (element) => !leaves(element.getBoundingClientRect(), pane.getBoundingClientRect());

@@ -10,6 +10,8 @@ VIEWPORTS: dict[str, ViewportSize] = {
     "phone": {"width": 390, "height": 844},
 }
 _SCRIPT = Path(__file__).with_suffix(".js").read_text()
+_SMALL_TEXT = (Path(__file__).parents[3] / "web/dashboard/small_text.js").read_text()
+SMALLEST_TEXT = 0.022  # of the window's height, as docs/reference/dashboard.md promises
 
 
 def overlapping_panes(page: Page) -> list[str]:
@@ -35,6 +37,17 @@ def crossed_labels(page: Page, within: str) -> list[str]:
 def out_of_sight(page: Page, subjects: list[str]) -> list[str]:
     """Return the subjects that have no card in the visible part of the diagram, alone or in an unhealthy group."""
     return _run(page, "outOfSight(within.split(' ').filter(Boolean))", " ".join(subjects))
+
+
+def small_text(page: Page) -> list[str]:
+    """Return a message for each visible text that is too small for a projector."""
+    assert page.viewport_size
+    return list(page.evaluate(_SMALL_TEXT, SMALLEST_TEXT * page.viewport_size["height"]))
+
+
+def scrolling_views(page: Page) -> list[str]:
+    """Return a message for each view of the diagram that does not fit into its pane."""
+    return _run(page, "scrollingViews()")
 
 
 def _run(page: Page, call: str, within: str = "") -> list[str]:

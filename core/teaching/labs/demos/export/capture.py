@@ -1,0 +1,124 @@
+"""Records what the page of a live demo would receive in each scene. `static/js/demo/types.js` describes a frame."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.template.loader import render_to_string
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.errors import Expired
+from core.lib.language import speaking
+from core.models import Cluster
+from core.simulator.engine.lifecycle.servers import server_of
+from core.teaching.labs.demos.export.diagram import diagram_of, panel_html
+from core.teaching.labs.demos.views import told
+from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.labs.parsing.presentation import Presentation
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import TooOld, read_batch, status_at, status_of
+from core.web.dashboard.feed.snapshot import snapshot
+
+Frame = dict[str, Any]
+
+FRAME_GAP = 0.12  # the least time between two frames, as a share of the time that the scene has taken so far
+READING_POLLS = 20  # after a caption, if the clock keeps running
+
+
+@dataclass
+class Scene:
+    """`still` is the frame that the caption describes. `caption` and `panel` are HTML."""
+
+    before: list[Frame] = field(default_factory=list)
+    still: Frame = field(default_factory=dict)
+    after: list[Frame] = field(default_factory=list)
+    caption: str = ""
+    panel: str = ""
+
+
+def capture(demo: VirtualDemo, languages: Sequence[str]) -> Iterator[dict[str, Scene]]:
+    """Play the demo, and yield each scene in all languages. The cluster's start is left out. Raises DemoFailed."""
+    play, recorders = demo.playback, [_Recorder(demo, code) for code in languages]
+    began = last = 0.0
+    for is_final in demo.steps():
+        number = play.row.act
+        if number and (is_final or demo.wall_seconds - last >= FRAME_GAP * (last - began)):
+            last = demo.wall_seconds
+            for recorder in recorders:
+                recorder.record_motion(number)
+        if not is_final:
+            continue
+        scenes = {recorder.language: recorder.end_scene(number) for recorder in recorders}
+        for _ in range(READING_POLLS if _keeps_running(demo) else 0):
+            demo.poll()
+            for recorder in recorders:
+                scenes[recorder.language].after.append(recorder.frame(number))
+        yield scenes
+        began = last = demo.wall_seconds
+        if number + 1 < len(demo.script.acts):
+            for recorder in recorders:
+                recorder.record_motion(number + 1)
+
+
+def _keeps_running(demo: VirtualDemo) -> bool:
+    """Whether the audience watches the cluster while it reads the caption."""
+    script, play = demo.script, demo.playback
+    return bool(demo.driver.speed and (not script.pauses_scenes or play.act.arguments("speed")))
+
+
+class _Recorder:
+    """Reads the feed in one language."""
+
+    def __init__(self, demo: VirtualDemo, language: str) -> None:
+        self.demo = demo
+        self.language = language
+        self.motion: list[tuple[Presentation, Frame]] = []
+        self.position = Position(0, 0)
+        self.status: dict[str, Any] = {}
+        self.speed = 1.0
+        self.diagram: tuple[object, Frame] = None, {}
+
+    def record_motion(self, number: int) -> None:
+        self.motion.append((self._presentation(number), self.frame(number, is_whole=not self.motion)))
+
+    def end_scene(self, number: int) -> Scene:
+        scene = Scene(still=self.frame(number, is_whole=True))
+        for presentation, frame in self.motion:
+            is_known = presentation == self._presentation(number)  # a later `let` can name a subject
+            scene.before.append(frame if is_known else frame | {"diagram": None})
+        if scene.before and scene.before[0]["snapshot"]["at"] == scene.still["snapshot"]["at"]:
+            scene.before = []
+        self.motion = []
+        with speaking(self.language):
+            context = told(self.demo.playback)
+            scene.caption = render_to_string("labs/caption.html", context)
+            scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
+        return scene
+
+    def frame(self, number: int, *, is_whole: bool = False) -> Frame:
+        """Return the changes since the last frame, or a snapshot if it `is_whole`."""
+        cluster, presentation = self._cluster(), self._presentation(number)
+        self.speed = self.demo.driver.speed or self.speed
+        with speaking(self.language):
+            message = self._message(cluster, is_whole)
+            version = presentation, self.position, message["now"]
+            if version != self.diagram[0]:
+                self.diagram = version, diagram_of(ClusterView.of(cluster), presentation)
+        return {message["t"]: message, "diagram": self.diagram[1], "wall": self.demo.wall_seconds, "speed": self.speed}
+
+    def _message(self, cluster: Cluster, is_whole: bool) -> dict[str, Any]:
+        server, status, message = server_of(cluster.pk), status_of(cluster), None
+        if not is_whole:
+            with suppress(TooOld, Expired):
+                changed = {part: value for part, value in status.items() if value != self.status[part]}
+                message = read_batch(server, self.position) | {"status": changed, "status_at": list(status_at(cluster))}
+        message = message or snapshot(server)
+        self.position, self.status = Position(*message["at"]), status
+        return message
+
+    def _cluster(self) -> Cluster:
+        return Cluster.read(self.demo.driver.cluster.pk)
+
+    def _presentation(self, number: int) -> Presentation:
+        return self.demo.script.presentation(number, self.demo.playback.row.known)

@@ -1,0 +1,55 @@
+"""Computes what the page of a live demo requests beside its feed."""
+
+from typing import Any
+
+import orjson
+from django.template.loader import render_to_string
+
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.teaching.labs.parsing.presentation import Presentation
+from core.web.common.access.rights import Permission
+from core.web.dashboard.application.cache import document_json
+from core.web.dashboard.application.document import Query
+from core.web.dashboard.inspect.panel_access import as_seen, why_not
+from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.inspect.selection import select_panel
+from core.web.dashboard.matrices.model import Filters
+from core.web.dashboard.matrices.selection import MATRICES, matrix_of
+from core.web.dashboard.outlook import report_of
+from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.rendering import detail_of, html_of
+from core.web.dashboard.recording.assets import with_inline_icons
+from core.web.dashboard.views.inspector import panel_templates
+
+READ_ONLY = frozenset({Permission.LOOK})
+DRAWN_FIELDS = ("tones", "failing_pods", "failures", "problems", "marks")  # of the incident report
+
+
+def diagram_of(view: ClusterView, presentation: Presentation) -> dict[str, Any]:
+    """Return the incident report, and the part, matrix or document that the scene shows, as JSON."""
+    level, report = presentation.level, report_of(view, may_work=False)
+    diagram: dict[str, Any] = {"report": {name: report[name] for name in DRAWN_FIELDS if name in report}}
+    if level in MATRICES:
+        diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
+    elif part := next(filter(DETAIL.fullmatch, presentation.parts), ""):
+        diagram["part"] = with_inline_icons(html_of(detail_of(view, part)))
+    elif level in ("application", "objects", "traffic"):
+        document = document_json(view, Query(presentation.focus), is_traffic_map=level == "traffic")
+        diagram["application"] = orjson.loads(document)
+    return diagram
+
+
+def panel_html(view: ClusterView, address: str) -> str:
+    """Render a panel for a read-only visitor. Empty if such a visitor cannot open it."""
+    kind, _, subject = address.partition("/")
+    if kind not in PANELS or why_not(kind, READ_ONLY):
+        return ""
+    try:
+        found = select_panel(as_seen(view, READ_ONLY), kind, subject)
+    except NothingThere:
+        return ""
+    if isinstance(found, str):
+        return ""
+    template, panel = found
+    context = {"panel": panel, "cluster": view.cluster, "was": None, "facts": panel.facts, **panel.rows}
+    return with_inline_icons(render_to_string(panel_templates(template), context))

@@ -1,0 +1,45 @@
+"""Plays a script, and puts its scenes and the player into one file for each language."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from core.lib.language import speaking
+from core.teaching.labs.demos.export.capture import capture
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.virtual import VirtualDemo
+from core.web.dashboard.recording.page import standalone_page
+
+ENTRY, STYLES = "js/demo/page.js", "css/exported-demo.css"
+BYTES_MAX = 2_000_000
+
+
+def export_demo(
+    script: Script, languages: Sequence[str], progress: Callable[[int, int], object] | None = None, home: str = ""
+) -> dict[str, bytes]:
+    """Return the file in each language, from one run in the current database. Raises DemoFailed.
+
+    `progress` gets the number of each finished scene, and the total. `home` is the relative URL of a list of demos.
+    """
+    scenes: dict[str, list[Any]] = {code: [] for code in languages}
+    with VirtualDemo(script) as demo:
+        for number, translations in enumerate(capture(demo, languages), 1):
+            for code, scene in translations.items():
+                scenes[code].append(asdict(scene))
+            if progress:
+                progress(number, len(script.acts))
+        return {code: _file(script, code, scenes[code], home) for code in languages}
+
+
+def _file(script: Script, language: str, scenes: list[Any], home: str) -> bytes:
+    """While the file is too large, the scene with the most motion loses it."""
+    with speaking(language):
+        context = {"cluster": {"name": "demo"}, "demo_title": script.translations.say(script.title), "home": home}
+        context["menu_template"] = "recording/demo_menu.html"
+        while True:
+            page = standalone_page("recording/demo.html", context, {"scenes": scenes}, ENTRY, STYLES)
+            moving = [scene for scene in scenes if scene["before"] or scene["after"]]
+            if len(page) <= BYTES_MAX or not moving:
+                return page
+            largest = max(moving, key=lambda scene: len(str([scene["before"], scene["after"]])))
+            largest.update(before=[], after=[])
