@@ -1,6 +1,6 @@
 """The sender and receiver of a packet: `pod/NAMESPACE/NAME`, `node/NAME`, `service/NAMESPACE/NAME` or `localhost`.
 
-A Service can only receive, because no interface has its address.
+A Service can only receive, because no interface has its address. Its cluster IP also names it, and needs no DNS lookup.
 """
 
 from dataclasses import dataclass
@@ -57,6 +57,9 @@ def receiver(view: ClusterView, name: str, of: End | None = None) -> End:
             return End(name, rest, address_of(node), DAEMONS["kubelet"], node)
         case "localhost" if of is not None:
             return End(LOCALHOST, of.node, LOOPBACK, of.port, of.obj)
+    for service in view.objects.all("services"):
+        if has_virtual_ip(service) and service["spec"]["clusterIP"] == name:
+            return of_service(service)
     raise NothingThere(tr("cannot send a packet to {name!r}: choose a Service, a Pod or a node", name=name))
 
 

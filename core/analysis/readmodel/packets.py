@@ -83,7 +83,7 @@ def read(view: ClusterView, sender: str, receiver: str, port: str, number: str) 
     first = Packet(of.address, to.address, source_port=FIRST_PORT + connection, port=target)
     draw = random.Random(f"{view.cluster.seed}:{to.address}:{connection}")
     wired = network(view)
-    is_named = of.obj["kind"] == "Pod" and to.obj["kind"] == "Service"
+    is_named = of.obj["kind"] == "Pod" and to.obj["kind"] == "Service" and receiver != to.address
     failed = injected_errors.failed_lookup(wired, first, of.node, draw) if is_named else None
     walk = failed or send(wired, first, draw, start=of.node, turn=connection)
     injected_errors.fail_request(wired, first, walk, draw)

@@ -44,9 +44,10 @@ def request_document(view: ClusterView, request: str) -> Document:
         _add_connection(document, view, sent)
     if view.is_past:
         document.notes.insert(0, tr("Reconstructed from past objects. A port counts as open unless it refused a call."))
+    receiver = packets.parts_of(request)[1]
     for card in document.cards:
         card.subjects = [card.subject] if card.subject else []
-        card.request = f"{sent.sender.name},{sent.receiver.name},{sent.port},{sent.number + 1}"
+        card.request = f"{sent.sender.name},{receiver},{sent.port},{sent.number + 1}"
     return document
 
 

@@ -176,3 +176,14 @@ def test_the_feed_identifies_failed_calls_without_their_names() -> None:
     assert SECRET_HOST not in repr(first)
     LabRun.objects.create(cluster=world.cluster, fog={EXPLANATIONS: "hidden"})
     assert "failed_calls" not in next_batch()
+
+
+def test_request_to_a_cluster_ip_needs_no_lookup() -> None:
+    view = view_of(failing_clients())
+    address = view.find("services", "default", "web")["spec"]["clusterIP"]
+    by_name = document_of(view, Query(("packet/pod/default/good,service/default/web",)))
+    by_address = document_of(view, Query((f"packet/pod/default/good,{address}",)))
+    lookup, *connection = lines_of(by_name, "active")
+    assert lookup == ("good", "web.default", "web.default")
+    assert lines_of(by_address, "active") == connection
+    assert by_address.cards[0].request == f"pod/default/good,{address},80,2"
