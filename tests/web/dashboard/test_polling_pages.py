@@ -70,4 +70,4 @@ def test_early_press_takes_effect_when_the_scene_has_finished() -> None:
         with page.expect_response("**/do/follow"):
             page.keyboard.press("ArrowRight")
         responses["/clusters/test/showing/do/follow"] = finished.encode()
-        expect(page.locator("#caption")).to_contain_text("We want to update", timeout=30_000)
+        expect(page.locator("#caption")).to_contain_text("You want to update", timeout=30_000)

@@ -27,7 +27,7 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     page.reload()
     expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
     page.keyboard.press("Space")
-    expect(caption).to_contain_text("Will the next write succeed?", timeout=PATIENCE)
+    expect(caption).to_contain_text("one of the two followers", timeout=PATIENCE)
     page.keyboard.press("ArrowLeft")
     expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
     page.keyboard.press("PageUp")

@@ -1,5 +1,9 @@
-"**queue**": "queue full"
-"**CPU limit**": "limit 200m"
-"**throttles**": "throttled"
-"One at first": "rounded up to 2"
-"**maxReplicas**": "range 1 to 6"
+'**CPU limit**': limit 200m
+an estimated 50: can serve 50
+'**queue**': queue full
+'**throttles**': throttled
+almost idle: '% in use'
+requests 200m: request 200m
+One at first: rounded up to 2
+'**maxReplicas**': range 1 to 3
+raise the maximum: range 1 to 10

@@ -1,2 +1,3 @@
-"its node's Lease": "heartbeat"
-"**tolerates**": "toleration ends in"
+its node's Lease: heartbeat
+missing **heartbeat**: After 50 s without one
+'**tolerates**': toleration ends in

@@ -1,3 +1,6 @@
-"**DNAT**": "DNAT 10.244."
-"**at random**": "4 requests"
-"old addresses": "no Pod on this node has the address"
+one address: clusterIP
+'**DNAT**': DNAT 10.244.
+'**at random**': requests
+'**writes the rules**': written by kube-proxy
+lists their new addresses: 10.244.
+old addresses: no Pod on this node has the address

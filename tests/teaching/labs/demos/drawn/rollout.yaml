@@ -1,2 +1,5 @@
-"**maxUnavailable**": "maxUnavailable: 25%"
-"answer all ten": "4 requests"
+runs nginx 1.27: nginx:1.27
+'**second ReplicaSet**': nginx:1.288
+cannot pull the image: ImagePullBackOff
+'**maxUnavailable**': 'maxUnavailable: 25%'
+'**maxSurge**': 'maxSurge: 25%'
