@@ -69,6 +69,8 @@ def _heading(pod: Obj, path: Path, container: Obj, status: Obj) -> Row:
         row.note, row.tone = shortened(reason), TONES.get(tone_of(reason), "")
     elif restarts := status.get("restartCount"):
         row.note = trn("{count} restart", "{count} restarts", restarts)
+    elif "running" in (status.get("state") or {}) and len(container_statuses(pod)) > 1:
+        row.note = "Running"
     return row
 
 

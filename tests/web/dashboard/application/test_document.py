@@ -160,6 +160,7 @@ def test_an_open_stack_shows_each_pod_and_the_containers_in_start_order(world):
     (rows,) = (card.rows for card in pods if card.is_open)
     assert len(pods) == 3
     assert [row.key for row in rows if row.is_heading] == ["Init container prepare", "Container nginx"]
+    assert [row.note for row in rows if row.is_heading] == ["Completed", "Running"]
     assert {"$URL", "$PASSWORD", "/db/PASSWORD", "readinessProbe:"} <= {row.key for row in rows}
 
 
