@@ -16,6 +16,7 @@ pods:
   week: 1
   documentation: https://kubernetes.io/docs/concepts/workloads/pods/
   core: [basics-pods, basics-namespaces, save-container-logs]
+  demos: [crash]
   labs: [basics-pods, basics-namespaces]
   tasks:
     save-container-logs: [logs, queries]
@@ -108,6 +109,7 @@ configuration:
   week: 2
   documentation: https://kubernetes.io/docs/concepts/configuration/configmap/
   core: [basics-configuration, configure-with-a-configmap, replacement-does-not-start]
+  demos: [config-change]
   labs: [basics-configuration]
   tasks:
     configure-with-a-configmap: [mounted-files, variables]
@@ -144,6 +146,7 @@ probes:
   week: 3
   documentation: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
   core: [basics-probes, add-health-probes, running-but-not-ready]
+  demos: [health-checks]
   labs: [basics-probes]
   tasks:
     add-health-probes: [liveness, readiness]
@@ -177,6 +180,7 @@ storage:
   week: 3
   documentation: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   core: [basics-volumes, apps-storage-classes, apps-projected-volumes, expand-a-volume, application-with-storage-waits]
+  demos: [moving-data]
   labs: [basics-volumes, apps-storage-classes, apps-projected-volumes]
   tasks:
     expand-a-volume: [expansion, reclaiming]
@@ -244,6 +248,7 @@ releases:
   week: 4
   documentation: https://kubernetes.io/docs/concepts/workloads/management/
   core: [a-rollout-gone-wrong, roll-back-and-tune-a-rollout, new-version-is-ignored]
+  demos: [canary]
   labs: [a-rollout-gone-wrong]
   tasks:
     roll-back-and-tune-a-rollout: [rollouts]
@@ -304,6 +309,7 @@ jobs:
   week: 5
   documentation: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   core: [apps-jobs, apps-init-containers, run-a-parallel-job, stuck-at-init]
+  demos: [endless-job]
   labs: [apps-jobs, apps-init-containers]
   tasks:
     run-a-parallel-job: [jobs]

@@ -1,0 +1,8 @@
+soup of the day: [tomato]
+the same key twice: [$SOUP, /menu/soup]
+At first, neither: [pumpkin, $SOUP tomato old value, /menu/soup tomato old value]
+two replicas disagree: [$SOUP tomato, $SOUP pumpkin]
+replaces both Pods: [2 Pods, $SOUP pumpkin, '! tomato']
+payment token: [$TOKEN]
+Two minutes later: [2 Pods, old value]
+have the new token: [$TOKEN, '! old value']

@@ -1,0 +1,7 @@
+simulate a bug: [readinessProbe]
+marks the Pod: [not ready, 1 of 2 ready]
+the same path: ['livenessProbe: :8080/ready']
+The Pod recovers: [1 restart, 2 of 2 ready]
+again and again: [CrashLoopBackOff, scaled to 0]
+The database is back: [1 of 1 ready, 0 of 2 ready]
+seconds after: [2 of 2 ready]
