@@ -231,6 +231,7 @@ controllers:
   week: 4
   documentation: https://kubernetes.io/docs/concepts/architecture/controller/
   core: [who-talks-to-etcd, five-wanted, take-an-inventory]
+  demos: [apply]
   labs: [who-talks-to-etcd, five-wanted, nobody-overwrites-me]
   tasks:
     take-an-inventory: [queries]
@@ -274,6 +275,7 @@ scheduling:
   week: 5
   documentation: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
   core: [where-does-it-run, apps-daemonsets, run-an-agent-on-every-node, pending-on-idle-nodes]
+  demos: [pending]
   labs: [where-does-it-run, apps-daemonsets]
   tasks:
     run-an-agent-on-every-node: [daemonsets]
@@ -347,6 +349,7 @@ images:
   week: 6
   documentation: https://kubernetes.io/docs/concepts/containers/images/
   core: [operations-image-builds, from-bind-to-running, build-and-publish-an-image]
+  demos: [tags]
   labs: [operations-image-builds, from-bind-to-running]
   tasks:
     build-and-publish-an-image: [builds]
@@ -650,6 +653,7 @@ custom-resources:
   week: 10
   documentation: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/
   core: [operations-custom-resources, define-a-resource, namespace-stays-terminating]
+  demos: [operator]
   labs: [operations-custom-resources]
   tasks:
     define-a-resource: [definitions]
@@ -671,6 +675,7 @@ control-plane:
   week: 10
   documentation: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
   core: [operations-static-pods, run-a-static-pod, pending-without-events]
+  demos: [bootstrap]
   labs: [operations-static-pods]
   tasks:
     run-a-static-pod: [static-pods]

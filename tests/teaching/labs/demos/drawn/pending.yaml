@@ -1,0 +1,6 @@
+The Pod stays: [Pending, cpu=2]
+uses almost no CPU: [2500m of 4000m requested, 1 % in use]
+adds up requests: [2500m + 2000m of 4000m, no node passes the filters]
+have to leave: [team=finance, "! wiki"]
+worker-3 has room: ["CPU: 0m + 2000m", untolerated taint]
+We lower it: [cpu=200m, 3 of 3 ready]
