@@ -71,7 +71,7 @@ DETAILS = {
     "configmaps": "metadata.resourceVersion",
     "customresourcedefinitions": "spec.versions.*.schema.openAPIV3Schema.properties.spec.properties.*",
     "daemonsets": "spec.template.spec.hostNetwork",
-    "deployments": "spec.selector spec.strategy.rollingUpdate.*",
+    "deployments": "spec.selector spec.strategy.rollingUpdate.* spec.template.spec.hostNetwork",
     "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",
     "ingressclasses": "spec.controller",
     "nodes": "status.nodeInfo.kubeletVersion status.images.*",
