@@ -384,6 +384,7 @@ routing:
   week: 6
   documentation: https://kubernetes.io/docs/reference/networking/virtual-ips/
   core: [one-packet, publish-a-node-port, backend-not-found]
+  demos: [dns-outage]
   labs: [one-packet]
   tasks:
     publish-a-node-port: [node-ports, external-traffic]
@@ -423,6 +424,7 @@ gateways:
   week: 7
   documentation: https://kubernetes.io/docs/concepts/services-networking/gateway/
   core: [apps-ingress, apps-gateways, route-through-a-gateway, new-site-not-found]
+  demos: [status-codes]
   labs: [apps-ingress, apps-gateways]
   tasks:
     route-through-a-gateway: [gateways]
@@ -460,6 +462,7 @@ network-policies:
   week: 7
   documentation: https://kubernetes.io/docs/concepts/services-networking/network-policies/
   core: [apps-network-policies, restrict-incoming-traffic, requests-hang-after-an-audit]
+  demos: [first-policy]
   labs: [apps-network-policies]
   tasks:
     restrict-incoming-traffic: [ingress-rules]
@@ -487,6 +490,7 @@ rbac:
   week: 8
   documentation: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
   core: [the-gatekeepers, admin-rbac, authorize-a-pipeline, application-is-forbidden]
+  demos: [forbidden]
   labs: [the-gatekeepers, admin-rbac]
   tasks:
     authorize-a-pipeline: [roles, service-accounts]
@@ -520,6 +524,7 @@ admission:
   week: 8
   documentation: https://kubernetes.io/docs/concepts/security/pod-security-admission/
   core: [operations-admission, admin-quotas, restrict-a-container, deployment-has-no-pods]
+  demos: [missing-pods]
   labs: [operations-admission, admin-quotas]
   tasks:
     restrict-a-container: [security-contexts]
@@ -618,6 +623,7 @@ packaging:
   week: 9
   documentation: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
   core: [admin-kustomize, admin-helm, write-a-kustomize-overlay, install-a-helm-chart]
+  demos: [overlays]
   labs: [admin-kustomize, admin-helm]
   tasks:
     write-a-kustomize-overlay: [overlays]

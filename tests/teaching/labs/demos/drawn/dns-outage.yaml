@@ -1,0 +1,8 @@
+Two clients call: [by-name, by-ip, 10.96.0.50]
+a name server: [10.96.0.10, coredns]
+Only the cluster IP: [DNS, picked]
+no Pod is left: [no endpoints, 10.96.0.10]
+fails before it sends: [looks up]
+list two Pods: [1 in 2]
+do not need CoreDNS: [1 in 3]
+Both clients work again: ['requests: 2/s', '! looks up']

@@ -1,0 +1,7 @@
+Each row is a sender: ['indexer -> search: all', '! blocked']
+two selectors: [app=search, app=wiki]
+The indexer times out: [to port 5678, '% fail']
+DNS answers: [picked, no rule allows it]
+Only the column: ['indexer -> search: none', 'wiki -> search: all', 'indexer -> wiki: all', 'search -> wiki: all']
+A second policy: ['requests:', '! fail']
+not even a DNS query: [looks up, no-egress, no rule allows it, '! iptables']

@@ -1,0 +1,5 @@
+New content: ['COLOR: blue', $COLOR green]
+stays blue: [blue, old value]
+It gets worse: [2 Pods of Deployment, $COLOR blue, $COLOR green]
+hash back on: [3 Pods of Deployment, $COLOR green, '! blue']
+The old template: [$COLOR blue]
