@@ -6,6 +6,7 @@ from typing import Any
 
 from core.lib.language import speaking
 from core.teaching.labs.demos.export.capture import capture
+from core.teaching.labs.demos.export.masking import masked
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.web.dashboard.recording.page import standalone_page
@@ -28,6 +29,7 @@ def export_demo(
                 scenes[code].append(asdict(scene))
             if progress:
                 progress(number, len(script.acts))
+        scenes = masked(scenes, demo.driver.cluster, script)
         return {code: _file(script, code, scenes[code], home) for code in languages}
 
 

@@ -1,0 +1,125 @@
+"""Masks Secret values, credentials and host paths in the content of an export.
+
+A value such as `1` or `web` also occurs by chance, where a mask would damage the page and give the value away. So how
+widely a value is masked depends on its form:
+
+    distinctive        in every string
+    a word             in text, but not in the names and keywords that the player reads
+    short, or a name   after its key, as a command's output, and in captions if `let` has stored it
+"""
+
+import re
+from base64 import b64encode
+from collections.abc import Iterable, Iterator
+from functools import cache
+from html import escape, unescape
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+import orjson
+from django.conf import settings
+
+from core.models import Cluster, DemoRun, Revision
+from core.teaching.labs.demos.export.secret_values import CREDENTIALS, entries_of
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.parsing.text import html
+from core.web.dashboard.history.diffs import HIDDEN
+from core.web.dashboard.recording.redaction import LENGTH_MIN, TEXT_FIELDS
+
+DISTINCTIVE_MIN = 8  # characters
+HTML_FIELDS = ("caption", "panel", "part")
+TAG_AND_TEXT = re.compile(r"(<nav.*?</nav>|<[^>]*>)([^<]*)", re.DOTALL)
+ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
+LINE_BREAKING = re.compile(r'<span class="name">([^<]*)</span>|<wbr>')
+START, END = r"(?<![\w-])", r"(?![\w-]|\.\w)"
+
+
+def masked(content: Any, cluster: Cluster, script: Script) -> Any:
+    """Return JSON `content` with masks. Call it after the script has been played on the cluster."""
+    return Masker(cluster, script).walk(content)
+
+
+class Masker:
+    """Knows the confidential values of one demo."""
+
+    def __init__(self, cluster: Cluster, script: Script) -> None:
+        records = DemoRun.objects.get(cluster=cluster).acts.values()
+        commands = [each for record in records for each in record.get("said", ())]
+        entries = set(entries_of(cluster, script, commands))
+        values = {form for _, value in entries for form in _forms(value) if form.strip("|>-")}
+        object_keys = Revision.objects.filter(cluster=cluster).values_list("key", flat=True)
+        names = {name for key in object_keys for name in key.split("/")}
+        self.words = {value for value in values - names if len(value) >= LENGTH_MIN}
+        distinctive = {word for word in self.words if len(word) >= DISTINCTIVE_MIN and not word.isalpha()}
+        paths = [settings.DATA_DIR, settings.BASE_DIR, Path.home()]
+        distinctive |= {str(path) for path in paths if len(path.parts) > 2}  # nodes and containers have /root and /app
+        stored = values & {output.strip() for line, output in commands if line.startswith("let ")}
+        keys = _any_of(key for key, _ in entries)
+        self.in_names = [re.compile(f"({_any_of(distinctive)})"), *CREDENTIALS]
+        self.in_text = [
+            *self.in_names,
+            re.compile(rf"{START}({_any_of(self.words)})(?![\w-])"),
+            re.compile(rf"""{START}(?:{keys})[\\"']*[=:] *[\\"']*({_any_of(values)}){END}"""),
+        ]
+        self.in_captions = re.compile(f"{START}({_any_of(stored)}){END}")
+        self.in_output = re.compile(rf"^(?:\w+=)?({_any_of(values)})$", re.MULTILINE)
+        rendered = (html(value).strip().removeprefix("<p>").removesuffix("</p>") for value in self.words)
+        self.as_markdown = re.compile(_any_of(form for form in rendered if "<" in form))
+        self._string = cache(self._mask_string)
+
+    def walk(self, value: Any, field: str = "") -> Any:
+        """Mask all strings of a JSON value."""
+        if isinstance(value, dict):
+            return {self.walk(name): self.walk(part, name) for name, part in value.items()}
+        if isinstance(value, list | tuple):
+            return [self.walk(item, field) for item in value]
+        return self._string(value, field) if isinstance(value, str) else value
+
+    def _mask_string(self, text: str, field: str) -> str:
+        if field in HTML_FIELDS and "<" in text:
+            plain = LINE_BREAKING.sub(r"\1", text)
+            result = TAG_AND_TEXT.sub(lambda found: self._element(found, field), self.as_markdown.sub(HIDDEN, plain))
+            return text if result == plain else result
+        is_text = field in (*TEXT_FIELDS, "value", "title") or (field != "class" and (" " in text or "=" in text))
+        return self._mask(text, self.in_text if is_text else self.in_names)
+
+    def _element(self, found: re.Match[str], field: str) -> str:
+        def attribute(pair: re.Match[str]) -> str:
+            return f'{pair[1]}="{_escaped(self._string(unescape(pair[2]), pair[1]), pair[2])}"'
+
+        tag, text = found.groups()
+        patterns = [*self.in_text, self.in_captions] if field == "caption" else [*self.in_text]
+        if tag.startswith(("<samp", "<pre")):
+            patterns.append(self.in_output)
+        return ATTRIBUTE.sub(attribute, tag) + _escaped(self._mask(unescape(text), patterns), text)
+
+    def _mask(self, text: str, patterns: list[re.Pattern[str]]) -> str:
+        for pattern in patterns:
+            text = pattern.sub(_hide_group, text)
+        for word in self.words if "…" in text else ():
+            for size in range(min(len(word), len(text)), LENGTH_MIN - 1, -1):
+                text = text.replace(f"{word[:size]}…", f"{HIDDEN}…").replace(f"…{word[-size:]}", f"…{HIDDEN}")
+        return text
+
+
+def _forms(value: str) -> Iterator[str]:
+    """Yield a value as commands and output can spell it."""
+    if plain := value.strip():
+        yield from (plain, quote(plain, safe=""), orjson.dumps(plain).decode()[1:-1], " ".join(plain.split()))
+        yield from (line.strip() for line in plain.splitlines() if len(line.strip()) >= DISTINCTIVE_MIN)
+        for text in (plain, f"{plain}\n"):
+            encoded = b64encode(text.encode()).decode()
+            yield from (encoded, *re.findall(".{1,76}", encoded))  # `base64` wraps its lines
+
+
+def _any_of(values: Iterable[str]) -> str:
+    return "|".join(map(re.escape, sorted(filter(None, values), key=len, reverse=True))) or "(?!)"
+
+
+def _hide_group(found: re.Match[str]) -> str:
+    return found.string[found.start() : found.start(1)] + HIDDEN + found.string[found.end(1) : found.end()]
+
+
+def _escaped(text: str, original: str) -> str:
+    return original if text == unescape(original) else escape(text)
