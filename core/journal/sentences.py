@@ -259,6 +259,7 @@ CONTINUED = {
     "reset": marked("the cluster was reset to this point in time"),
     "fork": marked("this cluster was forked here from {of}"),
     "file": marked("the cluster continues here from the exported file of {of}"),
+    "demo": marked("the demo has run a command on the workstation"),
     "setup": marked("the lab has set up the cluster for a step"),
     "drill": marked("the drill starts here"),
     "game-day": marked("the game day starts here"),

@@ -10,6 +10,7 @@ EXPLANATIONS = "explanations"
 INTERNALS = "internals"
 """The key in `LabRun.fog` with which a drill hides the state of processes, machines and etcd members, and the faults."""
 DEMO_PREFIX = "demo/"
+COMPLETED = "completed"  # a key of `DemoRun.acts`, which stays true if the script gets more scenes
 """Precedes the name of a demo where it is stored or listed among labs. No lab's name has a slash."""
 
 
@@ -63,9 +64,11 @@ class DemoRun(models.Model):
 
     cluster = models.OneToOneField(Cluster, on_delete=models.CASCADE, related_name="showing")
     script = models.CharField(max_length=63, help_text="the script's name")
+    edition = models.CharField(max_length=16, blank=True, help_text="a hash of the script's commands, if known")
     act = models.PositiveSmallIntegerField(default=0, help_text="the last scene that was started")
     line = models.PositiveSmallIntegerField(default=0, help_text="number of completed actions in that scene")
     busy = models.BooleanField(default=False, help_text="the next action is in progress")
+    claimed = models.FloatField(default=0, help_text="wall-clock time at which it last became busy")
     waits = models.FloatField(
         null=True, help_text="virtual time at which the next action started to wait; null if it is not waiting"
     )

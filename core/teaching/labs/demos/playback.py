@@ -9,9 +9,16 @@ its caption stays true.
 from dataclasses import asdict
 from typing import Any
 
+import orjson
+from django.db import transaction
+
 from core.journal.events import UNTOLD
+from core.lib.kube.errors import ApiError
 from core.lib.language import noted
 from core.models import Cluster, DemoRun, JournalEntry, SavedCheckpoint
+from core.models.labs import COMPLETED
+from core.models.turns import turn
+from core.simulator.engine.clock import wall_time
 from core.simulator.engine.history import checkpoints, forks
 from core.teaching.labs.cel_context import Mark, mark
 from core.teaching.labs.demos.script import DemoScene, Script
@@ -20,7 +27,10 @@ from core.teaching.labs.runner.actions import ActionContext, ActionFailed, Actio
 from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.terminal.workstation.task_files import decode_files, encode_files
 
+CLAIM_SECONDS = 20.0  # after which a page repeats an action, because the process that claimed it may have died
+
 WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
+NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
 NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
 
 
@@ -32,6 +42,11 @@ class Playback:
         self.row = row
         self.script = script
         self.driver = driver
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the script has changed since the run began, so that its scenes no longer fit the cluster."""
+        return self.row.edition not in ("", self.script.edition) or self.row.act >= len(self.script.acts)
 
     @property
     def act(self) -> DemoScene:
@@ -81,6 +96,8 @@ class Playback:
 
     def follow(self) -> None:
         """Run the scene's actions until one has to wait."""
+        if self.row.busy and abs(wall_time() - self.row.claimed) > CLAIM_SECONDS:
+            self._move(busy=False)
         while self.is_waiting and not self.row.busy and self._next():
             pass
         if self.is_about_to_hold and not self.row.busy:
@@ -93,21 +110,23 @@ class Playback:
         is_done = skips or not self.is_waiting
         if at != self.row.act or not is_done or at + 1 >= len(self.script.acts):
             return
-        if not self._move(act=at + 1, line=0, busy=True, waits=None, problem=""):
+        if not self._claim():
             return
-        if self.act.actions and self.can_go_back:
+        scene, record = self.script.acts[at + 1], {}
+        if scene.actions and self.can_go_back:
             kept = checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, f"{self.script.title}, {at + 1}")
-            self._note(kept=kept.pk, since=self.row.since, said=[])
-        else:
-            self._note()
-        if self.act.needs_clock and self.script.hold_delay(at) is not None:
+            record = {"kept": kept.pk, "since": self.row.since}
+        records = {**self.row.acts, str(at + 1): record}
+        if scene is self.script.acts[-1]:
+            records[COMPLETED] = {}
+        if scene.needs_clock and self.script.hold_delay(at) is not None:
             self._resume(at + 1)
-        self._move(busy=False)  # from here on any page may do what comes next
-        self.follow()
+        if self._move(act=at + 1, line=0, busy=False, waits=None, problem="", acts=records):
+            self.follow()
 
     def go_back(self, at: int) -> None:
         """Move from scene `at` to the previous one, and restore the cluster to the end of that scene."""
-        if at != self.row.act or not at or not self._move(busy=True):
+        if at != self.row.act or not at or not self._claim():
             return
         record, problem = self._record(), ""
         kept = SavedCheckpoint.objects.filter(pk=record.get("kept", 0)).first()
@@ -138,13 +157,14 @@ class Playback:
         assert action is not None, "who goes on has something to do"
         if action.turns:
             since = mark(self.driver.look())
-            if not self._move(busy=True):
+            if not self._claim():
                 return False
         context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
         context.files = decode_files(self._files())
         problem = ""
         try:
             said = action.do(context)
+            _check_storable(context.known)
             if action.is_to_fail:
                 problem = WENT_THROUGH.format(typed=action.typed)
         except ActionPending:
@@ -153,7 +173,7 @@ class Playback:
             return False
         except Declined as error:
             said, problem = str(error), "" if action.expects(error) else str(error)
-        except (ActionFailed, BadExpression) as error:
+        except (ActionFailed, BadExpression, ApiError) as error:
             said, problem = "", str(error)
         return self._conclude(action, context, said.rstrip("\n"), problem)
 
@@ -162,7 +182,7 @@ class Playback:
         changes: dict[str, Any] = {
             "busy": False,
             "problem": problem,
-            "known": context.known,
+            "known": self.row.known if problem else context.known,
             "since": asdict(context.since),
         }
         if not problem:
@@ -170,7 +190,14 @@ class Playback:
         record = {**self._record(), "said": [*self.said, [filled(action.typed, context.known), said]]}
         if (files := encode_files(context.files)) != self._files():
             record["files"] = files
-        return self._move(**changes, acts={**self.row.acts, str(self.row.act): record}) and not problem
+        with turn(), transaction.atomic():
+            if not self._move(**changes, acts={**self.row.acts, str(self.row.act): record}):
+                return False
+            self.driver.commit()
+        return not problem
+
+    def _claim(self) -> bool:
+        return self._move(busy=True, claimed=wall_time())
 
     def _files(self) -> dict[str, str]:
         """Return the workstation's home directory. Each scene that changes it stores a copy."""
@@ -200,3 +227,10 @@ class Playback:
         else:
             self.row.refresh_from_db()
         return is_ours
+
+
+def _check_storable(known: dict[str, Any]) -> None:
+    try:
+        orjson.dumps(known)
+    except TypeError:
+        raise ActionFailed(NOT_STORABLE) from None

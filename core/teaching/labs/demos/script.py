@@ -1,4 +1,4 @@
-"""Parses a demo script. `shipped/election.txt` is a short example.
+"""Parses a demo script. `core/teaching/catalog/demos/` has examples.
 
     # Leader election
     # A description for the card on the home page.
@@ -15,6 +15,7 @@ its actions, and then one caption.
 
 from dataclasses import dataclass, field
 from functools import cached_property
+from hashlib import sha256
 from itertools import groupby, takewhile
 from math import ceil
 from pathlib import Path
@@ -31,6 +32,7 @@ from core.teaching.labs.parsing.text import misfits
 from core.teaching.labs.parsing.translations import Translations
 from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
 from core.teaching.labs.runner.scenario import Exchange, parse
+from core.teaching.labs.runner.script import NO_COMMAND
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
 SEED = 1
@@ -110,6 +112,17 @@ class Script:
         """The duration on the demo's card, rounded up to allow for the waiting."""
         return ceil(self.seconds / 60)
 
+    @cached_property
+    def edition(self) -> str:
+        """A hash of the commands. A run cannot continue after they have changed."""
+        commands = [[(action.typed, action.given) for action in act.actions] for act in self.acts]
+        return sha256(repr(commands).encode()).hexdigest()[:16]
+
+    @property
+    def uses_shell(self) -> bool:
+        """Whether it has a `$` line or runs `kubectl exec`."""
+        return any(action.typed.startswith(("$", "kubectl exec")) for act in self.acts for action in act.actions)
+
     def speed_before(self, scene: int) -> float | None:
         """Return the speed that the script has set when a scene begins, if any."""
         speeds = [speed for act in self.acts[:scene] for speed in act.arguments("speed")]
@@ -154,7 +167,7 @@ class Script:
 
 def read_script(path: Path) -> Script:
     """Raises BadLab."""
-    exchanges = parse(text_of(path))
+    exchanges = parse("\n".join(line if line.strip() else "" for line in text_of(path).splitlines()))
     blank = [not each.command and each.expected == [""] for each in exchanges]
     paragraphs = [
         [each for each, _ in found]
@@ -172,7 +185,7 @@ def read_script(path: Path) -> Script:
     title, about = caption(head[:1]), caption(head[1:])
     options = _options(path.name, wanted)
     beginning = _beginning(path.name, wanted, SHAPE | options)
-    scenes = tuple(_act(path.name, each) for each in acts)
+    scenes = tuple(_act(path.name, number, each) for number, each in enumerate(acts, 1))
     if PAUSE_OPTION in options:
         pauses = options[PAUSE_OPTION] == "yes"
     else:
@@ -206,31 +219,39 @@ def _beginning(place: str, wanted: Exchange, shape: dict[str, Any]) -> Beginning
     return Beginning(*size, read_objects(place, "\n".join(wanted.given), wanted.line + 1), shape["--layout"])
 
 
-def _act(place: str, paragraph: list[Exchange]) -> DemoScene:
-    actions = [each for each in paragraph if each.command]
+def _act(place: str, number: int, paragraph: list[Exchange]) -> DemoScene:
+    actions = [_action(place, number, each) for each in paragraph if each.command]
     remarks = paragraph[len(actions) :]
     if any(each.command for each in remarks):
-        raise BadLab(place, remarks[0].line, LATE)
+        raise scene_error(place, remarks[0].line, number, LATE)
     if not remarks:
-        raise BadLab(place, paragraph[-1].line, NO_CAPTION)
+        raise scene_error(place, paragraph[-1].line, number, NO_CAPTION)
+    for each in remarks:
+        if any(line.lstrip().startswith(">") for line in each.expected):
+            raise scene_error(place, each.line + 1, number, NO_COMMAND)
     for _, problem in misfits(caption(remarks)):
-        raise BadLab(place, remarks[0].line, problem)
-    return DemoScene(tuple(_action(place, each) for each in actions), caption(remarks), remarks[0].line)
+        raise scene_error(place, remarks[0].line, number, problem)
+    return DemoScene(tuple(actions), caption(remarks), remarks[0].line)
 
 
-def _action(place: str, exchange: Exchange) -> ScriptAction:
+def _action(place: str, number: int, exchange: Exchange) -> ScriptAction:
     try:
         return read_action(exchange)
     except ValueError as error:
-        raise BadLab(place, exchange.line, str(error)) from None
+        raise scene_error(place, exchange.line, number, str(error)) from None
+
+
+def scene_error(place: str, line: int, number: int, problem: str) -> BadLab:
+    """Return an error that also names the scene, counted from 1."""
+    return BadLab(place, line, f"scene {number}: {problem}")
 
 
 def _check_names(place: str, script: Script, acts: list[list[Exchange]]) -> None:
     """Nobody reads a name that nothing has."""
     known: set[str] = set()
-    for act, paragraph in zip(script.acts, acts, strict=True):
+    for number, (act, paragraph) in enumerate(zip(script.acts, acts, strict=True), 1):
         known |= {action.typed.split()[1] for action in act.actions if action.word == "let"}
         subjects = [line for word in ("highlight", "focus", "parts") for line in act.arguments(word)]
         for name in NAME.findall(" ".join([act.caption, *subjects])):
             if name not in known:
-                raise BadLab(place, paragraph[-1].line, NAMELESS.format(name=name))
+                raise scene_error(place, paragraph[-1].line, number, NAMELESS.format(name=name))

@@ -1,14 +1,18 @@
 """The built-in demo scripts, which the home page offers."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import replace
 from functools import cache
+from pathlib import Path
 
 from django.http import Http404
 
 from core.lib.language import tr
 from core.teaching.catalog import CATALOG
+from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
+from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.parsing.translations import Text, read_translations, said_in
 
 SHIPPED = CATALOG / "demos"
@@ -23,6 +27,29 @@ class UnknownScript(Http404):
 def offered() -> list[Script]:
     """Return the scripts, with titles and descriptions in the reader's language."""
     return [replace(each, title=said_in(each.title, each), about=said_in(each.about, each)) for each in demo_scripts()]
+
+
+def by_topic() -> list[tuple[str, list[Script]]]:
+    """Return the title of each topic that has demos, with its `offered` scripts."""
+    left = {script.name: script for script in offered()}
+    groups = [(tr(topic.title), [left.pop(name) for name in topic.demos if name in left]) for topic in topics()]
+    groups.append((tr("Other demos"), list(left.values())))
+    return [(title, scripts) for title, scripts in groups if scripts]
+
+
+def load_script(path: Path) -> Script:
+    """Read any script, with the translations in its folder. Raises BadLab."""
+    script = read_script(path)
+    return replace(script, translations=read_translations(path.parent, captions_of([script])))
+
+
+def scripts_beside(path: Path) -> list[Script]:
+    """Return a script and the valid ones in its folder, which share its translations. Raises BadLab."""
+    scripts = [read_script(path)]
+    for other in sorted(set(path.parent.glob("*.txt")) - {path}):
+        with suppress(BadLab):
+            scripts.append(read_script(other))
+    return scripts
 
 
 @cache

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from http import HTTPStatus
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -13,14 +14,15 @@ from django.views.decorators.http import require_GET, require_POST
 
 from core.models import Cluster, DemoRun
 from core.teaching.labs.course.topics import DEMO
+from core.teaching.labs.demos.live import LiveDriver
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import SEED, Script
-from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.demos.script_registry import by_topic, script_named
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.parsing.text import html
+from core.teaching.labs.runner import jobs
 from core.teaching.labs.runner.actions import TURNS
-from core.teaching.labs.runner.cluster_driver import ClusterDriver
 from core.teaching.labs.runs.progress import key_of
 from core.web.common.found import cluster_named
 from core.web.dashboard import gallery
@@ -33,7 +35,7 @@ TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
 @require_GET
 def demo_list(request: HttpRequest) -> HttpResponse:
     """List the demos."""
-    return render(request, "labs/demos.html")
+    return render(request, "labs/demos.html", {"groups": by_topic()})
 
 
 @require_POST
@@ -46,7 +48,7 @@ def begin(request: HttpRequest, script: str) -> HttpResponse:
 def start_demo(script: Script) -> Cluster:
     """Create the cluster of a demo. Raises BadCluster."""
     cluster = gallery.begin(script.beginning, gallery.free_name(script.name), SEED)
-    DemoRun.objects.create(cluster=cluster, script=script.name)
+    DemoRun.objects.create(cluster=cluster, script=script.name, edition=script.edition)
     return cluster
 
 
@@ -55,9 +57,10 @@ def start_demo(script: Script) -> Cluster:
 def demo_page(request: HttpRequest, name: str) -> HttpResponse:
     """Show the dashboard of a running demo, with the caption below it."""
     cluster = cluster_named(name)
-    return render(
-        request, "labs/showing.html", context_of(request, cluster) | _caption(request, play_in(request, cluster))
-    )
+    play = play_in(request, cluster)
+    if play.is_outdated:
+        return render(request, "labs/demos.html", {"groups": by_topic(), "outdated": play.row})
+    return render(request, "labs/showing.html", context_of(request, cluster) | _caption(request, play))
 
 
 @require_POST
@@ -69,6 +72,10 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
         raise Http404(f"unknown action {deed!r}; choose from: {', '.join(ACTIONS)}")
     if not form.is_valid():
         raise Http404(form.errors["act"][0])
+    if play.is_outdated:
+        return HttpResponse(status=HTTPStatus.CONFLICT)
+    if play.script.uses_shell:
+        jobs.prepare()
     ACTIONS[deed](play, form.cleaned_data["act"])
     return render(request, "labs/caption.html", _caption(request, play))
 
@@ -76,7 +83,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
 def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
     """Raises Http404 where nothing is shown."""
     row = get_object_or_404(DemoRun.objects.select_related("cluster"), cluster=cluster)
-    return Playback(row, script_named(row.script), ClusterDriver(row.cluster, person(request)))
+    return Playback(row, script_named(row.script), LiveDriver(row.cluster, person(request)))
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:

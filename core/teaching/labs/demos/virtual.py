@@ -9,13 +9,19 @@ from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.requests import ADMIN
 from core.models import Cluster, DemoRun
 from core.simulator.engine.creation import clusters
+from core.simulator.engine.injection.dispatch import DRAIN, NODE, STOP
+from core.simulator.engine.injection.node_drain import stop_drain
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import SEED, Script
+from core.teaching.labs.demos.script import SEED, Script, scene_error
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.manifest.resources import requests_for
 
 POLL = 0.4  # wall seconds between two polls of a demo's page
+WAIT_MAX, CLUSTER_SECONDS_MAX, SCENES_MAX = 600, 7200, 100
+
+TOO_LONG = f"a demo can wait for at most {WAIT_MAX} s in all, and let {CLUSTER_SECONDS_MAX} s of cluster time pass"
+TOO_MANY = f"a demo can have at most {SCENES_MAX} scenes"
 PAUSED = "this command waits, but the clock is paused; set a `speed` first"
 
 
@@ -48,6 +54,12 @@ class DemoCluster(VirtualCluster):
         self._resources.callback(batcher.close)
         return Client(Entry(host.server, batcher, host.cluster, 0.0, True), ADMIN)
 
+    def act(self, verb: str, *ends: str) -> str:
+        """Apply a fault verb. As on a live cluster, `drain NODE stop` cancels a drain."""
+        if verb == DRAIN and STOP in ends:
+            return stop_drain(self.host.server, ends[0].removeprefix(NODE), "")
+        return super().act(verb, *ends)
+
     def pace(self, speed: float) -> None:
         """Set the virtual seconds that pass in a second of the demo."""
         self.speed = speed
@@ -57,6 +69,8 @@ class VirtualDemo:
     """A context manager that deletes its cluster at the end. `wall_seconds` is how long an audience has waited."""
 
     def __init__(self, script: Script) -> None:
+        if len(script.acts) > SCENES_MAX:
+            raise DemoFailed(str(scene_error(script.file, script.acts[SCENES_MAX].line, SCENES_MAX + 1, TOO_MANY)))
         self.script = script
         self.wall_seconds = 0.0
         self.driver = DemoCluster.create(script.beginning, SEED, START)
@@ -91,11 +105,20 @@ class VirtualDemo:
         """Let the time between two polls pass, and continue the scene. Raises DemoFailed."""
         if not self.driver.speed:
             raise self._failure(PAUSED)
+        self._check_limits()
         self.driver.run(POLL * self.driver.speed)
         self.wall_seconds += POLL
         self.playback.follow()
 
+    def _check_limits(self) -> None:
+        action, until = self.playback.action, self.driver.now()
+        if action and action.word == "run":
+            until = (self.playback.row.waits or until) + float(action.argument.removesuffix("s"))
+        wait = (until - self.driver.now()) / self.driver.speed
+        if self.wall_seconds + wait > WAIT_MAX or until - START > CLUSTER_SECONDS_MAX:
+            raise self._failure(TOO_LONG)
+
     def _failure(self, problem: str) -> DemoFailed:
         play = self.playback
         line = play.action.line if play.action else play.act.line
-        return DemoFailed(f"{self.script.file}:{line}: scene {play.row.act + 1}: {problem}")
+        return DemoFailed(str(scene_error(self.script.file, line, play.row.act + 1, problem)))

@@ -32,7 +32,7 @@ from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.labs.cel_context import CelContext, Mark
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, subject_problem
-from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver, Declined, NeedsShell
+from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver, Declined, NeedsShell, NonZeroExit
 from core.teaching.labs.runner.scenario import Exchange
 from core.web.dashboard.inspect.registry import PANELS
 from core.web.dashboard.parts.names import parts_problem
@@ -49,6 +49,7 @@ NO_NAME = "expected `let name = EXPRESSION`, with a name of lowercase letters"
 NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
 NO_PATH = "`file` needs a relative path, as in `file web.yaml`"
 NO_LINE = "`$` needs a command, as in `$ ls`"
+NO_TARGET = "`{verb}` needs a target, such as node/worker-1"
 NO_PANEL = "unknown panel {kind!r}"
 NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
 
@@ -59,10 +60,6 @@ class ActionPending(Exception):
 
 class ActionFailed(Exception):
     """The action has failed. The message says why."""
-
-
-class ShellFailed(Declined):
-    """A line of bash has exited with an error. The message is its output."""
 
 
 @dataclass(slots=True)
@@ -129,8 +126,8 @@ class ScriptAction:
         return self.word != "$" and self.said.startswith(DECLINES)
 
     def expects(self, error: Declined) -> bool:
-        """Return whether the script allows for this error. In the shell, any expected output does."""
-        return bool(self.said) if isinstance(error, ShellFailed) else self.is_to_fail
+        """Return whether the script allows for this error. For an exit status, any expected output does."""
+        return bool(self.said) if isinstance(error, NonZeroExit) else self.is_to_fail
 
 
 def read_action(exchange: Exchange) -> ScriptAction:
@@ -174,7 +171,7 @@ def _shell(typed: str, given: str) -> Do:
         stdin = given and filled(f"{given}\n", context.known)
         result, context.files = context.driver.bash(filled(line, context.known), stdin, context.files)
         if result.status:
-            raise ShellFailed(result.output.strip() or f"exit status {result.status}")
+            raise NonZeroExit(result.output.strip() or f"exit status {result.status}")
         return result.output
 
     return do
@@ -195,6 +192,8 @@ def _file(path: str, given: str) -> Do:
 
 
 def _turn(typed: str, given: str) -> Do:
+    if len(typed.split()) < 2:
+        raise ValueError(NO_TARGET.format(verb=typed.strip()))
     return lambda context: context.driver.turn(*filled(typed, context.known).split())
 
 

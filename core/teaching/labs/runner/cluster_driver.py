@@ -2,7 +2,6 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
-from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE, Tree
 from core.models import Cluster
@@ -13,15 +12,15 @@ from core.simulator.faults import NothingToDo, UnknownTarget
 from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.inputs import with_manifests
-from core.terminal.kubectl.cli.invocation import Failed, told
+from core.terminal.kubectl.cli.invocation import ErrorNotice, Failed, told
 from core.terminal.kubectl.cli.line import Refused, read
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.shell_result import ShellResult
 
 DECLINES = ("Error", "error")
 """The prefixes of output that reports an error."""
-SHELL_VERBS = ("exec", "cp", "config", "kustomize")
-SHELL_FLAGS = frozenset({"kustomize", "from-file", "from-env-file", "cert", "key", "stdin"})
+SHELL_VERBS = ("exec", "debug", "cp", "config", "kustomize")
+SHELL_FLAGS = frozenset({"kustomize", "from-file", "from-env-file", "cert", "key", "stdin", "attach"})
 
 
 class NeedsShell(Exception):
@@ -30,6 +29,10 @@ class NeedsShell(Exception):
 
 class Declined(Exception):
     """The cluster rejected a command. The message is the terminal output, which the script may expect."""
+
+
+class NonZeroExit(Declined):
+    """A command has exited with an error, and its output need not start with one of DECLINES."""
 
 
 class ClusterDriver:
@@ -56,24 +59,30 @@ class ClusterDriver:
         """Run the built-in kubectl and return its output up to the first wait. Raises Declined or NeedsShell."""
         from core.terminal.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
 
-        printed = ""
+        printed, has_failed = "", False
         try:
             command = _with_files(parse_command(read(typed).words[1:], text), files or {})
             for piece in perform(self.client(), command):
                 if piece is None:
                     break
                 if not isinstance(piece, str):
-                    raise Refused(noted("a demo script cannot run kubectl exec"))
+                    raise NeedsShell
                 printed += piece
+                has_failed |= isinstance(piece, ErrorNotice)
         except (Refused, Failed, ApiError) as error:
             raise Declined(told(error)) from None
         if printed.startswith(DECLINES):
             raise Declined(printed)
+        if has_failed:
+            raise NonZeroExit(printed)
         return printed
 
     def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
         """Run a line on a new workstation with this home directory. Return its result, and the files afterward."""
         raise NotImplementedError
+
+    def commit(self) -> None:
+        """Apply what the last action has deferred, in the transaction that stores its result."""
 
     def turn(self, verb: str, *ends: str) -> str:
         """Inject or recover from a fault, and return the result message. Raises Declined."""
