@@ -50,7 +50,7 @@ def _execute(arguments: list[str]) -> None:
         gc.disable()  # until a role starts
     elif instances.OWN.intersection(arguments[1:2]):
         gc.set_threshold(START_GC_THRESHOLD)
-    is_standalone = bool(standalone.COMMANDS.intersection(arguments[1:2]))
+    is_standalone = bool(standalone.COMMANDS & {*arguments[1:2], " ".join(arguments[1:3])})
     if not is_standalone:
         instances.join(arguments)
     for name in PATH_VARIABLES:  # in a checkout, `up` changes the working directory

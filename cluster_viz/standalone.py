@@ -11,7 +11,7 @@ from core.lib.instance.environment import refuse
 from core.lib.instance.instances import DATA
 from core.lib.instance.paths import CLIENTS, DEFAULT_DATA
 
-COMMANDS = frozenset(["resilience"])
+COMMANDS = frozenset(["resilience", "demo export"])
 SIGNALED = 128  # a shell reports this plus the number of the signal
 RETRY_SECONDS = 0.25
 

@@ -1,18 +1,27 @@
-"""`manage.py demo`: create the cluster `demo` if there is no cluster, and print how to get started."""
+"""`manage.py demo`: create the cluster `demo` if there is no cluster, and print how to get started.
+
+`manage.py demo export` writes a demo as one HTML file.
+"""
 
 import socket
 import time
+from argparse import ArgumentParser
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from django.conf import settings
+from django.core.management.base import CommandError
 
 from core.lib.instance.paths import full_command
-from core.management.commands._command import ClusterCommand
+from core.lib.language import ENGLISH, LANGUAGES
+from core.management.commands._command import ClusterCommand, command_errors, save
 from core.models import Cluster
 from core.simulator.engine.creation.demo import make_demo
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.engine.lifecycle.kubeconfigs import export_line
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed
 from core.simulator.processes.wakeups import line
 
 OPEN_SECONDS = 60.0  # how long the web process may take to start listening
@@ -21,7 +30,17 @@ OPEN_SECONDS = 60.0  # how long the web process may take to start listening
 class Command(ClusterCommand):
     help = "Create the cluster `demo` if there is no cluster, and print how to get started."
 
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        verbs = parser.add_subparsers(dest="verb", metavar="ACTION")
+        export = verbs.add_parser("export", help="Write a demo as one HTML file. This needs no running instance.")
+        export.add_argument("script", metavar="NAME|FILE", help="name of a built-in demo, or a demo script")
+        export.add_argument("out", type=Path, metavar="OUT.html", help="the file to write")
+        export.add_argument("--language", choices=LANGUAGES, default=ENGLISH, help="language of the page (default: en)")
+
     def handle(self, *args: Any, **options: Any) -> None:
+        if options.get("verb"):
+            self.export(script_path(options["script"]), options["out"], options["language"])
+            return
         create_if_missing(self.stdout.write)
         first = Cluster.objects.order_by("pk").values_list("name", flat=True).first()
         wait_for_the_dashboard()
@@ -30,6 +49,31 @@ class Command(ClusterCommand):
             self.stdout.write(f"kubectl: {export_line(first)}")
             self.stdout.write(f"break:   {full_command()} fault {first} kill etcd-0")
         self.stdout.flush()
+
+    def export(self, path: Path, out: Path, language: str) -> None:
+        from core.teaching.labs.demos.jobs import KIND, play_script  # it would delay the start of an instance
+
+        def report(scene: int) -> None:
+            self.stderr.write(f"{path.name}: scene {scene} is done", style_func=str)
+
+        if out.suffix.lower() not in (".html", ".htm") or (out.exists() and out.samefile(path)):
+            raise CommandError(f"cannot write {out}: the output must be an .html file, and not the script itself")
+        if not out.parent.is_dir():
+            raise CommandError(f"cannot write {out}: its folder does not exist")
+        with command_errors(JobFailed):
+            page = play_script(JobClient(KIND), path, language, report)
+        save(out, page)
+        self.stdout.write(f"wrote {out} ({len(page) / 1e6:.1f} MB)")
+
+
+def script_path(name: str) -> Path:
+    """Return the file of a built-in demo, or else `name` as a path. Raises CommandError."""
+    from core.teaching.labs.demos.script_registry import SHIPPED  # it would delay the start of an instance
+
+    built_in = {path.stem: path for path in sorted(SHIPPED.glob("*.txt"))}
+    if name not in built_in and not Path(name).is_file():
+        raise CommandError(f"{name} is neither a file nor a built-in demo; choose from: {', '.join(built_in)}")
+    return built_in.get(name, Path(name))
 
 
 def create_if_missing(report: Callable[[str], object]) -> None:

@@ -10,12 +10,14 @@ from django.core.management.base import CommandError
 from core.lib.kube.leniencies import CURRENT_RELEASE, leniencies_named
 from core.management.commands._command import ClusterCommand, command_errors, save
 from core.simulator.engine.history.clusterfile import BadFile
-from core.simulator.jobs.protocol import JobStalled
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.concepts import concept_problems
 from core.teaching.labs.authoring.unread_files import unread_in_folder
-from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts
+from core.teaching.labs.demos.jobs import KIND, play_script
+from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, load_script, scripts_beside
 from core.teaching.labs.loading.loader import CARD, lab_name, source_texts
 from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
 from core.teaching.labs.model.lab import Lab
@@ -39,11 +41,11 @@ class Command(ClusterCommand):
             "labs",
             nargs="*",
             metavar="LAB",
-            help="name or folder of a lab (default: validate all built-in labs and demo scripts, and play none)",
+            help="name or folder of a lab, or a demo script (default: validate all built-in ones, and play none)",
         )
         messages = verbs.add_parser("messages", help="Create or update a lab's translation file.")
         messages.add_argument(
-            "lab", metavar="LAB", help=f"name or folder of a lab, or `{SCRIPTS}` for the demo scripts"
+            "lab", metavar="LAB", help=f"name or folder of a lab, a demo script, or `{SCRIPTS}` for the built-in demos"
         )
         messages.add_argument("code", choices=FILES, metavar="CODE", help=f"language code: {', '.join(FILES)}")
         grades = verbs.add_parser("grade", help="Grade submissions from the cluster history that they contain.")
@@ -77,6 +79,14 @@ class Command(ClusterCommand):
                 self.stdout.write(f"{folder.name}/{error}")
                 return False
             problems = found.problems
+        elif is_script(folder):
+            try:
+                play_script(JobClient(KIND), folder, None, lambda scene: None)
+            except JobFailed as error:
+                self.stdout.write(str(error))
+                return False
+            script = load_script(folder)
+            found, size, problems = script.translations, f"{len(script.acts)} scenes", []
         else:
             is_built_in = folder.resolve().parent == CATALOGUE.resolve()
             lab, problems = check_lab(folder, is_trusted=is_built_in)
@@ -110,7 +120,11 @@ class Command(ClusterCommand):
     def update_messages(self, options: Any) -> None:
         folder, code = folder_of(options["lab"]), options["code"]
         try:
-            texts = captions_of(demo_scripts()) if folder == SHIPPED else source_texts(folder)
+            if is_script(folder):
+                path, folder = folder, folder.absolute().parent
+                texts = captions_of(scripts_beside(path))
+            else:
+                texts = captions_of(demo_scripts()) if folder == SHIPPED else source_texts(folder)
             catalogue = updated(folder, code, texts)
         except BadLab as error:
             raise CommandError(f"{folder.name}/{error}") from None
@@ -148,6 +162,11 @@ def _leniency_lines(lab: Lab, names: frozenset[str]) -> Iterator[str]:
         yield f"keeps the leniency {each.name} of {each.release}: {each.description}"
     if not lab.release:
         yield f"{CARD} names no release; for today's behavior, add `release: {CURRENT_RELEASE}`"
+
+
+def is_script(path: Path) -> bool:
+    """Return whether an argument names a demo script instead of a lab's folder."""
+    return path.suffix.lower() == ".txt" and not path.is_dir()
 
 
 def folder_of(name: str) -> Path:

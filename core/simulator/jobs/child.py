@@ -16,7 +16,7 @@ import time
 import traceback
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from multiprocessing.connection import Connection
 from queue import SimpleQueue
 from typing import Any
@@ -31,7 +31,7 @@ from core.lib.instance import environment, paths
 from core.lib.instance.frame_stack import call_with_reserve
 from core.lib.language import noted
 from core.simulator.jobs.kinds import REPORT_CPU_MAX
-from core.simulator.jobs.protocol import HEARTBEAT, NO_RESULT, TIMEOUT, JobDied, Reply
+from core.simulator.jobs.protocol import HEARTBEAT, NO_RESULT, TIMEOUT, JobDied, Reply, send_result
 from core.simulator.processes.limits import limit_self
 
 MEMORY_MAX = 4 << 30  # bytes of address space
@@ -121,6 +121,7 @@ def serve(client: Connection, function: Callable[..., Any], cpu_max: int) -> Non
     if cpu_max >= REPORT_CPU_MAX:  # such a job creates many clusters
         gc.freeze()
         gc.enable()
+    send_result.set(partial(send, Reply.RESULT))
     send(Reply.POSITION, 0)
     threading.Thread(target=receive, daemon=True).start()
     while request := requests.get(timeout=TIMEOUT):

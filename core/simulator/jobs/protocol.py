@@ -5,6 +5,8 @@ acknowledges with a position or an error. Position 0 comes from the job's proces
 Only then does the client send the arguments, so a waiting job takes no memory in the server.
 """
 
+from collections.abc import Callable
+from contextvars import ContextVar
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -15,6 +17,9 @@ HEARTBEAT = 2.0  # wall seconds between two messages about a job that waits or w
 
 NO_RESULT = noted("the simulation ended without a result; see the server log")
 NO_PROGRESS = noted("the server is too busy for the simulation; try again in a moment")
+
+send_result: ContextVar[Callable[[object], None]] = ContextVar("send_result")
+"""In a job: sends a result from a callback, which cannot yield it."""
 
 
 class Requester(NamedTuple):

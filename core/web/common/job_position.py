@@ -9,6 +9,15 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
 from core.simulator.jobs import positions
+from core.simulator.jobs.protocol import Requester
+from core.web.common.access.visitor import Visitor
+
+
+def requester_for(visitor: Visitor) -> Requester:
+    """Return whose share a visitor's jobs use. As for pages, only a host has no limit."""
+    if visitor.enrollment:
+        return Requester(f"student {visitor.enrollment.pk}", is_limited=True)
+    return Requester(f"user {visitor.user.pk}" if visitor.user else "local", is_limited=not visitor.is_host)
 
 
 def browser_key(request: HttpRequest) -> str:
@@ -21,6 +30,7 @@ def browser_key(request: HttpRequest) -> str:
 @never_cache
 def job_position(request: HttpRequest) -> HttpResponse:
     """Return the job's position or progress as a sentence, or an empty response."""
-    context = {kind: positions.get(browser_key(request), kind) for kind in (positions.QUEUE, positions.ATTEMPT)}
+    kinds = positions.QUEUE, positions.ATTEMPT, positions.SCENE
+    context = {kind: positions.get(browser_key(request), kind) for kind in kinds}
     text = render_to_string("dashboard/job_position.html", context)
     return HttpResponse(text.strip(), "text/plain; charset=utf-8")

@@ -15,11 +15,12 @@ from core.analysis.resilience.results import BASELINE, Experiment, Options, Repo
 from core.lib.language import language, retold, tr
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
-from core.simulator.jobs.protocol import JobFailed, Requester
+from core.simulator.jobs.protocol import JobFailed
 from core.web.common import hooks
 from core.web.common.access.rights import Permission
-from core.web.common.access.visitor import Visitor, visitor_of
+from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
+from core.web.common.job_position import requester_for
 from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.reports import document, forms, jobs, runs
@@ -39,7 +40,7 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
     jobs.fail_interrupted()
     stored = list(scope.runs())
     run = _numbered(stored, request.GET.get("run")) or next(reversed(stored), None)
-    busy = runs.running().filter(requester=_requester(request.visitor).key).first()
+    busy = runs.running().filter(requester=requester_for(request.visitor).key).first()
     context: dict[str, Any] = {
         "cluster": scope.cluster,
         "runs": stored,
@@ -63,7 +64,9 @@ def start(request: HttpRequest, name: str = "") -> HttpResponse:
     try:
         files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
         baseline = hooks.graded_baseline(scope.cluster) if scope.cluster else None
-        run = jobs.start(scope, _requester(visitor_of(request)), files, forms.options_of(request, baseline or BASELINE))
+        run = jobs.start(
+            scope, requester_for(visitor_of(request)), files, forms.options_of(request, baseline or BASELINE)
+        )
     except (forms.BadForm, JobFailed) as error:
         messages.error(request, retold(str(error)))
         return redirect(_url(scope.cluster))
@@ -115,7 +118,7 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     if run is None or run.baseline is None or experiment is None:
         return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
     baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
-    client = JobClient("replay", _requester(visitor_of(request)), is_connected)
+    client = JobClient("replay", requester_for(visitor_of(request)), is_connected)
     try:
         (content,) = client.results(lambda: (baseline, experiment, language()))
     except JobFailed as error:
@@ -129,13 +132,6 @@ def _experiment(request: HttpRequest, report: Report) -> Experiment | None:
             return finding.experiment
     rows = (*report.rows, *report.extra_rows)
     return next((row.experiment for row in rows if row.fault == request.GET.get("fault")), None)
-
-
-def _requester(visitor: Visitor) -> Requester:
-    """Return whose share a visitor's jobs use. As for pages, only a host has no limit."""
-    if visitor.enrollment:
-        return Requester(f"student {visitor.enrollment.pk}", is_limited=True)
-    return Requester(f"user {visitor.user.pk}" if visitor.user else "local", is_limited=not visitor.is_host)
 
 
 def _no_replay(message: str, status: HTTPStatus) -> HttpResponse:

@@ -5,6 +5,8 @@ separate the scenes. To add a demo, add a text file to `core/teaching/catalog/de
 
     script, script_registry     parsing a script, and the built-in ones
     playback, views             the progress of a demo, and its page
+    live                        shell commands on a live cluster
+    jobs, export_view           checks and exports, for commands and for the Demos page
     virtual                     plays a whole demo in virtual time
 
 Start with: `script.py`.

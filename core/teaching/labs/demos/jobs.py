@@ -1,0 +1,44 @@
+"""Checks and exports demo scripts as jobs, which have their own database and limits. A teacher's script is untrusted."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed, send_result
+from core.teaching.labs.demos.script_registry import load_script
+from core.teaching.labs.parsing.fields import BadLab
+
+KIND = "demo"
+
+
+def play_script(client: JobClient, path: Path, language: str | None, on_scene: Callable[[int], object]) -> bytes:
+    """Return the exported page. Without a language, only check that the script plays. Raises JobFailed."""
+    page = b""
+    for result in client.results(lambda: (path.absolute(), language)):
+        if isinstance(result, JobFailed):
+            raise result
+        if isinstance(result, int):
+            on_scene(result)
+        else:
+            page = result
+    return page
+
+
+def run_job(path: Path, language: str | None) -> bytes | JobFailed:
+    """In a job: send the number of each scene, and return the page or the script's error."""
+    from core.teaching.labs.demos.export.page import export_demo  # on first use, because it imports every view
+    from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
+
+    send = send_result.get()
+    try:
+        script = load_script(path)
+        if script.translations.problems:
+            raise script.translations.problems[0]
+        if language:
+            return export_demo(script, [language], lambda scene, *_: send(scene))[language]
+        with VirtualDemo(script) as demo:
+            for _ in filter(None, demo.steps()):
+                send(demo.playback.row.act + 1)
+    except (BadLab, DemoFailed) as error:
+        return JobFailed(str(error))
+    return b""

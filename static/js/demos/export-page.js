@@ -1,0 +1,44 @@
+// @ts-check
+// Downloads the export of a demo. That takes seconds, so its form shows the progress, and then the result.
+import { showJobPosition } from '../job-position.js';
+import { decimal, tr } from '../language.js';
+
+const REFUSALS = [400, 413];
+const forms = [...document.forms].filter((form) => form.hasAttribute('data-export'));
+let isExporting = false;
+
+/**
+ * Returns a message for the user.
+ * @param {HTMLFormElement} form
+ */
+async function download(form) {
+  const response = await fetch(form.action, { method: 'POST', body: new FormData(form) });
+  if (REFUSALS.includes(response.status)) return tr('Nothing was saved: {why}.', { why: await response.text() });
+  const name = response.headers.get('Content-Disposition')?.split('"')[1];
+  if (!name) throw new Error(response.statusText);
+  const page = await response.blob();
+  const href = URL.createObjectURL(page);
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  return tr('Saved {name} ({size} MB).', { name, size: decimal(page.size / 1e6, 1) });
+}
+
+/** @param {boolean} value */
+function setExporting(value) {
+  isExporting = value;
+  for (const form of forms) form.querySelector('button')?.setAttribute('aria-disabled', String(value));
+}
+
+for (const form of forms) {
+  const status = /** @type {HTMLElement} */ (form.parentElement?.querySelector('[role=status]'));
+  form.addEventListener('submit', async (event) => {
+    event.preventDefault();
+    if (isExporting) return;
+    setExporting(true);
+    const progress = document.createElement('span');
+    status.replaceChildren(tr('Creating the recording…'), ' ', progress);
+    showJobPosition(() => progress.isConnected, progress);
+    const failed = tr('The server did not send the recording. Reload the page and try again.');
+    status.textContent = await download(form).catch(() => failed);
+    setExporting(false);
+  });
+}
