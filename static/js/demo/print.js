@@ -2,18 +2,22 @@
 // Makes one page for each scene: draws it at the size of a slide, and copies the body into a shadow root, where its ids stay unique.
 import { element, showStill, updateColors } from './screen.js';
 
-const [WIDTH, HEIGHT] = [1280, 720]; // as in exported-demo.css
+const [WIDTH, HEIGHT] = [1280, 720]; // at three quarters of this size, a slide fits on A4 and Letter paper
 
-/**
- * The screen's styles, independent of the size of the window and of the paper.
- * @param {CSSStyleSheet} screen
- */
-function slideStyles(screen) {
-  const rules = [...screen.cssRules].filter((rule) => !(rule instanceof CSSMediaRule || rule instanceof CSSFontFaceRule));
-  const text = rules.map((rule) => rule.cssText).join('');
-  const fixed = text.replace(/([\d.]+)d?v([wh])\b/g, (_, size, axis) => `${(size * (axis === 'w' ? WIDTH : HEIGHT)) / 100}px`);
+/** @param {CSSStyleSheet} sheet */
+const mediaQueries = (sheet) => [...sheet.cssRules].filter((rule) => rule instanceof CSSMediaRule).map(({ media }) => media);
+
+/** The screen's styles, independent of the size of the window and of the paper. */
+function slideStyles() {
+  /** @type {string} */
+  const text = Reflect.get(globalThis, 'recordingStyles').replace(/@font-face\s*{[^}]*}/g, '');
+  const fixed = text.replace(
+    /([\d.]+)d?v([wh])\b/g,
+    (_, size, axis) => `${(size * (axis === 'w' ? WIDTH : HEIGHT)) / 100}px`,
+  );
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`${fixed} body.stage { width: ${WIDTH}px; color-scheme: light; --bg: #fff; }`);
+  sheet.replaceSync(`${fixed} body.stage { width: ${WIDTH}px; color-scheme: light; --bg: #fff; } :host > body { scale: 0.75; transform-origin: 0 0; }`);
+  for (const query of mediaQueries(sheet)) query.mediaText = 'not all';
   return sheet;
 }
 
@@ -33,9 +37,8 @@ function copyOfBody(styles) {
 /** @param {import('./types.js').Scene[]} scenes */
 export function addPages(scenes) {
   if (element('.printed-page')) return;
-  const [screen] = document.styleSheets;
-  const styles = slideStyles(screen);
-  const queries = [...screen.cssRules].filter((rule) => rule instanceof CSSMediaRule).map(({ media }) => media);
+  const styles = slideStyles();
+  const queries = mediaQueries(document.styleSheets[0]);
   const conditions = queries.map(String);
   for (const query of queries) query.mediaText = 'not all';
   document.adoptedStyleSheets.push(styles);

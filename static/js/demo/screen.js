@@ -16,7 +16,7 @@ import { presentScene, removeLinks } from './scene.js';
 /** @param {string} selector */
 export const element = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 
-Object.assign(document.body.dataset, { big: 'true', link: 'live', drawn: 'true' });
+Object.assign(document.body.dataset, { link: 'live', drawn: 'true' });
 const picture = new Picture(document.body);
 const application = new ApplicationView({ at: null, subject: '', open() {} });
 export const play = new Play(picture, { isLive: () => true, known: Number }, () => {});
@@ -28,6 +28,7 @@ play.director.playsToEnd = true;
  */
 export function showCaption({ caption, panel }, isMoving = false) {
   const [bar, previous] = [element('#caption'), element('#caption .say')?.innerHTML];
+  document.body.dataset.big = String(document.body.offsetWidth > document.body.offsetHeight); // not on a phone
   bar.style.minHeight = '';
   updateHtml(bar, caption);
   for (const link of bar.querySelectorAll('a')) link.removeAttribute('href');

@@ -22,7 +22,7 @@
         new Blob([text], { type: path.endsWith('.css') ? 'text/css' : 'text/javascript' }),
       );
     }
-    Object.assign(globalThis, { recording: content });
+    Object.assign(globalThis, { recording: content, recordingStyles: files[styles] });
     add('script', { type: 'importmap', nonce, textContent: JSON.stringify({ imports }) });
     await new Promise((onload, onerror) => add('link', { rel: 'stylesheet', href: imports[styles], onload, onerror }));
     for (const path of scripts) await import(imports[path]);
