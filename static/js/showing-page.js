@@ -1,7 +1,7 @@
 // A stage script on the live stage: one key, or a presenter's remote, goes on and back. The server does what an act says and knows how
 // far it is; here its caption is shown, what it speaks of is lit, and while an act waits for something it is asked again.
 import { say, token } from './commands.js';
-import { KEYS, presentScene, removeLinks } from './demo/scene.js';
+import { KEYS, presentScene, removeLinks } from './demos/scene.js';
 import { tr } from './language.js';
 
 const EVERY = 400; // milliseconds between two looks at an act that waits

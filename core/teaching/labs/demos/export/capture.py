@@ -1,4 +1,4 @@
-"""Records what the page of a live demo would receive in each scene. `static/js/demo/types.js` describes a frame."""
+"""Records what the page of a live demo would receive in each scene. `static/js/demos/types.js` describes a frame."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

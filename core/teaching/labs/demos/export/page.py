@@ -11,7 +11,7 @@ from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.web.dashboard.recording.page import standalone_page
 
-ENTRY, STYLES = "js/demo/page.js", "css/exported-demo.css"
+ENTRY, STYLES = "js/demos/page.js", "css/exported-demo.css"
 BYTES_MAX = 2_000_000
 
 

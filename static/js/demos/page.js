@@ -14,6 +14,7 @@ const scenes = Reflect.get(globalThis, 'recording').scenes;
 const page = document.body;
 const licenses = /** @type {HTMLDialogElement} */ (element('#licenses'));
 let isAutoplay = asked('autoplay') !== null;
+const autoplayButton = element('#autoplay');
 let current = 1;
 let timer = 0;
 
@@ -29,14 +30,17 @@ function* stepsOf(scene, hasMotion) {
   if (scene.after.length) yield* motion([scene.still, ...scene.after]);
   if (!isAutoplay) return;
   yield READING.pause + READING.letter * element('#caption .say').innerText.length;
-  show((current % scenes.length) + 1, true);
+  showNextInLoop();
 }
+
+const showNextInLoop = () => show((current % scenes.length) + 1, true);
 
 /** @type {(number: number, hasMotion?: boolean) => void} */
 function show(number, hasMotion = false) {
   clearTimeout(timer);
   current = clamp(number, 1, scenes.length);
   page.dataset.scene = String(current);
+  autoplayButton.textContent = autoplayButton.dataset[isAutoplay ? 'pause' : 'play'] ?? '';
   const steps = stepsOf(scenes[current - 1], hasMotion);
   const advance = () => {
     const { done, value } = steps.next();
@@ -70,8 +74,15 @@ element('#caption').addEventListener('click', ({ target }) => {
   const action = /** @type {HTMLElement} */ (target).dataset.turn;
   if (action) press(action);
 });
+autoplayButton.hidden = !isAutoplay;
+autoplayButton.addEventListener('click', () => {
+  isAutoplay = !isAutoplay;
+  if (isAutoplay) showNextInLoop();
+  else show(current);
+});
 element('#show-licenses').addEventListener('click', () => licenses.showModal());
 element('#licenses button').addEventListener('click', () => licenses.close());
+element('#side').tabIndex = 0; // it scrolls
 for (const link of document.querySelectorAll('a[href^="/"]')) link.removeAttribute('href');
 
 await Promise.allSettled([...document.fonts].map((font) => font.load())); // they decide the caption's height

@@ -1,0 +1,165 @@
+"""An exported demo in a browser, opened as a file."""
+
+import re
+from collections.abc import Iterator
+from html import escape
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.core.management import call_command
+from playwright.sync_api import Page, expect
+
+from core.teaching.labs.demos.export import page as export
+from core.teaching.labs.demos.script import read_script
+from tests.support.axe import violations
+from tests.support.chromium import chromium
+from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
+
+pytestmark = pytest.mark.slow
+
+LAST = len(EVERY_VIEW.acts)
+PODS = '#picture [data-inspect^="pod/default/"]'
+KEEPS_RUNNING = """# Watch
+# The caption appears before the Pod starts.
+
+> cluster --members 1 --workers 1 --pause-scenes no
+
+> layout terminal
+> run 5s
+> open sharing/
+> kubectl run web --image=nginx
+# Watch the Pod start.
+
+> layout editor
+> speed 0
+# The clock is paused.
+"""
+
+
+@pytest.fixture(scope="module")
+def folder(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("exports")
+    (folder / "watch.txt").write_text(KEEPS_RUNNING)
+    with django_db_blocker.unblock(), pytest.MonkeyPatch.context() as patch:
+        call_command("migrate", verbosity=0)
+        files = export.export_demo(EVERY_VIEW, ["en", "de"], home="../index.html")
+        files["watch"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
+        patch.setattr(export, "BYTES_MAX", len(files["watch"]) - 1000)
+        files["small"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
+    for name, content in files.items():
+        (folder / f"{name}.html").write_bytes(content)
+    return folder
+
+
+@pytest.fixture
+def page(folder: Path) -> Iterator[Page]:
+    """Its time passes only when the test says so. Any error or request fails the test."""
+    problems, urls = [], []
+    with chromium(full_frame_rate=True) as browser:
+        page = browser.new_page()
+        page.clock.install(time=0)
+        page.clock.pause_at(3600)
+        page.on("pageerror", lambda error: problems.append(error.stack))
+        page.on("console", lambda message: problems.append(message.text))
+        page.on("request", lambda request: request.is_navigation_request() or urls.append(request.url))
+        yield page
+    assert not problems
+    assert not [url for url in urls if not url.startswith(("blob:", "data:"))]
+
+
+def settled(page: Page) -> int:
+    """Return the number of the scene, or 0 while it moves."""
+    return int(page.evaluate("'settled' in document.body.dataset && document.body.dataset.scene"))
+
+
+def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "en.html", 1)
+    page.keyboard.press("ArrowRight")
+    expect(page.locator(".typed b")).to_have_text("kubectl scale deployment web --replicas=2")
+    expect(page.locator(PODS)).to_have_count(1)
+    page.clock.run_for(3600)
+    expect(page.locator(PODS)).to_have_count(2)
+    expect(page.locator("#caption .say")).to_contain_text("One Pod")
+    page.clock.run_for(3500)
+    expect(page.locator("#caption .say")).to_have_text("Two Pods run.")
+    assert settled(page) == 2
+
+
+def test_keys_buttons_and_addresses(page: Page, folder: Path) -> None:
+    page.goto(f"{folder.as_uri()}/en.html#nonsense")
+    presses = [("ArrowLeft", 1), ("Space", 0), ("PageDown", 2), ("End", LAST), ("ArrowRight", LAST)]
+    for key, scene in [*presses, ("PageUp", LAST - 1), ("Home", 1)]:
+        page.keyboard.press(key)
+        assert settled(page) == scene, key
+    page.emulate_media(reduced_motion="reduce")
+    page.get_by_role("button", name="Next").click()
+    assert settled(page) == 2
+    page.reload()
+    assert settled(page) == 2
+
+
+def test_text_stays_text_and_every_control_works(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "en.html", 3)
+    for selector in ("h1", "#caption .say", "#caption samp", "#application-graph"):
+        expect(page.locator(selector)).to_contain_text("<u>")
+    expect(page.get_by_text("Recording of a simulated cluster")).to_be_visible()
+    expect(page.get_by_role("link")).to_have_attribute("href", "../index.html")
+    for number in range(1, LAST + 1):
+        open_scene(page, folder / "en.html", number)
+        controls = page.get_by_role("button").or_(page.get_by_role("link")).or_(page.locator("input:visible"))
+        assert controls.all_inner_texts() == ["Demos", "Licenses", "←", "→"], number
+    page.clock.resume()
+    assert not violations(page)
+
+
+def test_one_run_gives_each_language(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "de.html", 4)
+    expect(page.locator("#application-graph")).to_contain_text("iptables-Regeln")
+
+
+def test_autoplay_loops_until_you_pause_it(page: Page, folder: Path) -> None:
+    page.goto(f"{folder.as_uri()}/en.html?autoplay#{LAST}")
+    page.clock.run_for(3000)
+    assert settled(page) == 1
+    page.get_by_role("button", name="Pause").click()
+    page.clock.run_for(9000)
+    assert settled(page) == 1
+
+
+def test_plays_in_a_frame_without_an_address(page: Page, folder: Path) -> None:
+    source = escape((folder / "en.html").read_text())
+    (folder / "frame.html").write_text(
+        f'<meta charset="utf-8"><iframe width="960" height="540" srcdoc="{source}"></iframe>'
+    )
+    page.goto(f"{folder.as_uri()}/frame.html")
+    page.frame_locator("iframe").get_by_role("button", name="Next").dblclick()
+    expect(page.frame_locator("iframe").locator("#caption .say")).to_have_text("Two Pods run.")
+
+
+def test_prints_one_landscape_page_for_each_scene(page: Page, folder: Path) -> None:
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto(f"{folder.as_uri()}/en.html#2")
+    sizes = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", page.pdf())
+    assert [float(width) > float(height) for width, height in sizes] == [True] * LAST
+    assert page.evaluate("document.querySelector('#caption .say').innerText") == "Two Pods run."
+    page.emulate_media(media="print")
+    pages = page.locator(".printed-page")
+    expect(pages.nth(0).locator(PODS)).to_have_count(1)
+    for selector in ("#caption .say", "#caption samp", "#application-graph"):
+        expect(pages.nth(2).locator(selector).filter(has_text="<u>")).to_be_visible()
+    expect(pages.nth(2).locator("#caption .say")).to_have_css("font-family", re.compile("^Inter"))
+
+
+def test_cluster_keeps_running_below_a_caption(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "watch.html", 1)
+    expect(page.locator("#picture")).not_to_contain_text("Running")
+    expect(page.locator("#side")).to_be_hidden()
+    page.clock.run_for(9000)
+    expect(page.locator(PODS)).to_contain_text("Running")
+
+
+def test_file_that_is_too_large_loses_motion_but_no_scene(page: Page, folder: Path) -> None:
+    assert (folder / "small.html").stat().st_size <= (folder / "watch.html").stat().st_size - 1000
+    open_scene(page, folder / "small.html", 2)
+    expect(page.locator(PODS)).to_contain_text("Running")
