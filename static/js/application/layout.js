@@ -8,6 +8,8 @@ import { FOLD, fold } from './fold.js';
 import { FRAME, wrap } from './measure.js';
 import { withPairs } from './pairs.js';
 
+/** @typedef {Size & {scaleMax?: number}} Pane */
+
 const [MARGIN, GAP, SCALE_MAX] = [12, 24, 1.25];
 const MESSAGE = { count: 3, width: 460, widthMin: 240, gap: 6 };
 const SHELF_WIDTHS = [1, 0.8, 0.6]; // as parts of the pane's width
@@ -17,7 +19,7 @@ const WORTH_FOLDING = 1.1; // if the pane scrolls anyway, a step must bring this
 /**
  * Returns the most detailed layout that fits, and its scale. The scale is never below 1: the pane scrolls instead.
  * If the layout `before` has the same cards, they keep their widths, scale and place as far as the pane allows.
- * @type {(graph: Graph, pane: Size, before?: Fitted | null) => Fitted}
+ * @type {(graph: Graph, pane: Pane, before?: Fitted | null) => Fitted}
  */
 export function layOut(graph, pane, before) {
   const fresh = leastFolded(graph, pane);
@@ -29,7 +31,7 @@ export function layOut(graph, pane, before) {
   return steady.fits ? steady : fresh;
 }
 
-/** @type {(graph: Graph, pane: Size) => Fitted} */
+/** @type {(graph: Graph, pane: Pane) => Fitted} */
 function leastFolded(graph, pane) {
   const inSight = (/** @type {Size} */ { width, height }) =>
     Math.min(1, pane.width / width) * Math.min(1, pane.height / height);
@@ -43,7 +45,7 @@ function leastFolded(graph, pane) {
   return best;
 }
 
-/** @type {(graph: Graph, pane: Size, folding: number, before?: Fitted) => Fitted} */
+/** @type {(graph: Graph, pane: Pane, folding: number, before?: Fitted) => Fitted} */
 function fitted(graph, pane, folding, before) {
   const space = { width: pane.width - 2 * MARGIN, height: pane.height - 2 * MARGIN };
   const groups = soleGroup(graph) ? [] : graph.groups;
@@ -58,7 +60,7 @@ function fitted(graph, pane, folding, before) {
   });
   const layout = pack(blocks, space);
   const size = { width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };
-  const scale = clamp(Math.floor(scaleOf(size, pane) * 20) / 20, 1, before?.scale ?? SCALE_MAX);
+  const scale = clamp(Math.floor(scaleOf(size, pane, pane.scaleMax) * 20) / 20, 1, before?.scale ?? Infinity);
   const free = { x: Math.max(0, pane.width - size.width * scale), y: Math.max(0, pane.height - size.height * scale) };
   const [x, y] = [Math.min(free.x, before?.offset.x ?? free.x / 2), Math.min(free.y, before?.offset.y ?? free.y / 2)];
   return {
@@ -97,8 +99,8 @@ export function firstProblem({ cards, lines }) {
   return box && { x: box.x + box.width / 2, y: box.y + box.height / 2, id: box.card.id };
 }
 
-/** @type {(size: Size, space: Size) => number} */
-const scaleOf = (size, space) => Math.min(SCALE_MAX, space.width / size.width, space.height / size.height);
+/** @type {(size: Size, space: Size, most?: number) => number} */
+const scaleOf = (size, space, most = SCALE_MAX) => Math.min(most, space.width / size.width, space.height / size.height);
 
 /**
  * The connected components, with single cards last. Neither a state nor the order in the document affects their order.

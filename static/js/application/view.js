@@ -20,6 +20,7 @@ import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
 
 const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
+const SCALE_MAX = document.body.classList.contains('showing') ? 1.6 : undefined; // a demo's cards can match its caption
 
 /** @type {(type: string, handler: (detail: any) => unknown) => void} */
 const on = (type, handler) =>
@@ -141,7 +142,7 @@ export class ApplicationView {
     ]);
     this.layout = layOut(
       { ...content, cards },
-      { width: width / zoom, height: height / zoom },
+      { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX },
       setting === this.setting ? before : null,
     );
     this.setting = setting;

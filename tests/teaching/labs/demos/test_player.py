@@ -113,6 +113,11 @@ def test_text_stays_text_and_every_control_works(page: Page, folder: Path) -> No
     assert not violations(page)
 
 
+def test_few_cards_are_enlarged(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "en.html", 7)
+    assert page.locator("#application-graph").evaluate("(svg) => svg.getScreenCTM().a") > 2
+
+
 def test_one_run_gives_each_language(page: Page, folder: Path) -> None:
     open_scene(page, folder / "de.html", 4)
     expect(page.locator("#application-graph")).to_contain_text("iptables-Regeln")
