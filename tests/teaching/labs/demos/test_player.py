@@ -7,16 +7,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from django.core.management import call_command
 from playwright.sync_api import Page, expect
 
+from core.models.schema import update_schema
 from core.teaching.labs.demos.export import page as export
 from core.teaching.labs.demos.script import read_script
 from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 LAST = len(EVERY_VIEW.acts)
 PODS = '#picture [data-inspect^="pod/default/"]'
@@ -42,7 +42,7 @@ def folder(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pyte
     folder = tmp_path_factory.mktemp("exports")
     (folder / "watch.txt").write_text(KEEPS_RUNNING)
     with django_db_blocker.unblock(), pytest.MonkeyPatch.context() as patch:
-        call_command("migrate", verbosity=0)
+        update_schema()
         files = export.export_demo(EVERY_VIEW, ["en", "de"], home="../index.html")
         files["watch"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
         patch.setattr(export, "BYTES_MAX", len(files["watch"]) - 1000)
@@ -121,6 +121,8 @@ def test_few_cards_are_enlarged(page: Page, folder: Path) -> None:
 def test_one_run_gives_each_language(page: Page, folder: Path) -> None:
     open_scene(page, folder / "de.html", 4)
     expect(page.locator("#application-graph")).to_contain_text("iptables-Regeln")
+    expect(page.get_by_role("button", name="Weiter")).to_be_visible()
+    expect(page.get_by_role("button", name="Lizenzen")).to_be_visible()
 
 
 def test_autoplay_loops_until_you_pause_it(page: Page, folder: Path) -> None:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.template.loader import render_to_string
+from django.utils import translation
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import Expired
@@ -90,7 +91,7 @@ class _Recorder:
         if scene.before and scene.before[0]["snapshot"]["at"] == scene.still["snapshot"]["at"]:
             scene.before = []
         self.motion = []
-        with speaking(self.language):
+        with speaking(self.language), translation.override(self.language):
             context = told(self.demo.playback)
             scene.caption = render_to_string("labs/caption.html", context)
             scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
@@ -100,7 +101,7 @@ class _Recorder:
         """Return the changes since the last frame, or a snapshot if it `is_whole`."""
         cluster, presentation = self._cluster(), self._presentation(number)
         self.speed = self.demo.driver.speed or self.speed
-        with speaking(self.language):
+        with speaking(self.language), translation.override(self.language):
             message = self._message(cluster, is_whole)
             version = presentation, self.position, message["now"]
             if version != self.diagram[0]:

@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import asdict
 from typing import Any
 
+from django.utils import translation
+
 from core.lib.language import speaking
 from core.teaching.labs.demos.export.capture import capture
 from core.teaching.labs.demos.export.masking import masked
@@ -35,7 +37,7 @@ def export_demo(
 
 def _file(script: Script, language: str, scenes: list[Any], home: str) -> bytes:
     """While the file is too large, the scene with the most motion loses it."""
-    with speaking(language):
+    with speaking(language), translation.override(language):
         context = {"cluster": {"name": "demo"}, "demo_title": script.translations.say(script.title), "home": home}
         context["menu_template"] = "recording/demo_menu.html"
         while True:
