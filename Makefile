@@ -19,7 +19,7 @@ unexport LEDGER
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
+.PHONY: help run setup-run site setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
 ##@ Run
 
@@ -31,6 +31,9 @@ run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) w
 
 setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) and install the run-time dependencies
 	@bin/setup --run-time $(VENV)
+
+site: setup-run ## write the demos (all, or DEMOS="…") and the manual into FOLDER (dist/site), for a static host
+	@$(PY) -m tools.site "$(or $(FOLDER),dist/site)" $(DEMOS)
 
 clean: ## delete the virtual environment and the data folder (DATA)
 	rm -rf $(VENV) "$$DATA"
@@ -118,7 +121,7 @@ durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost,
 	@$(PYTEST) --record-durations -m "not system"
 	@$(PYTEST) --record-durations --suite=system
 
-test-browsers: setup ## run a smoke test of the dashboard in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
+test-browsers: setup ## run a smoke test of the dashboard and an exported demo in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
 	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth
 	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.51.0
 	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.support.browsers $(BROWSERS)
@@ -159,10 +162,11 @@ compare-nodes: setup ## run the same Pods on a real, disposable cluster (PEER=it
 bench: setup ## run the benchmarks (all, or FIGURES="…"), compare them with their budgets and write bench/results.json
 	@$(PY) -m bench $(FIGURES)
 
-bench-ui: setup ## benchmark the dashboard in a browser: frame rate, CPU per frame, key echo, first paint and page size
+bench-ui: setup ## benchmark the dashboard in a browser: frame rate, CPU per frame, key echo, first paint and page size; also builds and measures dist/site
 	@$(PY) -m bench event_to_pixel_p99_ms fps cpu_ms_per_frame fps_20_nodes cpu_ms_per_frame_20_nodes first_paint_1000_nodes_s page_kib \
 	  fps_20_nodes_overview cpu_ms_per_frame_20_nodes_overview key_echo_p95_frames \
-	  prediction_s pictures_100_cpu_percent scrub_max_ms fork_demo_s reset_demo_s history_open_s recording_shop_mb
+	  prediction_s pictures_100_cpu_percent scrub_max_ms fork_demo_s reset_demo_s history_open_s recording_shop_mb \
+	  site_build_s site_demo_max_mb site_first_scene_max_s
 
 bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at once, their drills, an exam of EXAM_STUDENTS (100), a gradebook, the access matrices, a course kit, an image build, and the time to wake a cluster
 	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench build_ten_steps_s wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib gradebook_s matrix_open_s kit_check_s kit_start_s kit_start_mib drill_open_s drill_verdict_s drill_verdict_cpu_s exam_graded_s exam_results_changed exam_frozen_task_kb

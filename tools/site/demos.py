@@ -1,0 +1,51 @@
+"""Exports demos in every language, with one process for each core."""
+
+import multiprocessing
+import os
+from collections.abc import Sequence
+from concurrent.futures import ProcessPoolExecutor, as_completed
+
+from core.lib.language import LANGUAGES
+from core.teaching.labs.demos.export.page import export_demo
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.script_registry import UnknownScript, demo_scripts, script_named
+from core.teaching.labs.demos.virtual import DemoFailed
+from core.teaching.labs.parsing.fields import BadLab
+from tools.site.environment import set_up_worker
+from tools.site.folder import BuildError
+from tools.site.pages import FEATURED, language_folder
+
+WORKERS_MAX = 4  # limits the memory on a machine with many cores
+
+
+def select_demos(names: Sequence[str]) -> list[Script]:
+    """Return the named demos and that of the first page, or all if none is named. Raises BuildError."""
+    try:
+        if not names:
+            return list(demo_scripts())
+        return [script_named(name) for name in dict.fromkeys([FEATURED, *names])]
+    except (BadLab, UnknownScript) as error:
+        raise BuildError(str(error)) from None
+
+
+def demo_files(scripts: Sequence[Script], scratch: str) -> dict[str, bytes]:
+    """Return the exports by their paths in the site, and print a line for each demo. Raises BuildError."""
+    workers = min(os.cpu_count() or 1, WORKERS_MAX)
+    pool = ProcessPoolExecutor(workers, multiprocessing.get_context("spawn"), set_up_worker, (scratch,))
+    files: dict[str, bytes] = {}
+    try:
+        names = {pool.submit(_export, script.name): script.name for script in scripts}
+        for count, future in enumerate(as_completed(names), 1):
+            files |= future.result()
+            print(f"[{count}/{len(names)}] {names[future]}", flush=True)
+    finally:
+        pool.shutdown(cancel_futures=True)
+    return files
+
+
+def _export(name: str) -> dict[str, bytes]:
+    try:
+        pages = export_demo(script_named(name), list(LANGUAGES), home="../index.html#demos")
+    except DemoFailed as error:
+        raise BuildError(str(error)) from None
+    return {f"{language_folder(code)}demos/{name}.html": page for code, page in pages.items()}
