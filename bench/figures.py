@@ -85,6 +85,7 @@ INLINE = {
     "bench.incidents": INCIDENTS,
     "bench.rollouts": ROLLOUTS,
     "bench.resilience": RESILIENCE,
+    "bench.static_site": {name for name in BUDGETS if name.startswith("site_")},
 }
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
 SERVED = set(BUDGETS).difference(*INLINE.values())
@@ -135,7 +136,7 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
 
 def _inline_figures(module: str) -> Iterator[tuple[str, float]]:
     """Measure in a process of its own, which has its own database."""
-    output = subprocess.run([sys.executable, "-m", module], capture_output=True, text=True, check=True)
+    output = subprocess.run([sys.executable, "-m", module], stdout=subprocess.PIPE, text=True, check=True)
     return ((name, float(value)) for name, value in map(str.split, output.stdout.splitlines()))
 
 
