@@ -1,1 +1,1 @@
-"""A smoke test of the dashboard in Firefox and WebKit: `make test-browsers`."""
+"""A smoke test of the dashboard and of an exported demo in Firefox and WebKit: `make test-browsers`."""

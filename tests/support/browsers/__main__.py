@@ -3,11 +3,13 @@
 import os
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
 
 from selenium.common.exceptions import TimeoutException
 from selenium.webdriver import Keys
 
+from tests.support.browsers.demo import build_site, open_the_site, play_a_demo
 from tests.support.browsers.drivers import BROWSERS
 from tests.support.browsers.visit import Visit
 from tests.support.machine import Machine
@@ -72,21 +74,32 @@ def start_a_lab(visit: Visit) -> None:
     visit.check("lab")
 
 
-def problems_in(browser: str, screenshots: Path) -> list[str]:
+def open_the_home_page(visit: Visit) -> None:
+    visit.open("/")
+    visit.resize(1280, 800)
+    visit.check("home")
+
+
+def run_steps(visit: Visit, *steps: Callable[[Visit], None]) -> list[str]:
+    try:
+        for step in steps:
+            step(visit)
+    except TimeoutException as error:
+        visit.problems.append(str(error.msg))
+        visit.check(f"timeout-{step.__name__}")
+    return visit.problems
+
+
+def problems_in(browser: str, folder: Path) -> list[str]:
+    screenshots = folder / browser
     screenshots.mkdir()
-    with Machine() as machine, BROWSERS[browser]() as driver:
-        visit = Visit(driver, f"http://127.0.0.1:{machine.port}", screenshots)
-        visit.open("/")
-        visit.resize(1280, 800)
-        visit.check("home")
-        try:
-            for step in (break_a_node, change_views, use_the_terminal_and_the_editor, start_a_lab):
-                step(visit)
-        except TimeoutException as error:
-            visit.problems.append(str(error.msg))
-            visit.check("timeout")
-        print(f"{browser} {driver.capabilities['browserVersion']}: {len(visit.problems)} problems; see {screenshots}")
-    return [f"{browser}: {problem}" for problem in visit.problems]
+    with BROWSERS[browser]() as driver:
+        problems = run_steps(Visit(driver, (folder / "site").as_uri(), screenshots), play_a_demo, open_the_site)
+        with Machine() as machine:
+            steps = (open_the_home_page, break_a_node, change_views, use_the_terminal_and_the_editor, start_a_lab)
+            problems += run_steps(Visit(driver, f"http://127.0.0.1:{machine.port}", screenshots), *steps)
+        print(f"{browser} {driver.capabilities['browserVersion']}: {len(problems)} problems; see {screenshots}")
+    return [f"{browser}: {problem}" for problem in problems]
 
 
 def main(browsers: list[str]) -> None:
@@ -95,7 +108,8 @@ def main(browsers: list[str]) -> None:
     os.environ["SE_OFFLINE"] = "true"  # Selenium must not download drivers
     os.environ["WEBKIT_DISABLE_COMPOSITING_MODE"] = "1"  # there is no GPU
     folder = Path(tempfile.mkdtemp(prefix="cluster-viz-browsers-"))
-    if problems := [problem for browser in browsers for problem in problems_in(browser, folder / browser)]:
+    build_site(folder / "site")
+    if problems := [problem for browser in browsers for problem in problems_in(browser, folder)]:
         sys.exit("\n".join(problems))
 
 
