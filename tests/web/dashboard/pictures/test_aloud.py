@@ -191,6 +191,7 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
         "learn/base.html",
         "manual/base.html",
         "recording/base.html",
+        "site/base.html",  # tests/e2e/site/test_build.py checks its pages
     }
     assert pages - bases == {*PAGES, *MISHAPS, *CAMPUS, *on_the_way}
     assert SUBJECTS.keys() == PANELS.keys()
