@@ -64,7 +64,8 @@ function choosePlan(state, width, height, view) {
   const { part, open, firstStep } = view;
   const cards = part && height < PART.least + PART.around ? null : layoutCards(state, width, height, view);
   if (!part && !open.length) return cards;
-  if (cards?.fits && firstStep !== FOLDED_STEP) return cards;
+  const isEtcdOnly = open.join() === 'etcd' && !nodeNames(state).length; // then it takes the height of the nodes
+  if (cards?.fits && firstStep !== FOLDED_STEP && !isEtcdOnly) return cards;
   const folded = { ...layoutFolded(state, width, height, view), bestStep: cards?.fits ? cards.bestStep : FOLDED_STEP };
   return part || (width >= PHONE && folded.bottom < height + NEARLY) ? folded : cards;
 }

@@ -1,7 +1,7 @@
 // What the Cluster view writes on its cards and open parts, and what a focus leaves out.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { WHOLE } from '../../../../static/js/layout.js';
+import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { LOOPS, drawAll } from './looking.mjs';
 import { columns, snapshot } from './pictures.mjs';
@@ -40,4 +40,10 @@ test('a focus keeps its subjects and what fails', () => {
 test('the open etcd names a member with a slow disk', () => {
   const words = wordsOf({ open: ['etcd'] }, { faults: [{ kind: 'slow-disk', target: 'etcd-1', peer: '' }] });
   assert.ok(words.some(({ text }) => text === 'etcd-1: slow disk'));
+});
+
+test('the open etcd takes the height of a cluster without nodes', () => {
+  const state = fromSnapshot(snapshot({ nodes: 0 }), 0);
+  const { etcd } = layout(state, 1000, 500, { ...WHOLE, level: 'components', open: ['etcd'] });
+  assert.ok(etcd.h > 350, String(etcd.h));
 });
