@@ -7,7 +7,7 @@ from tests.support.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
 
-PATIENCE = 60_000  # milliseconds: the first act waits until four pods run
+PATIENCE = 60_000  # milliseconds: the first act waits until three Pods run
 
 
 def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, browser: Browser) -> None:
