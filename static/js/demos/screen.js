@@ -95,5 +95,6 @@ document.addEventListener('diagram:drawn', () => {
     control.setAttribute('role', 'group');
   }
 });
+document.addEventListener('levelchange', () => element('#drawing').scrollTo(0, 0));
 new ResizeObserver(() => play.redraw()).observe(element('#drawing'));
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', updateColors);

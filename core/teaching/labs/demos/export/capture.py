@@ -88,7 +88,7 @@ class _Recorder:
         for presentation, frame in self.motion:
             is_known = presentation == self._presentation(number)  # a later `let` can name a subject
             scene.before.append(frame if is_known else frame | {"diagram": None})
-        if scene.before and scene.before[0]["snapshot"]["at"] == scene.still["snapshot"]["at"]:
+        if scene.before and scene.before[0]["snapshot"] == scene.still["snapshot"]:
             scene.before = []
         self.motion = []
         with speaking(self.language), translation.override(self.language):
