@@ -5,7 +5,8 @@ import { element, showStill, updateColors } from './screen.js';
 const [WIDTH, HEIGHT] = [1280, 720]; // at three quarters of this size, a slide fits on A4 and Letter paper
 
 /** @param {CSSStyleSheet} sheet */
-const mediaQueries = (sheet) => [...sheet.cssRules].filter((rule) => rule instanceof CSSMediaRule).map(({ media }) => media);
+const mediaQueries = (sheet) =>
+  [...sheet.cssRules].filter((rule) => rule instanceof CSSMediaRule).map(({ media }) => media);
 
 /** The screen's styles, independent of the size of the window and of the paper. */
 function slideStyles() {
@@ -16,7 +17,9 @@ function slideStyles() {
     (_, size, axis) => `${(size * (axis === 'w' ? WIDTH : HEIGHT)) / 100}px`,
   );
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`${fixed} body.stage { width: ${WIDTH}px; color-scheme: light; --bg: #fff; } :host > body { scale: 0.75; transform-origin: 0 0; }`);
+  sheet.replaceSync(
+    `${fixed} body.stage { width: ${WIDTH}px; color-scheme: light; --bg: #fff; } :host > body { scale: 0.75; transform-origin: 0 0; }`,
+  );
   for (const query of mediaQueries(sheet)) query.mediaText = 'not all';
   return sheet;
 }

@@ -75,3 +75,10 @@ PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
     "terminal": _lazy("core.web.dashboard.inspect.terminal.panel.terminal"),
     "sharing": _lazy("core.web.dashboard.inspect.sharing.panel.sharing"),
 }
+
+TEMPLATES = "dashboard/inspect"
+
+
+def panel_templates(name: str) -> list[str]:
+    """Return a panel's own template, and the fallback for a panel without one."""
+    return [f"{TEMPLATES}/{name}.html", f"{TEMPLATES}/panel.html"]

@@ -16,10 +16,8 @@ from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.inspect.action_bar import action_bar
 from core.web.dashboard.inspect.panel_access import as_seen, why_not
 from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
-from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
+from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS, TEMPLATES, panel_templates
 from core.web.dashboard.time_links import time_asked
-
-TEMPLATES = "dashboard/inspect"
 
 
 @require_GET
@@ -61,11 +59,6 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     response = render(request, panel_templates(template), context)
     response.headers["Cache-Control"] = "no-store"
     return response
-
-
-def panel_templates(name: str) -> list[str]:
-    """Return a panel's own template, and the fallback for a panel without one."""
-    return [f"{TEMPLATES}/{name}.html", f"{TEMPLATES}/panel.html"]
 
 
 def requested_view(request: HttpRequest, cluster: Cluster) -> ClusterView:

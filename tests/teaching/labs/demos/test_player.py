@@ -33,6 +33,7 @@ KEEPS_RUNNING = """# Watch
 
 > layout editor
 > speed 0
+> open raft/
 # The clock is paused.
 """
 
@@ -84,6 +85,19 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
     page.clock.run_for(3500)
     expect(page.locator("#caption .say")).to_have_text("Two Pods run.")
     assert settled(page) == 2
+
+
+def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "en.html", 2)
+    page.keyboard.press("ArrowRight")
+    page.clock.run_for(1500)
+    assert settled(page) == 3
+
+
+def test_panel_knows_that_the_clock_is_paused(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "watch.html", 2)
+    expect(page.locator("#inspector h2")).to_be_visible()
+    expect(page.locator("#inspector")).not_to_contain_text("While the clock runs")
 
 
 def test_keys_buttons_and_addresses(page: Page, folder: Path) -> None:

@@ -1,7 +1,6 @@
 """Records what the page of a live demo would receive in each scene. `static/js/demos/types.js` describes a frame."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -9,17 +8,12 @@ from django.template.loader import render_to_string
 from django.utils import translation
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.kube.errors import Expired
 from core.lib.language import speaking
 from core.models import Cluster
-from core.simulator.engine.lifecycle.servers import server_of
-from core.teaching.labs.demos.export.diagram import diagram_of, panel_html
 from core.teaching.labs.demos.views import told
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.parsing.presentation import Presentation
-from core.web.dashboard.feed.batches import Position
-from core.web.dashboard.feed.reading import TooOld, read_batch, status_at, status_of
-from core.web.dashboard.feed.snapshot import snapshot
+from core.web.dashboard.recording.present import FeedCursor, diagram_of, panel_html
 
 Frame = dict[str, Any]
 
@@ -68,15 +62,26 @@ def _keeps_running(demo: VirtualDemo) -> bool:
     return bool(demo.driver.speed and (not script.pauses_scenes or play.act.arguments("speed")))
 
 
+def _without_idle_end(frames: list[Frame], still: Frame) -> list[Frame]:
+    """Drop the frames that would only delay the caption. In the Cluster view, messages move all the time."""
+    if not frames or frames[0]["snapshot"] == still["snapshot"]:
+        return []
+    if still["diagram"].keys().isdisjoint({"application", "matrix"}):
+        return frames
+    last_different = max(
+        (index for index, frame in enumerate(frames) if frame["diagram"] != still["diagram"]), default=0
+    )
+    return frames[: last_different + 2]
+
+
 class _Recorder:
-    """Reads the feed in one language."""
+    """Records the scenes in one language."""
 
     def __init__(self, demo: VirtualDemo, language: str) -> None:
         self.demo = demo
         self.language = language
         self.motion: list[tuple[Presentation, Frame]] = []
-        self.position = Position(0, 0)
-        self.status: dict[str, Any] = {}
+        self.feed = FeedCursor()
         self.speed = 1.0
         self.diagram: tuple[object, Frame] = None, {}
 
@@ -88,8 +93,7 @@ class _Recorder:
         for presentation, frame in self.motion:
             is_known = presentation == self._presentation(number)  # a later `let` can name a subject
             scene.before.append(frame if is_known else frame | {"diagram": None})
-        if scene.before and scene.before[0]["snapshot"] == scene.still["snapshot"]:
-            scene.before = []
+        scene.before = _without_idle_end(scene.before, scene.still)
         self.motion = []
         with speaking(self.language), translation.override(self.language):
             context = told(self.demo.playback)
@@ -102,24 +106,17 @@ class _Recorder:
         cluster, presentation = self._cluster(), self._presentation(number)
         self.speed = self.demo.driver.speed or self.speed
         with speaking(self.language), translation.override(self.language):
-            message = self._message(cluster, is_whole)
-            version = presentation, self.position, message["now"]
+            message = self.feed.read(cluster, is_whole=is_whole)
+            version = presentation, message["at"], message["now"]
             if version != self.diagram[0]:
-                self.diagram = version, diagram_of(ClusterView.of(cluster), presentation)
+                view = ClusterView.of(cluster)
+                self.diagram = version, diagram_of(view, presentation.level, presentation.parts, presentation.focus)
         return {message["t"]: message, "diagram": self.diagram[1], "wall": self.demo.wall_seconds, "speed": self.speed}
 
-    def _message(self, cluster: Cluster, is_whole: bool) -> dict[str, Any]:
-        server, status, message = server_of(cluster.pk), status_of(cluster), None
-        if not is_whole:
-            with suppress(TooOld, Expired):
-                changed = {part: value for part, value in status.items() if value != self.status[part]}
-                message = read_batch(server, self.position) | {"status": changed, "status_at": list(status_at(cluster))}
-        message = message or snapshot(server)
-        self.position, self.status = Position(*message["at"]), status
-        return message
-
     def _cluster(self) -> Cluster:
-        return Cluster.read(self.demo.driver.cluster.pk)
+        cluster = Cluster.read(self.demo.driver.cluster.pk)
+        cluster.paused = not self.demo.driver.speed  # a virtual demo does not store this
+        return cluster
 
     def _presentation(self, number: int) -> Presentation:
         return self.demo.script.presentation(number, self.demo.playback.row.known)

@@ -1,17 +1,24 @@
-"""Computes what the page of a live demo requests beside its feed."""
+"""Reads what an open dashboard would receive now, for an exported demo (decision 90). It redacts nothing."""
 
+from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 import orjson
 from django.template.loader import render_to_string
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
-from core.teaching.labs.parsing.presentation import Presentation
+from core.lib.kube.errors import Expired
+from core.models import Cluster
+from core.simulator.engine.lifecycle.servers import server_of
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.cache import document_json
 from core.web.dashboard.application.document import Query
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import TooOld, read_batch, status_at, status_of
+from core.web.dashboard.feed.snapshot import snapshot
 from core.web.dashboard.inspect.panel_access import as_seen, why_not
-from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.inspect.registry import PANELS, panel_templates
 from core.web.dashboard.inspect.selection import select_panel
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
@@ -19,22 +26,41 @@ from core.web.dashboard.outlook import report_of
 from core.web.dashboard.parts.names import DETAIL
 from core.web.dashboard.parts.rendering import detail_of, html_of
 from core.web.dashboard.recording.assets import with_inline_icons
-from core.web.dashboard.views.inspector import panel_templates
 
 READ_ONLY = frozenset({Permission.LOOK})
 DRAWN_FIELDS = ("tones", "failing_pods", "failures", "problems", "marks")  # of the incident report
 
 
-def diagram_of(view: ClusterView, presentation: Presentation) -> dict[str, Any]:
+class FeedCursor:
+    """Reads the feed on demand. The first read must be whole."""
+
+    def __init__(self) -> None:
+        self._position = Position(0, 0)
+        self._status: dict[str, Any] = {}
+
+    def read(self, cluster: Cluster, *, is_whole: bool) -> dict[str, Any]:
+        """Return the batch since the last read. If it `is_whole`, or if too much has changed, return a snapshot."""
+        server, status, message = server_of(cluster.pk), status_of(cluster), None
+        if not is_whole:
+            with suppress(TooOld, Expired):
+                changed = {part: value for part, value in status.items() if value != self._status[part]}
+                message = read_batch(server, self._position)
+                message |= {"status": changed, "status_at": list(status_at(cluster))}
+        message = message or snapshot(server)
+        self._position, self._status = Position(*message["at"]), status
+        return message
+
+
+def diagram_of(view: ClusterView, level: str, parts: Sequence[str], focus: Sequence[str]) -> dict[str, Any]:
     """Return the incident report, and the part, matrix or document that the scene shows, as JSON."""
-    level, report = presentation.level, report_of(view, may_work=False)
+    report = report_of(view, may_work=False)
     diagram: dict[str, Any] = {"report": {name: report[name] for name in DRAWN_FIELDS if name in report}}
     if level in MATRICES:
         diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
-    elif part := next(filter(DETAIL.fullmatch, presentation.parts), ""):
+    elif part := next(filter(DETAIL.fullmatch, parts), ""):
         diagram["part"] = with_inline_icons(html_of(detail_of(view, part)))
     elif level in ("application", "objects", "traffic"):
-        document = document_json(view, Query(presentation.focus), is_traffic_map=level == "traffic")
+        document = document_json(view, Query(focus), is_traffic_map=level == "traffic")
         diagram["application"] = orjson.loads(document)
     return diagram
 
