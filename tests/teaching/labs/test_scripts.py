@@ -10,9 +10,10 @@ from core.models import DemoRun
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
+from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.parsing.presentation import Presentation
-from tests.support.teaching.labs.playing import VirtualHand, settle, shown
+from tests.support.teaching.labs.playing import settle, shown
 
 pytestmark = pytest.mark.long
 
@@ -44,7 +45,7 @@ def short(tmp_path: Path) -> Path:
     return tmp_path / "short.txt"
 
 
-def names(hand: VirtualHand) -> list[str]:
+def names(hand: DemoCluster) -> list[str]:
     return [each["metadata"]["name"] for each in hand.look().objects.all("configmaps", "default")]
 
 

@@ -1,5 +1,7 @@
 """A lab polls for its open part, and a demo for its scene. The pages run on recorded responses."""
 
+from types import SimpleNamespace
+
 import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import Route, expect
@@ -52,7 +54,9 @@ def test_lab_refreshes_its_part_every_two_seconds_until_it_closes() -> None:
 
 def test_early_press_takes_effect_when_the_scene_has_finished() -> None:
     play, driver = shown(script_named("rollout"))
-    responses = responses_of(driver.world, "showing/")
+    driver.cluster.name = "test"
+    driver.cluster.save(update_fields=["name"])
+    responses = responses_of(SimpleNamespace(cluster=driver.cluster, now=driver.now()), "showing/")
     captions = [render_to_string("labs/caption.html", told(play))]
     for scene in range(2):
         settle(play, driver)

@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 import yaml
-from django.utils import translation
 from django.utils.html import strip_tags
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.pods import is_ready
+from core.lib.language import speaking
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.demos.script_registry import SHIPPED, script_named
@@ -73,7 +73,7 @@ def test_every_topic_has_a_demo() -> None:
 
 
 def captions_in(script: Script, language: str) -> list[str]:
-    with translation.override(language):
+    with speaking(language):
         return [strip_tags(html(scene.say({}, script.translations))) for scene in script.acts]
 
 
