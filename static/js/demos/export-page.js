@@ -3,7 +3,6 @@
 import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
 
-const REFUSALS = [400, 413];
 const forms = [...document.forms].filter((form) => form.hasAttribute('data-export'));
 let isExporting = false;
 
@@ -12,8 +11,12 @@ let isExporting = false;
  * @param {HTMLFormElement} form
  */
 async function download(form) {
-  const response = await fetch(form.action, { method: 'POST', body: new FormData(form) });
-  if (REFUSALS.includes(response.status)) return tr('Nothing was saved: {why}.', { why: await response.text() });
+  const headers = { Accept: 'application/json' };
+  const response = await fetch(form.action, { method: 'POST', body: new FormData(form), headers });
+  if ([400, 413].includes(response.status)) {
+    const why = response.status === 400 ? await response.text() : (await response.json()).error;
+    return tr('Nothing was saved: {why}.', { why });
+  }
   const name = response.headers.get('Content-Disposition')?.split('"')[1];
   if (!name) throw new Error(response.statusText);
   const page = await response.blob();
