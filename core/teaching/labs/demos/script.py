@@ -13,6 +13,7 @@ The first paragraph has the title and description, and the second describes the 
 its actions, and then one caption.
 """
 
+import re
 from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
@@ -30,7 +31,7 @@ from core.teaching.labs.parsing.fields import BadLab, text_of
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import misfits
 from core.teaching.labs.parsing.translations import Translations
-from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
+from core.teaching.labs.runner.actions import NAME, WORDS, ScriptAction, filled, read_action, spoken
 from core.teaching.labs.runner.scenario import Exchange, parse
 from core.teaching.labs.runner.script import NO_COMMAND
 
@@ -43,6 +44,8 @@ LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
 AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
+COLOR_CODE = re.compile(r"\x1b\[[\d;]*m")
+MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, WORDS))}) ")
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
 NO_CLUSTER = "the second paragraph must describe the cluster, as in `> cluster --members 3 --workers 2`"
@@ -167,7 +170,7 @@ class Script:
 
 def read_script(path: Path) -> Script:
     """Raises BadLab."""
-    exchanges = parse("\n".join(line if line.strip() else "" for line in text_of(path).splitlines()))
+    exchanges = parse("\n".join(map(_normalized, text_of(path).splitlines())))
     blank = [not each.command and each.expected == [""] for each in exchanges]
     paragraphs = [
         [each for each, _ in found]
@@ -193,6 +196,14 @@ def read_script(path: Path) -> Script:
     script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
     _check_names(path.name, script, acts)
     return script
+
+
+def _normalized(line: str) -> str:
+    """Undo what copying from a web page or a terminal does to a line."""
+    if line.startswith(("| ", "#")):
+        return line
+    line = COLOR_CODE.sub("", line).replace("\xa0", " ")
+    return line if line.strip() else ""
 
 
 def caption(remarks: list[Exchange]) -> str:
@@ -226,8 +237,8 @@ def _act(place: str, number: int, paragraph: list[Exchange]) -> DemoScene:
         raise scene_error(place, remarks[0].line, number, LATE)
     if not remarks:
         raise scene_error(place, paragraph[-1].line, number, NO_CAPTION)
-    for each in remarks:
-        if any(line.lstrip().startswith(">") for line in each.expected):
+    for each in paragraph:
+        if any(map(MISTYPED_COMMAND.match, each.expected)):
             raise scene_error(place, each.line + 1, number, NO_COMMAND)
     for _, problem in misfits(caption(remarks)):
         raise scene_error(place, remarks[0].line, number, problem)

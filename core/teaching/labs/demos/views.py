@@ -27,6 +27,7 @@ from core.teaching.labs.runs.progress import key_of
 from core.web.common.found import cluster_named
 from core.web.dashboard import gallery
 from core.web.dashboard.actions import person
+from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.views.dashboard import context_of
 
 TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
@@ -74,6 +75,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
         raise Http404(form.errors["act"][0])
     if play.is_outdated:
         return HttpResponse(status=HTTPStatus.CONFLICT)
+    mark_watched(play.row.cluster)  # a scene can wait for a detailed event while its tab is hidden
     if play.script.uses_shell:
         jobs.prepare()
     ACTIONS[deed](play, form.cleaned_data["act"])

@@ -23,6 +23,8 @@ FAILURES = {
     "> let a = b'x'": "8: scene 2: ",
     "> let a = duration('1s')": "8: scene 2: ",
     ">kubectl get pods": "8: scene 1: expected a command",
+    "> speed 1\n > kubectl get pods": "9: scene 2: expected a command",
+    "> speed 1\n\x1b[1m>\xa0$\xa0false\x1b[0m": "9: scene 2: exit status 1",
     "> speed 0\n> within 5s false": "9: scene 2: this command waits, but the clock is paused",
     "> run 99999999s": "8: scene 2: a demo can wait for at most",
     "> speed 0.05\n> run 60s": "9: scene 2: a demo can wait for at most",

@@ -50,3 +50,9 @@ def test_run_of_an_earlier_script_offers_a_new_start(client, url):
     assert "Start the new version" in client.get(url).text
     assert client.post("/clusters/prevote/showing/do/skip", {"act": 2}).status_code == 409
     assert DemoRun.objects.get().act == 2
+
+
+def test_polling_keeps_the_detailed_journal_on(client, url):
+    Cluster.objects.update(watched_until=0)
+    client.post("/clusters/prevote/showing/do/follow", {"act": 0})
+    assert Cluster.objects.get().watched_until > 0
