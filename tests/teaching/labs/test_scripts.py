@@ -231,6 +231,7 @@ def test_showing_is_begun_from_the_home_page_and_survives_a_reload(client: Any) 
     address = client.post("/scripts/election/").headers["Location"]
     assert address == "/clusters/election/showing/?big=yes"
     assert client.post("/clusters/election/showing/do/skip", {"act": "0"}).status_code == 200
+    DemoRun.objects.update(line=len(demo_scripts()[0].acts[1].actions))  # its wait has ended
     page = client.get(address).content.decode()
     assert 'data-act="1"' in page
     assert "the leader sends a <strong>heartbeat</strong>" in page
