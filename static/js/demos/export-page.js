@@ -11,12 +11,9 @@ let isExporting = false;
  * @param {HTMLFormElement} form
  */
 async function download(form) {
-  const headers = { Accept: 'application/json' };
+  const headers = { 'HX-Request': 'true' }; // so that a refusal is plain text
   const response = await fetch(form.action, { method: 'POST', body: new FormData(form), headers });
-  if ([400, 413].includes(response.status)) {
-    const why = response.status === 400 ? await response.text() : (await response.json()).error;
-    return tr('Nothing was saved: {why}.', { why });
-  }
+  if ([400, 413].includes(response.status)) return tr('Nothing was saved: {why}.', { why: await response.text() });
   const name = response.headers.get('Content-Disposition')?.split('"')[1];
   if (!name) throw new Error(response.statusText);
   const page = await response.blob();
