@@ -313,7 +313,7 @@ class ClusterView:
             raise NothingThere(
                 tr(
                     "{resource} {key} was not found; if it was deleted, the event log shows what happened",
-                    resource=resource,
+                    resource=resource_named(resource, self.registry).kind,
                     key=Key(namespace, name),
                 )
             )

@@ -134,7 +134,7 @@ def test_what_is_gone_is_said_in_a_panel(client: Client) -> None:
     working_world("lab")
     answer = client.get("/clusters/lab/inspect/pod/default/gone")
     assert answer.status_code == 200
-    assert "was not found; if it was deleted" in answer.content.decode()
+    assert "Pod default/gone was not found; if it was deleted" in answer.content.decode()
 
 
 @pytest.mark.parametrize(
