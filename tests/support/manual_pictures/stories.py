@@ -8,17 +8,14 @@ from typing import Any
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import is_ready, node_of
-from core.models import Cluster, DemoRun
+from core.models import Cluster
 from core.simulator.engine.creation import demo
-from core.teaching.labs.demos.script_registry import script_named
 from core.web.dashboard.outlook import report_of
-from tests.support.builders import make_pod
 from tests.support.web.dashboard.recorded_site import Responses, in_virtual_time, responses_of
 from tests.support.web.dashboard.recorder import EVERY, Recorder
 from tests.support.world import World
 
 NAME = "demo"
-REQUEST_LOOP = "while sleep 0.4; do wget -q -T 1 -O /dev/null http://web; done"
 LONGEST_WAIT = 60.0  # seconds of the recording
 
 
@@ -81,61 +78,50 @@ class Take(Recorder):
         return self.recording
 
 
-def web_cluster(replicas: int = 4) -> World:
+def web_cluster() -> World:
     """Three members, three nodes, and a Deployment with its Service."""
     world = World(NAME, profile="classroom")
     world.run(2)
-    deployment = demo.deployment()
-    deployment["spec"]["replicas"] = replicas
-    world.create("deployments.apps", deployment)
+    world.create("deployments.apps", demo.deployment())
     world.create("services", demo.service())
     world.run(60)
     return world
 
 
 def node_failure() -> Recording:
-    world = web_cluster(5)
-    client = make_pod("client").on("worker-1")
-    client.spec["containers"] = [{"name": "client", "image": "busybox:1.37", "command": ["sh", "-c", REQUEST_LOOP]}]
-    world.create("pods", client.obj())
-    world.run(10)
-    DemoRun.objects.create(cluster=world.cluster, script="node", line=len(script_named("node").acts[0].actions))
-    take = Take(world, "showing/?big=yes")  # a demo's page, for its caption bar
-    responses = take.recording.responses
-    for path, body in responses.items():  # the demo's first scene opens a node, but the recording shows all of them
-        responses[path] = body.replace(b'data-parts="node/worker-2"', b'data-parts=""')
+    world = web_cluster()
+    take = Take(world, "?beside=")  # the diagram without other panes
 
     def ready_pods(*nodes: str) -> int:
-        pods = [pod for pod in world.all("pods", "default") if pod["metadata"]["name"] != "client"]
-        return sum(node_of(pod) in nodes and is_ready(pod) for pod in pods)
+        return sum(node_of(pod) in nodes and is_ready(pod) for pod in world.all("pods", "default"))
 
-    take.say("A client sends requests to the Service **web**, which has five Pods.", shows="5 of 5 ready")
-    take.run(3.4)
+    take.say("Users call the Service **web**, which has four Pods.", shows="4 of 4 ready")
+    take.run(2.4)
     take.break_("kill", "node/worker-2")
     take.run(0.1)
-    take.say("**worker-2 loses power.** Requests to its Pods time out.", "node/worker-2", shows="powered off")
+    take.say("**You power off worker-2.** The API still reports it as Ready.", "node/worker-2", shows="powered off")
     take.run(3.6)
-    take.say("Its heartbeats are missing. The control plane waits **50 seconds**.", "node/worker-2")
+    take.say("Requests fail while the control plane waits **50 seconds** for a heartbeat.", "node/worker-2")
     take.set_speed(10)
     take.run_until(lambda: not ready_pods("worker-2"))
     take.run(0.2)
-    not_ready = "The node is **NotReady**. The Service drops its Pods, and requests succeed again."
+    not_ready = "The node is **NotReady**. The Service drops its Pod, and requests succeed again."
     take.say(not_ready, "node/worker-2", "service/default/web", shows="NotReady")
     take.run(4)
-    take.say("The node might come back, so its Pods tolerate this for **five minutes**.")
+    take.say("The node might come back, so its Pod tolerates this for **five minutes**.")
     take.set_speed(60)
     take.run(4.2)
     take.set_speed(10)
     take.run_until(lambda: any(map(is_deleting, world.all("pods", "default"))))
     take.set_speed(0.25)
     take.run(0.1)
-    take.say("The Pods are **evicted**, and their ReplicaSet replaces them.", shows="Terminating")
+    take.say("The Pod is **evicted**, and its ReplicaSet replaces it.", shows="Terminating")
     take.run(2.4)
     take.set_speed(1)
-    take.run_until(lambda: ready_pods("worker-1", "worker-3") == 5)
+    take.run_until(lambda: ready_pods("worker-1", "worker-3") == 4)
     take.run(0.4)
-    recovered = "**Five Pods are ready again**, on the two remaining nodes."
-    take.say(recovered, "node/worker-1", "node/worker-3", shows="5 of ")
+    recovered = "**Four Pods are ready again**, on the two remaining nodes."
+    take.say(recovered, "node/worker-1", "node/worker-3", shows="4 of ")
     take.run(3.4)
     return take.finish()
 
@@ -168,9 +154,10 @@ def quorum_lost() -> Recording:
 
 
 def failed_node() -> Recording:
-    world = web_cluster(6)
-    Take(world).break_("kill", "node/worker-2")
-    world.run(380)
-    take = Take(world)
-    take.run(1)
+    take = Take(web_cluster())
+    take.break_("kill", "node/worker-2")
+    take.set_speed(10)
+    take.run(2)
+    take.set_speed(1)
+    take.run(0.5)
     return take.finish()

@@ -2,8 +2,6 @@
 
 from playwright.sync_api import Page, expect
 
-from tests.support.web.dashboard.menus import choose_level
-
 LAB = "why-three"
 
 
@@ -24,35 +22,28 @@ def post(page: Page, path: str, **fields: str) -> str:
 
 
 def lab(page: Page) -> None:
-    """A task has just shown that the student's prediction was wrong."""
+    """A prediction, before the student answers it."""
     page.goto("/labs/")
     url = post(page, f"/labs/{LAB}/")
     post(page, f"{url}do/on")
-    post(page, f"{url}do/answer", answer="lost")
-    post(page, f"{url}do/on")
     page.goto(url)
-    choose_level(page, "components")
-    page.locator("#picture .member.leader").click()
-    page.locator("#action-bar > [data-verb=kill]").click()
-    expect(page.locator("#outlook")).to_contain_text("still has a quorum")
-    page.locator("#inspector [data-close]").click()
-    run_command(page, "kubectl create configmap one", "created")
-    expect(page.locator("#step-footer .predictions")).to_be_visible()
-    expect(page.locator("#lab-on")).to_have_text("Continue")
+    expect(page.get_by_role("button", name="Save prediction")).to_be_visible()
+    expect(page.locator("#picture .member.leader")).to_be_visible()
 
 
 def drill(page: Page) -> None:
     page.goto("/drills/")
     page.goto(post(page, "/drills/service-unreachable/", seed="7"))
-    run_command(page, "kubectl get pods,services -n billing", "CLUSTER-IP")
+    run_command(page, "kubectl get pods -A", "RESTARTS")
 
 
 def class_console(page: Page) -> None:
+    """The poll is a tie, so that it does not suggest the answer."""
     page.goto("/class/")
     page.get_by_role("combobox", name="First lab").select_option(LAB)
     page.get_by_role("button", name="Open a class").click()
     code, origin = page.locator(".typed-code").inner_text(), page.evaluate("location.origin")
-    for number, answer in enumerate(("waits", "lost", "waits", "waits"), start=1):
+    for number, answer in enumerate(("waits", "lost", "lost", "waits"), start=1):
         with page.context.browser.new_page(base_url=origin) as student:
             student.goto("/join/")
             url = post(student, "/join/", code=code, name=f"Student {number}")
@@ -64,6 +55,3 @@ def class_console(page: Page) -> None:
     page.get_by_role("button", name="Show responses").first.click()
     expect(page.locator("#poll-1 meter").first).to_be_visible()
     page.locator(".students").evaluate("(table) => scrollBy(0, table.getBoundingClientRect().top - 60)")
-
-
-PAGES = {"lab.png": lab, "drill.png": drill, "class-console.png": class_console}
