@@ -95,7 +95,7 @@ wheel: setup ## build the wheel into dist/
 
 ##@ Test
 
-test: setup ## run the quick tests of every package and a real instance, in about five minutes; needs only Python
+test: setup ## run the quick tests of every package and a real instance; needs only Python
 	@$(PYTEST) --suite=quick -n logical --maxprocesses 3
 
 check: setup ## run lint and all tests, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
