@@ -9,15 +9,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
 from core.simulator.jobs import positions
-from core.simulator.jobs.protocol import Requester
-from core.web.common.access.visitor import Visitor
-
-
-def requester_for(visitor: Visitor) -> Requester:
-    """Return whose share a visitor's jobs use. As for pages, only a host has no limit."""
-    if visitor.enrollment:
-        return Requester(f"student {visitor.enrollment.pk}", is_limited=True)
-    return Requester(f"user {visitor.user.pk}" if visitor.user else "local", is_limited=not visitor.is_host)
 
 
 def browser_key(request: HttpRequest) -> str:

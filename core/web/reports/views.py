@@ -18,9 +18,8 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
 from core.web.common import hooks
 from core.web.common.access.rights import Permission
-from core.web.common.access.visitor import visitor_of
+from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.found import cluster_named
-from core.web.common.job_position import requester_for
 from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
 from core.web.reports import document, forms, jobs, runs

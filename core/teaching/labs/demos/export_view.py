@@ -15,8 +15,7 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.demos.jobs import KIND, play_script
 from core.teaching.labs.demos.script_registry import SHIPPED, script_named
-from core.web.common.access.visitor import visitor_of
-from core.web.common.job_position import requester_for
+from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.pages import is_connected, waits_for_job
 
 STEM_MAX = 60  # characters

@@ -15,6 +15,7 @@ from core.journal.actors import STUDENT, TEACHER
 from core.lib.language import trc
 from core.models import AssignmentWork, Cluster, Enrollment, ViewLink
 from core.models.running_exams import RunningExam, closing_exam
+from core.simulator.jobs.protocol import Requester
 from core.web.common.access import staff
 from core.web.common.access.rights import MAY, Permission, Role
 
@@ -129,3 +130,10 @@ def visitor_of(request: HttpRequest) -> Visitor:
     """Return the visitor that `core.web.common.guards.middleware` identified."""
     found: Visitor = getattr(request, "visitor", Visitor())
     return found
+
+
+def requester_for(visitor: Visitor) -> Requester:
+    """Return whose share a visitor's jobs use. As for pages, only a host has no limit."""
+    if visitor.enrollment:
+        return Requester(f"student {visitor.enrollment.pk}", is_limited=True)
+    return Requester(f"user {visitor.user.pk}" if visitor.user else "local", is_limited=not visitor.is_host)
