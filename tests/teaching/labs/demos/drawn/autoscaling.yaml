@@ -5,5 +5,5 @@ an estimated 50: can serve 50
 almost idle: '% in use'
 requests 200m: request 200m
 One at first: rounded up to 2
-'**maxReplicas**': range 1 to 3
+'**maxReplicas**': 'maxReplicas: 3'
 raise the maximum: range 1 to 10
