@@ -33,7 +33,6 @@ KEEPS_RUNNING = """# Watch
 
 > layout editor
 > speed 0
-> open raft/
 # The clock is paused.
 """
 
@@ -92,12 +91,6 @@ def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, fol
     page.keyboard.press("ArrowRight")
     page.clock.run_for(1500)
     assert settled(page) == 3
-
-
-def test_panel_knows_that_the_clock_is_paused(page: Page, folder: Path) -> None:
-    open_scene(page, folder / "watch.html", 2)
-    expect(page.locator("#inspector h2")).to_be_visible()
-    expect(page.locator("#inspector")).not_to_contain_text("While the clock runs")
 
 
 def test_keys_buttons_and_addresses(page: Page, folder: Path) -> None:

@@ -114,9 +114,7 @@ class _Recorder:
         return {message["t"]: message, "diagram": self.diagram[1], "wall": self.demo.wall_seconds, "speed": self.speed}
 
     def _cluster(self) -> Cluster:
-        cluster = Cluster.read(self.demo.driver.cluster.pk)
-        cluster.paused = not self.demo.driver.speed  # a virtual demo does not store this
-        return cluster
+        return Cluster.read(self.demo.driver.cluster.pk)
 
     def _presentation(self, number: int) -> Presentation:
         return self.demo.script.presentation(number, self.demo.playback.row.known)
