@@ -43,6 +43,8 @@ export function showCaption({ caption, panel }, isMoving = false) {
   element('#inspector').innerHTML = panel;
   removeLinks(element('#inspector'));
   presentScene(element('#caption .told'), true);
+  application.inspector.subject = (!isMoving && element('#caption .told').dataset.opens) || '';
+  document.dispatchEvent(new CustomEvent('diagram:select', { detail: application.inspector.subject }));
   element('#part').hidden = !openDetail();
   element('#stage').toggleAttribute('data-detail', Boolean(openDetail()));
 }

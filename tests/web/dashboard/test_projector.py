@@ -43,7 +43,7 @@ SHOWN = """() => {
   const svg = all('#stage svg text').filter((text) => !text.closest('.part-toggle')).map((text) => text.textContent);
   const html = all('h1, #caption .told, #application-notes, #part-content, #matrix-table, #inspector :is(h2, .why, .facts)');
   const height = document.getElementById('stage').offsetHeight;
-  return [height, all('#highlights .highlight').length, ...svg.sort(), ...html.map((each) => each.innerText)];
+  return [height, all('#highlights .highlight, .hit.open').length, ...svg.sort(), ...html.map((each) => each.innerText)];
 }"""
 
 

@@ -64,7 +64,7 @@ def _keeps_running(demo: VirtualDemo) -> bool:
 
 def _without_idle_end(frames: list[Frame], still: Frame) -> list[Frame]:
     """Drop the frames that would only delay the caption. In the Cluster view, messages move all the time."""
-    if not frames or frames[0]["snapshot"] == still["snapshot"]:
+    if not frames or all(frames[0]["snapshot"][name] == still["snapshot"][name] for name in ("at", "now")):
         return []
     if still["diagram"].keys().isdisjoint({"application", "matrix"}):
         return frames
