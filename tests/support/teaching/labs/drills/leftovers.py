@@ -33,6 +33,8 @@ OF_WORKLOAD = (
     _patch("volumes: [{name: spare, emptyDir: {} }]"),
     _patch("nodeSelector: {kubernetes.io/os: linux}"),
 )
+# Some exercises have no namespace, and one repair deletes it.
+EXISTING_NAMESPACE = "$(kubectl get namespace {{namespace}} >/dev/null 2>&1 && echo {{namespace}} || echo default)"
 
 
 def untidy_solution(folder, seed):
@@ -44,6 +46,6 @@ def untidy_solution(folder, seed):
         f"for each in $(kubectl get deploy -n NAMESPACE -o name | head -1); do {rng.choice(OF_WORKLOAD)}; done"
     )
     text = "\n> ".join(["", "run 60s", *lines, "run 30s"])
-    text = text.replace("WORKLOAD", "$each -n NAMESPACE").replace("NAMESPACE", "{{namespace}}")
+    text = text.replace("WORKLOAD", "$each -n NAMESPACE").replace("NAMESPACE", EXISTING_NAMESPACE)
     number = 1 if drill.scripts.causes else rng.randint(1, len(drill.scripts.repairs))
     return Solution(f"repair {number} with {lines}", "", True, (), f"> repair {number}{text}\n")
