@@ -91,6 +91,14 @@ def test_spare_definition_and_its_resource_are_leftovers(tmp_path):
 
 
 @pytest.mark.django_db(transaction=True)
+def test_only_the_added_key_of_a_node_selector_counts(tmp_path):
+    setup = f"== setup\n> kubectl label node worker-1 disk=ssd rack=a\n> {PATCH % 'nodeSelector: {disk: ssd} '}\n"
+    lines = [PATCH % f"nodeSelector: {{{label}}}" for label in ("kubernetes.io/os: linux", "rack: a")]
+    found = verdicts(drill_in(tmp_path, "drill", "changes: []", setup), *lines)
+    assert [each.earned for each in found] == [1, 0]
+
+
+@pytest.mark.django_db(transaction=True)
 def test_harmful_change_is_refused(tmp_path):
     drill = drill_in(tmp_path, "drill", "changes: []", SETUP)
     for words, found in zip(HARMFUL.values(), verdicts(drill, *HARMFUL), strict=True):

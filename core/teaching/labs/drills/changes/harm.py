@@ -63,19 +63,25 @@ def is_harmful_object(obj: Obj, fields: FieldValues, around: Surroundings) -> bo
 def is_harmful_field(obj: Obj, path: str, earlier: Sequence[FieldValues], around: Surroundings) -> bool:
     """Return whether an added field replaces a program, grants access or restricts an application."""
     if end := match_end("Node.metadata.labels", path):
-        return around.reads_label(path[end:].removeprefix(NAME).replace(DOT, "."))
+        return around.reads_label(_label_key(path[end:]))
     if obj["kind"] in rules.POLICY_KINDS or matches_any(rules.HARMFUL, path):
         return True
     if match_end("tolerations", path):
         taints = {each["key"] for node in around.nodes for each in node["spec"].get("taints") or ()}
         return any(each.get("key", "") in {"", *taints} for each in pod_spec(obj).get("tolerations") or ())
-    if match_end("nodeSelector", path):
-        selector: Obj = {"matchLabels": next(iter(values_of(obj.get("spec"), "nodeSelector")), {})}
+    if end := match_end("nodeSelector", path):
+        labels: Obj = next(iter(values_of(obj.get("spec"), "nodeSelector")), {})
+        key = _label_key(path[end:])
+        selector = {"matchLabels": {key: labels[key]} if key in labels else labels}
         return not all(matches(selector, labels_of(node)) for node in around.nodes)
     end = match_end("*ontainers.*", path)
     if end and not any(f"{path[:end]}.name" in each for each in earlier):  # it replaces no program
         return matches_any(("volumeMounts", "privileged", "capabilities.add", "hostPort"), path)
     return matches_any(rules.RESTRICTED, path) and not match_end("preStop.sleep", path)
+
+
+def _label_key(path_end: str) -> str:
+    return path_end.removeprefix(NAME).replace(DOT, ".")
 
 
 def _affects_exercise(obj: Obj, around: Surroundings) -> bool:
