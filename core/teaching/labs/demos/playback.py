@@ -97,7 +97,7 @@ class Playback:
     def follow(self) -> None:
         """Run the scene's actions until one has to wait."""
         if self.row.busy and abs(wall_time() - self.row.claimed) > CLAIM_SECONDS:
-            self._move(busy=False)
+            self._release_claim()
         while self.is_waiting and not self.row.busy and self._next():
             pass
         if self.is_about_to_hold and not self.row.busy:
@@ -198,6 +198,11 @@ class Playback:
 
     def _claim(self) -> bool:
         return self._move(busy=True, claimed=wall_time())
+
+    def _release_claim(self) -> None:
+        """Release the claim that this page has read, but not a newer one from another page."""
+        DemoRun.objects.filter(pk=self.row.pk, claimed=self.row.claimed).update(busy=False)
+        self.row.refresh_from_db()
 
     def _files(self) -> dict[str, str]:
         """Return the workstation's home directory. Each scene that changes it stores a copy."""

@@ -65,7 +65,7 @@ LIVE = """# Live
 
 
 @pytest.fixture
-def page(tmp_path):
+def window(tmp_path):
     """Return a function that loads the demo as a new request does."""
     (tmp_path / "live.txt").write_text(LIVE)
     script = read_script(tmp_path / "live.txt")
@@ -82,17 +82,17 @@ def has_configmap(play):
     return play.driver.look().objects.get("configmaps", "default", "one") is not None
 
 
-def test_going_back_restores_the_live_cluster_and_the_files(page):
-    page().go_on(0)
-    assert has_configmap(page())
-    page().go_back(1)
-    assert not has_configmap(page())
-    page().go_on(0)
-    page().go_on(1)
-    assert page().said[0][1] == "once\n1"
+def test_going_back_restores_the_live_cluster_and_the_files(window):
+    window().go_on(0)
+    assert has_configmap(window())
+    window().go_back(1)
+    assert not has_configmap(window())
+    window().go_on(0)
+    window().go_on(1)
+    assert window().said[0][1] == "once\n1"
 
 
-def test_command_runs_once_if_the_server_dies_while_it_stores_the_result(page):
+def test_command_runs_once_if_the_server_dies_while_it_stores_the_result(window):
     commit = LiveDriver.commit
 
     def commit_and_die(driver):
@@ -100,21 +100,31 @@ def test_command_runs_once_if_the_server_dies_while_it_stores_the_result(page):
         raise SystemExit
 
     with patch.object(LiveDriver, "commit", commit_and_die), pytest.raises(SystemExit):
-        page().go_on(0)
-    assert page().row.busy
+        window().go_on(0)
+    assert window().row.busy
     DemoRun.objects.update(claimed=0)
-    page().follow()
-    assert [output for _, output in page().said] == ["configmap/one created"]
+    window().follow()
+    assert [output for _, output in window().said] == ["configmap/one created"]
 
 
-def test_command_has_no_effect_if_another_window_goes_back_meanwhile(page):
+def test_command_has_no_effect_if_another_window_goes_back_meanwhile(window):
     bash = LiveDriver.bash
 
     def interrupted(*arguments):
-        page().follow()  # it must not run the command too
-        page().go_back(1)
+        window().follow()  # it must not run the command too
+        window().go_back(1)
         return bash(*arguments)
 
     with patch.object(LiveDriver, "bash", interrupted):
-        page().go_on(0)
-    assert (page().caption, has_configmap(page())) == ("First.", False)
+        window().go_on(0)
+    assert (window().caption, has_configmap(window())) == ("First.", False)
+
+
+def test_only_one_window_repeats_an_interrupted_command(window):
+    DemoRun.objects.update(act=1, line=0, busy=True, claimed=0)
+    first, second = window(), window()
+    with patch.object(first.driver, "bash", side_effect=SystemExit), pytest.raises(SystemExit):
+        first.follow()
+    with patch.object(second.driver, "bash", side_effect=AssertionError("both windows run the command")):
+        second.follow()
+    assert window().row.busy
