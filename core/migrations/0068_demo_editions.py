@@ -19,18 +19,17 @@ LAST_SCENES = {
 
 
 def mark_runs(apps: Any, schema_editor: Any) -> None:
-    """Mark the runs of the earlier scripts, and those that had reached their last scene."""
+    """Mark the runs of the earlier scripts, and whether they had reached their last scene."""
     database = schema_editor.connection.alias
     for name, last in LAST_SCENES.items():
         for demo in apps.get_model("core", "DemoRun").objects.using(database).filter(script=name):
             demo.edition = "earlier"
-            if demo.act == last or str(last) in demo.acts:
-                demo.acts["completed"] = {}
+            is_completed = demo.act == last or str(last) in demo.acts
+            demo.acts["completed" if is_completed else "unfinished"] = {}
             demo.save()
         for run in apps.get_model("core", "ArchivedRun").objects.using(database).filter(lab=f"demo/{name}"):
-            if str(last) in run.steps:
-                run.steps["completed"] = {}
-                run.save()
+            run.steps["completed" if str(last) in run.steps else "unfinished"] = {}
+            run.save()
 
 
 class Migration(migrations.Migration):

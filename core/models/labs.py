@@ -10,8 +10,9 @@ EXPLANATIONS = "explanations"
 INTERNALS = "internals"
 """The key in `LabRun.fog` with which a drill hides the state of processes, machines and etcd members, and the faults."""
 DEMO_PREFIX = "demo/"
-COMPLETED = "completed"  # a key of `DemoRun.acts`, which stays true if the script gets more scenes
 """Precedes the name of a demo where it is stored or listed among labs. No lab's name has a slash."""
+COMPLETED, UNFINISHED = "completed", "unfinished"
+"""Keys of `DemoRun.acts` that keep a run's status when its script gains or loses scenes."""
 
 
 class LabRun(models.Model):

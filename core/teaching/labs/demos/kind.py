@@ -1,6 +1,6 @@
 """The result rules that `KIND` registers for demos."""
 
-from core.models.labs import COMPLETED, DEMO_PREFIX, LabRun
+from core.models.labs import COMPLETED, DEMO_PREFIX, UNFINISHED, LabRun
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.script_registry import script_named
 from core.teaching.labs.runs.result import Result, Status
@@ -16,4 +16,5 @@ class DemoRules(Result):
     def status_of(self, run: LabRun) -> Status:
         """A demo is complete once its last scene has started, even if the viewer goes back."""
         last = len(script_named(run.lab.removeprefix(DEMO_PREFIX)).acts) - 1
-        return Status.PASSED if COMPLETED in run.steps or str(last) in run.steps else Status.STARTED
+        has_reached_end = str(last) in run.steps and UNFINISHED not in run.steps
+        return Status.PASSED if COMPLETED in run.steps or has_reached_end else Status.STARTED

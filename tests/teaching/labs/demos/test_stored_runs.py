@@ -56,3 +56,10 @@ def test_polling_keeps_the_detailed_journal_on(client, url):
     Cluster.objects.update(watched_until=0)
     client.post("/clusters/prevote/showing/do/follow", {"act": 0})
     assert Cluster.objects.get().watched_until > 0
+
+
+def test_upgrade_does_not_complete_a_demo_that_became_shorter(url):
+    DemoRun.objects.update(script="quorum", edition="", act=11, acts={str(scene): {} for scene in range(12)})
+    ArchivedRun.archive(Cluster.objects.get().pk, 0)
+    migrate()
+    assert {DemoRules().status_of(model.objects.get().as_run()) for model in (DemoRun, ArchivedRun)} == {"started"}
