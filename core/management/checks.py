@@ -14,7 +14,7 @@ from core.lib.instance import paths, programs
 from core.lib.instance.mounts import is_on_windows_drive
 from core.simulator.processes import redis_server
 from core.simulator.processes.trials import Version, choose, dotted
-from core.teaching.labs.demos.script_registry import demo_scripts
+from core.teaching.labs.demos.script_registry import checked_scripts
 from core.teaching.labs.parsing.problems import BadLab
 from core.terminal.kubectl.trials import try_diff, try_helm, try_kubectl
 
@@ -98,7 +98,7 @@ def refuse_old_redis() -> None:
 def refuse_invalid_demos() -> None:
     """Raise CommandError with the file and line of a mistake in a demo script."""
     try:
-        demo_scripts()
+        checked_scripts()
     except BadLab as error:
         raise CommandError(f"invalid demo script {error}") from None
 

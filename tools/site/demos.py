@@ -8,7 +8,7 @@ from concurrent.futures import ProcessPoolExecutor, as_completed
 from core.lib.language import LANGUAGES
 from core.teaching.labs.demos.export.page import export_demo
 from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.script_registry import UnknownScript, demo_scripts, script_named
+from core.teaching.labs.demos.script_registry import UnknownScript, checked_scripts, script_named
 from core.teaching.labs.demos.virtual import DemoFailed
 from core.teaching.labs.parsing.fields import BadLab
 from tools.site.environment import set_up_worker
@@ -22,7 +22,7 @@ def select_demos(names: Sequence[str]) -> list[Script]:
     """Return the named demos and that of the first page, or all if none is named. Raises BuildError."""
     try:
         if not names:
-            return list(demo_scripts())
+            return list(checked_scripts())
         return [script_named(name) for name in dict.fromkeys([FEATURED, *names])]
     except (BadLab, UnknownScript) as error:
         raise BuildError(str(error)) from None

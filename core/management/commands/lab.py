@@ -17,7 +17,7 @@ from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.concepts import concept_problems
 from core.teaching.labs.authoring.unread_files import unread_in_folder
 from core.teaching.labs.demos.jobs import KIND, play_script
-from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, load_script, scripts_beside
+from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, checked_scripts, load_script, scripts_beside
 from core.teaching.labs.loading.loader import CARD, lab_name, source_texts
 from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
 from core.teaching.labs.model.lab import Lab
@@ -74,7 +74,7 @@ class Command(ClusterCommand):
         lab = None
         if folder == SHIPPED:
             try:
-                found, size = demo_scripts()[0].translations, f"{len(demo_scripts())} demo scripts"
+                found, size = checked_scripts()[0].translations, f"{len(checked_scripts())} demo scripts"
             except BadLab as error:
                 self.stdout.write(f"{folder.name}/{error}")
                 return False
@@ -124,7 +124,7 @@ class Command(ClusterCommand):
                 path, folder = folder, folder.absolute().parent
                 texts = captions_of(scripts_beside(path))
             else:
-                texts = captions_of(demo_scripts()) if folder == SHIPPED else source_texts(folder)
+                texts = captions_of(checked_scripts()) if folder == SHIPPED else source_texts(folder)
             catalogue = updated(folder, code, texts)
         except BadLab as error:
             raise CommandError(f"{folder.name}/{error}") from None

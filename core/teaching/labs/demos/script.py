@@ -14,6 +14,7 @@ its actions, and then one caption.
 """
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
@@ -45,6 +46,7 @@ PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
 AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
 COLOR_CODE = re.compile(r"\x1b\[[\d;]*m")
+BLANK_LINE = re.compile(r"^[ \t]+$(?!\n[^>#\n])", re.MULTILINE)  # unless more input or output follows
 MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, WORDS))}) ")
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
@@ -168,9 +170,18 @@ class Script:
         ).with_default_focus(commands)
 
 
-def read_script(path: Path) -> Script:
-    """Raises BadLab."""
-    exchanges = parse("\n".join(map(_normalized, text_of(path).splitlines())))
+def read_script(path: Path, *, is_strict: bool = False) -> Script:
+    """Parse a file. Unless it `is_strict`, accept the mistakes that released scripts can contain. Raises BadLab."""
+    text = text_of(path)
+    if not is_strict:
+        with suppress(BadLab):  # normalizing can change the scenes of a valid script
+            return _parse_script(path, text, is_strict)
+    text = "\n".join(map(_normalized, text.splitlines()))
+    return _parse_script(path, BLANK_LINE.sub("", text), is_strict)
+
+
+def _parse_script(path: Path, text: str, is_strict: bool) -> Script:
+    exchanges = parse(text)
     blank = [not each.command and each.expected == [""] for each in exchanges]
     paragraphs = [
         [each for each, _ in found]
@@ -188,7 +199,7 @@ def read_script(path: Path) -> Script:
     title, about = caption(head[:1]), caption(head[1:])
     options = _options(path.name, wanted)
     beginning = _beginning(path.name, wanted, SHAPE | options)
-    scenes = tuple(_act(path.name, number, each) for number, each in enumerate(acts, 1))
+    scenes = tuple(_act(path.name, number, each, is_strict) for number, each in enumerate(acts, 1))
     if PAUSE_OPTION in options:
         pauses = options[PAUSE_OPTION] == "yes"
     else:
@@ -202,8 +213,7 @@ def _normalized(line: str) -> str:
     """Undo what copying from a web page or a terminal does to a line."""
     if line.startswith(("| ", "#")):
         return line
-    line = COLOR_CODE.sub("", line).replace("\xa0", " ")
-    return line if line.strip() else ""
+    return COLOR_CODE.sub("", line).replace("\xa0", " ")
 
 
 def caption(remarks: list[Exchange]) -> str:
@@ -230,7 +240,7 @@ def _beginning(place: str, wanted: Exchange, shape: dict[str, Any]) -> Beginning
     return Beginning(*size, read_objects(place, "\n".join(wanted.given), wanted.line + 1), shape["--layout"])
 
 
-def _act(place: str, number: int, paragraph: list[Exchange]) -> DemoScene:
+def _act(place: str, number: int, paragraph: list[Exchange], is_strict: bool) -> DemoScene:
     actions = [_action(place, number, each) for each in paragraph if each.command]
     remarks = paragraph[len(actions) :]
     if any(each.command for each in remarks):
@@ -238,7 +248,7 @@ def _act(place: str, number: int, paragraph: list[Exchange]) -> DemoScene:
     if not remarks:
         raise scene_error(place, paragraph[-1].line, number, NO_CAPTION)
     for each in paragraph:
-        if any(map(MISTYPED_COMMAND.match, each.expected)):
+        if is_strict and any(map(MISTYPED_COMMAND.match, each.expected)):
             raise scene_error(place, each.line + 1, number, NO_COMMAND)
     for _, problem in misfits(caption(remarks)):
         raise scene_error(place, remarks[0].line, number, problem)

@@ -38,28 +38,42 @@ def by_topic() -> list[tuple[str, list[Script]]]:
 
 
 def load_script(path: Path) -> Script:
-    """Read any script, with the translations in its folder. Raises BadLab."""
-    script = read_script(path)
+    """Read a script for a check or an export, with the translations in its folder. Raises BadLab."""
+    script = read_script(path, is_strict=True)
     return replace(script, translations=read_translations(path.parent, captions_of([script])))
 
 
 def scripts_beside(path: Path) -> list[Script]:
     """Return a script and the valid ones in its folder, which share its translations. Raises BadLab."""
-    scripts = [read_script(path)]
-    for other in sorted(set(path.parent.glob("*.txt")) - {path}):
+    others = sorted(set(path.parent.glob("*.txt")) - {path})
+    return [read_script(path), *_valid_scripts(others)]
+
+
+def _valid_scripts(paths: Iterable[Path]) -> list[Script]:
+    scripts = []
+    for path in paths:
         with suppress(BadLab):
-            scripts.append(read_script(other))
+            scripts.append(read_script(path))
     return scripts
 
 
 @cache
 def demo_scripts() -> tuple[Script, ...]:
-    """Return the scripts in order. They are part of the program, so each process reads them once."""
+    """Return the valid scripts in order. They are part of the program, so each process reads them once."""
     names = sorted(path.stem for path in SHIPPED.glob("*.txt"))
     names.sort(key=lambda name: ORDER.index(name) if name in ORDER else len(ORDER))
-    scripts = [read_script(SHIPPED / f"{name}.txt") for name in names]
+    scripts = _valid_scripts(SHIPPED / f"{name}.txt" for name in names)
     translations = read_translations(SHIPPED, captions_of(scripts))
     return tuple(replace(script, translations=translations) for script in scripts)
+
+
+def checked_scripts() -> tuple[Script, ...]:
+    """Return `demo_scripts`. Raises BadLab for a file that it has left out."""
+    valid = {script.file for script in demo_scripts()}
+    for path in sorted(SHIPPED.glob("*.txt")):
+        if path.name not in valid:
+            read_script(path)
+    return demo_scripts()
 
 
 def captions_of(scripts: Iterable[Script]) -> list[Text]:

@@ -192,9 +192,13 @@ def _file(path: str, given: str) -> Do:
 
 
 def _turn(typed: str, given: str) -> Do:
-    if len(typed.split()) < 2:
-        raise ValueError(NO_TARGET.format(verb=typed.strip()))
-    return lambda context: context.driver.turn(*filled(typed, context.known).split())
+    def do(context: ActionContext) -> str:
+        verb, *targets = filled(typed, context.known).split()
+        if not targets:
+            raise ActionFailed(NO_TARGET.format(verb=verb))
+        return context.driver.turn(verb, *targets)
+
+    return do
 
 
 def _within(rest: str, given: str) -> Do:

@@ -12,7 +12,7 @@ from core.simulator.faults import NothingToDo, UnknownTarget
 from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.inputs import with_manifests
-from core.terminal.kubectl.cli.invocation import ErrorNotice, Failed, told
+from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import Refused, read
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.shell_result import ShellResult
@@ -59,7 +59,7 @@ class ClusterDriver:
         """Run the built-in kubectl and return its output up to the first wait. Raises Declined or NeedsShell."""
         from core.terminal.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
 
-        printed, has_failed = "", False
+        printed = ""
         try:
             command = _with_files(parse_command(read(typed).words[1:], text), files or {})
             for piece in perform(self.client(), command):
@@ -68,13 +68,10 @@ class ClusterDriver:
                 if not isinstance(piece, str):
                     raise NeedsShell
                 printed += piece
-                has_failed |= isinstance(piece, ErrorNotice)
         except (Refused, Failed, ApiError) as error:
             raise Declined(told(error)) from None
         if printed.startswith(DECLINES):
             raise Declined(printed)
-        if has_failed:
-            raise NonZeroExit(printed)
         return printed
 
     def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
@@ -120,4 +117,6 @@ def _with_files(command: Command, files: Tree) -> Command:
     paths = command.listed("filename")
     if paths in ([], ["-"]):
         return command
+    if command.text and not any(f"/{path}" in files for path in paths):
+        return command  # the input lines stand for the file
     return with_manifests(command, [Manifest(path, content(path)) for path in paths])

@@ -40,7 +40,7 @@ LINGER = 12  # seconds that a presenter stays on a scene
 @pytest.mark.parametrize("name", NAMES)
 def test_plays_as_written(name: str, rewrite: bool) -> None:
     path = SHIPPED / f"{name}.txt"
-    script = read_script(path)
+    script = read_script(path, is_strict=True)
     drawn = yaml.safe_load(DRAWN[name].read_text()) if name in DRAWN else {}
     outputs, captions, problems = [""], [], []  # `cluster` prints nothing
     with VirtualDemo(script) as demo:

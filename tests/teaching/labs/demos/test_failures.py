@@ -3,7 +3,7 @@
 import pytest
 
 from core.models import ArchivedRun, Cluster
-from core.teaching.labs.demos.script import read_script
+from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
 from core.teaching.labs.parsing.fields import BadLab
 
@@ -37,7 +37,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 def assert_fails(path, text, message):
     path.write_text(text)
-    with pytest.raises((BadLab, DemoFailed), match=message), VirtualDemo(read_script(path)) as demo:
+    with pytest.raises((BadLab, DemoFailed), match=message), VirtualDemo(load_script(path)) as demo:
         list(demo.steps())
     assert not Cluster.objects.exists()
     assert not ArchivedRun.objects.exists()
