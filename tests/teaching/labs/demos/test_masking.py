@@ -39,6 +39,7 @@ SCRIPT = r"""# Secrets
 > kubectl exec web -- printenv
 > kubectl exec web -- printenv DB_pin
 > kubectl get secret db -o yaml
+> $ echo -n 'web' | base64; printf %s 42 > pin.txt; echo -n 421 | base64
 > let pin = string(6 * 7)
 > let odd = "QZ<&'-a-b*QZ*QZ"
 > open object/configmaps/default/settings
@@ -92,6 +93,7 @@ def test_export_has_no_confidential_value(tmp_path, settings):
     assert "turquoise" in str(cards)
     for text in ("DB_pin=•••", "DB_user=•••", "DB_word=•••", "printenv DB_pin •••", "The values are ••• and •••."):
         assert text in second
+    assert "echo -n '•••' | base64; printf %s ••• > pin.txt; echo -n 421 | base64" in second
     assert "--from-literal=b=••• " in third
     assert "magenta" in third
     outputs = " ".join(re.findall(r"<samp>([^<]*)", scenes[3]["caption"]))

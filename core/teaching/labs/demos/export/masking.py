@@ -5,7 +5,7 @@ widely a value is masked depends on its form:
 
     distinctive        in every string
     a word             in text, but not in the names and keywords that the player reads
-    short, or a name   after its key, as a command's output, and in captions if `let` has stored it
+    short, or a name   after its key, as a command's input or output, and in captions if `let` has stored it
 """
 
 import re
@@ -61,6 +61,7 @@ class Masker:
             *self.in_names,
             re.compile(rf"{START}({_any_of(self.words)})(?![\w-])"),
             re.compile(rf"""{START}(?:{keys})[\\"']*[=:] *[\\"']*({_any_of(values)}){END}"""),
+            re.compile(rf"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?({_any_of(values)})["']? *[|>]"""),
         ]
         self.in_captions = re.compile(f"{START}({_any_of(stored)}){END}")
         self.in_output = re.compile(rf"^(?:\w+=)?({_any_of(values)})$", re.MULTILINE)
