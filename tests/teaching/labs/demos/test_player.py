@@ -35,16 +35,33 @@ KEEPS_RUNNING = """# Watch
 > speed 0
 # The clock is paused.
 """
+LONG = """# Long
+# The output and the panel do not fit.
+
+> cluster --members 1 --workers 1 --pause-scenes yes
+
+> kubectl create deployment web --image=nginx -o yaml
+> kubectl get service kubernetes -o yaml
+> open node/worker-1
+# Two objects.
+
+> kill node/worker-1
+> kubectl get service kubernetes -o yaml
+> open node/worker-1
+# The node is off.
+"""
 
 
 @pytest.fixture(scope="module")
 def folder(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("exports")
     (folder / "watch.txt").write_text(KEEPS_RUNNING)
+    (folder / "long.txt").write_text(LONG)
     with django_db_blocker.unblock(), pytest.MonkeyPatch.context() as patch:
         update_schema()
         files = export.export_demo(EVERY_VIEW, ["en", "de"], home="../index.html")
         files["watch"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
+        files["long"] = export.export_demo(read_script(folder / "long.txt"), ["en"])["en"]
         patch.setattr(export, "BYTES_MAX", len(files["watch"]) - 1000)
         files["small"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
     for name, content in files.items():
@@ -177,3 +194,9 @@ def test_file_that_is_too_large_loses_motion_but_no_scene(page: Page, folder: Pa
     assert (folder / "small.html").stat().st_size <= (folder / "watch.html").stat().st_size - 1000
     open_scene(page, folder / "small.html", 2)
     expect(page.locator(PODS)).to_contain_text("Running")
+
+
+def test_fault_is_labeled_as_an_action_of_the_simulator(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "long.html", 2)
+    commands = ["Simulator action: kill node/worker-1", "kubectl get service kubernetes -o yaml"]
+    expect(page.locator(".typed b")).to_have_text(commands)
