@@ -15,6 +15,7 @@ import { presentScene, removeLinks } from './scene.js';
 
 /** @param {string} selector */
 export const element = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
+export const scrollingPanes = () => ['.scene-commands', '#side'].map(element).filter(Boolean);
 
 Object.assign(document.body.dataset, { link: 'live', drawn: 'true' });
 const picture = new Picture(document.body);
@@ -42,6 +43,7 @@ export function showCaption({ caption, panel }, isMoving = false) {
   element('#inspector').toggleAttribute('data-scripted', true);
   element('#inspector').innerHTML = panel;
   removeLinks(element('#inspector'));
+  for (const pane of scrollingPanes()) pane.scrollTo(0, 0);
   presentScene(element('#caption .told'), true);
   application.inspector.subject = (!isMoving && element('#caption .told').dataset.opens) || '';
   document.dispatchEvent(new CustomEvent('diagram:select', { detail: application.inspector.subject }));

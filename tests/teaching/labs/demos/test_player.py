@@ -200,3 +200,14 @@ def test_fault_is_labeled_as_an_action_of_the_simulator(page: Page, folder: Path
     open_scene(page, folder / "long.html", 2)
     commands = ["Simulator action: kill node/worker-1", "kubectl get service kubernetes -o yaml"]
     expect(page.locator(".typed b")).to_have_text(commands)
+
+
+def test_long_output_scrolls_and_leaves_room_for_the_diagram(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "long.html", 1)
+    assert page.evaluate("document.querySelector('#caption').offsetHeight / innerHeight") < 0.5
+    panes = page.locator(".scene-commands, #side")
+    assert (
+        panes.evaluate_all("(panes) => panes.map((pane) => (pane.scrollTo(0, 90), pane.scrollTop > 0))") == [True] * 2
+    )
+    page.keyboard.press("End")
+    assert panes.evaluate_all("(panes) => panes.map((pane) => pane.scrollTop)") == [0, 0]
