@@ -1,8 +1,9 @@
 // @ts-check
 // Makes one page for each scene: draws it at the size of a slide, and copies the body into a shadow root, where its ids stay unique.
-import { element, showStill, updateColors } from './screen.js';
+import { element, scrollingPanes, showFrame, showStill, updateColors } from './screen.js';
 
 const [WIDTH, HEIGHT] = [1280, 720]; // at three quarters of this size, a slide fits on A4 and Letter paper
+const ZOOMS = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.45, 0.4];
 
 /** @param {CSSStyleSheet} sheet */
 const mediaQueries = (sheet) =>
@@ -22,6 +23,14 @@ function slideStyles() {
   );
   for (const query of mediaQueries(sheet)) query.mediaText = 'not all';
   return sheet;
+}
+
+/** @param {HTMLElement} pane */
+function shrinkToFit(pane) {
+  for (const zoom of ZOOMS) {
+    pane.style.setProperty('--print-zoom', String(zoom));
+    if (pane.scrollHeight <= pane.clientHeight && pane.scrollWidth <= pane.clientWidth) return;
+  }
 }
 
 /** @param {CSSStyleSheet} styles */
@@ -49,6 +58,8 @@ export function addPages(scenes) {
   updateColors();
   for (const scene of scenes) {
     showStill(scene);
+    scrollingPanes().forEach(shrinkToFit);
+    showFrame(scene.still); // the diagram may have more room now
     document.documentElement.append(copyOfBody(styles));
   }
   document.body.classList.remove('printed');

@@ -211,3 +211,13 @@ def test_long_output_scrolls_and_leaves_room_for_the_diagram(page: Page, folder:
     )
     page.keyboard.press("End")
     assert panes.evaluate_all("(panes) => panes.map((pane) => pane.scrollTop)") == [0, 0]
+
+
+def test_print_shrinks_long_output_and_panels(page: Page, folder: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 650})
+    open_scene(page, folder / "long.html", 1)
+    page.pdf()
+    page.emulate_media(media="print")
+    panes = page.locator(".printed-page").first.locator(".scene-commands, #side")
+    hidden = "(pane) => [pane.scrollWidth - pane.clientWidth, pane.scrollHeight - pane.clientHeight]"
+    assert [pane.evaluate(hidden) for pane in panes.all()] == [[0, 0], [0, 0]]
