@@ -70,9 +70,11 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   if (!event.repeat) press(action);
 });
-element('#caption').addEventListener('click', ({ target }) => {
-  const action = /** @type {HTMLElement} */ (target).dataset.turn;
-  if (action) press(action);
+element('#caption').addEventListener('click', ({ target, detail: clicks }) => {
+  const button = /** @type {HTMLElement} */ (target);
+  if (!button.dataset.turn) return;
+  if (clicks) button.blur(); // or Space would press it again
+  press(button.dataset.turn);
 });
 autoplayButton.hidden = !isAutoplay;
 autoplayButton.addEventListener('click', () => {

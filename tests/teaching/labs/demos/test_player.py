@@ -221,3 +221,10 @@ def test_print_shrinks_long_output_and_panels(page: Page, folder: Path) -> None:
     panes = page.locator(".printed-page").first.locator(".scene-commands, #side")
     hidden = "(pane) => [pane.scrollWidth - pane.clientWidth, pane.scrollHeight - pane.clientHeight]"
     assert [pane.evaluate(hidden) for pane in panes.all()] == [[0, 0], [0, 0]]
+
+
+def test_space_goes_forward_after_a_click_on_back(page: Page, folder: Path) -> None:
+    open_scene(page, folder / "en.html", 3)
+    page.get_by_role("button", name="Back").click()
+    page.keyboard.press("Space")
+    assert page.get_attribute("body", "data-scene") == "3"
