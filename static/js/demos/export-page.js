@@ -19,7 +19,9 @@ async function download(form) {
   const page = await response.blob();
   const href = URL.createObjectURL(page);
   Object.assign(document.createElement('a'), { href, download: name }).click();
-  return tr('Saved {name} ({size} MB).', { name, size: decimal(page.size / 1e6, 1) });
+  const { head } = new DOMParser().parseFromString(await page.text(), 'text/html');
+  const warnings = [...head.querySelectorAll('meta[name=warning]')].map((meta) => meta.getAttribute('content'));
+  return [tr('Saved {name} ({size} MB).', { name, size: decimal(page.size / 1e6, 1) }), ...warnings].join(' ');
 }
 
 /** @param {boolean} value */

@@ -1,5 +1,7 @@
 """A presenter at the whole running machine: a story opened from the home page, and told by one key."""
 
+from pathlib import Path
+
 import pytest
 from playwright.sync_api import Browser, expect
 
@@ -33,4 +35,26 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     page.keyboard.press("PageUp")
     expect(caption).to_contain_text("Three etcd members store", timeout=PATIENCE)
     eventually(lambda: cluster.get(path).get("code") == 404)
+    page.close()
+
+
+def test_export_button_saves_a_file_or_shows_the_error(
+    empty_machine: Machine, browser: Browser, tmp_path: Path
+) -> None:
+    script = "# Größe\n# About\n\n> cluster --members 1 --workers 1\n\n> layout terminal\n> open sharing/\n# One.\n"
+    (tmp_path / "bad.txt").write_text(f"{script}\n> kubectl get pod none\n# Two.\n")
+    (tmp_path / "My Talk.txt").write_text(script, encoding="utf-8-sig", newline="\r\n")
+    page = browser.new_page()
+    page.goto(f"http://127.0.0.1:{empty_machine.port}/demos/")
+    button, status = page.locator("#own-script button"), page.locator("#own-script [role=status]")
+    page.get_by_label("Demo script").set_input_files(tmp_path / "bad.txt")
+    button.click()
+    expect(status).to_contain_text("Nothing was saved: bad.txt:10: scene 2", timeout=PATIENCE)
+    page.get_by_label("Demo script").set_input_files(tmp_path / "My Talk.txt")
+    with page.expect_download(timeout=PATIENCE) as download:
+        button.click()
+    expect(status).to_contain_text("Scene 1: an export ignores `layout`. Scene 1: the panel is left out")
+    download.value.save_as(tmp_path / download.value.suggested_filename)
+    page.goto((tmp_path / "my-talk.html").as_uri())
+    expect(page.locator("#caption .say")).to_have_text("One.", timeout=PATIENCE)
     page.close()

@@ -64,6 +64,8 @@ def folder(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pyte
         files["long"] = export.export_demo(read_script(folder / "long.txt"), ["en"])["en"]
         patch.setattr(export, "BYTES_MAX", len(files["watch"]) - 1000)
         files["small"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
+        patch.setattr(export, "BYTES_MAX", 1000)
+        files["large"] = export.export_demo(read_script(folder / "watch.txt"), ["en"])["en"]
     for name, content in files.items():
         (folder / f"{name}.html").write_bytes(content)
     return folder
@@ -228,3 +230,9 @@ def test_space_goes_forward_after_a_click_on_back(page: Page, folder: Path) -> N
     page.get_by_role("button", name="Back").click()
     page.keyboard.press("Space")
     assert page.get_attribute("body", "data-scene") == "3"
+
+
+def test_file_has_a_warning_about_its_size(folder: Path) -> None:
+    assert 'name="warning"' not in (folder / "long.html").read_text()
+    assert "some scenes have no motion" in (folder / "small.html").read_text()
+    assert "even without motion" in (folder / "large.html").read_text()

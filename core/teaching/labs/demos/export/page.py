@@ -9,6 +9,7 @@ from django.utils import translation
 from core.lib.language import speaking
 from core.teaching.labs.demos.export.capture import capture
 from core.teaching.labs.demos.export.masking import masked
+from core.teaching.labs.demos.export.warnings import scene_warnings
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.web.dashboard.recording.page import standalone_page
@@ -38,12 +39,19 @@ def export_demo(
 def _file(script: Script, language: str, scenes: list[Any], home: str) -> bytes:
     """While the file is too large, the scene with the most motion loses it."""
     with speaking(language), translation.override(language):
-        context = {"cluster": {"name": "demo"}, "demo_title": script.translations.say(script.title), "home": home}
+        context: dict[str, Any] = {
+            "cluster": {"name": "demo"},
+            "demo_title": script.translations.say(script.title),
+            "home": home,
+        }
         context["menu_template"] = "recording/demo_menu.html"
+        context["warnings"] = list(scene_warnings(script, scenes))
         while True:
             page = standalone_page("recording/demo.html", context, {"scenes": scenes}, ENTRY, STYLES)
-            moving = [scene for scene in scenes if scene["before"] or scene["after"]]
-            if len(page) <= BYTES_MAX or not moving:
+            if len(page) <= BYTES_MAX or context.get("is_too_large"):
                 return page
-            largest = max(moving, key=lambda scene: len(str([scene["before"], scene["after"]])))
+            largest = max(scenes, key=lambda scene: len(str([scene["before"], scene["after"]])))
+            context["megabytes_max"] = BYTES_MAX // 1_000_000
+            context["has_lost_motion"] = True
+            context["is_too_large"] = not (largest["before"] or largest["after"])
             largest.update(before=[], after=[])
