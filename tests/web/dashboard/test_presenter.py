@@ -21,6 +21,7 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     expect(caption).to_contain_text("Three etcd members store", timeout=PATIENCE)
     expect(page.locator("body")).to_have_attribute("data-level", "components")
     expect(page.locator("#highlights .highlight")).to_have_count(1)
+    assert page.evaluate("said.getBoundingClientRect().bottom <= caption.getBoundingClientRect().top")
     page.keyboard.press("PageDown")
     expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
     cluster = empty_machine.cluster("quorum")
