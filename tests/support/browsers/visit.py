@@ -19,6 +19,8 @@ COLLECT_ERRORS = """
   addEventListener('error', (event) => window.errors.push(event.message));
   addEventListener('unhandledrejection', (event) => window.errors.push(String(event.reason)));
 """
+# WebKit's screenshot waits for the next frame, which a page at rest never paints.
+REPAINT = "window.repaint = document.body.animate({opacity: [1, 0.999]}, {duration: 500, iterations: Infinity})"
 
 
 class Visit:
@@ -63,4 +65,6 @@ class Visit:
             self.wait(lambda: not self.driver.execute_script(PROBLEMS), name, seconds=5)
         except TimeoutException:
             self.problems += (f"{name}: {problem}" for problem in self.driver.execute_script(PROBLEMS))
+        self.driver.execute_script(REPAINT)
         self.driver.save_screenshot(self.screenshots / f"{name}.png")
+        self.driver.execute_script("window.repaint.cancel()")
