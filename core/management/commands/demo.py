@@ -3,10 +3,12 @@
 `manage.py demo export` writes a demo as one HTML file.
 """
 
+import re
 import socket
 import time
 from argparse import ArgumentParser
 from collections.abc import Callable
+from html import unescape
 from pathlib import Path
 from typing import Any
 
@@ -63,6 +65,8 @@ class Command(ClusterCommand):
         with command_errors(JobFailed):
             page = play_script(JobClient(KIND), path, language, report)
         save(out, page)
+        for warning in re.findall(r'<meta name="warning"\s+content="([^"]*)"', page.decode()):
+            self.stderr.write(f"{path.name}: warning: {unescape(warning)}")
         self.stdout.write(f"wrote {out} ({len(page) / 1e6:.1f} MB)")
 
 

@@ -54,6 +54,12 @@ def test_failed_export_changes_no_file(script, tmp_path):
     assert ((tmp_path / "a.html").read_text(), script.read_text()) == ("earlier", BROKEN)
 
 
+def test_export_prints_its_warnings(script, tmp_path, capsys):
+    script.write_text(SCRIPT.replace("# First", "> layout editor\n# First"))
+    call_command("demo", "export", script, tmp_path / "a.html")
+    assert "own.txt: warning: Scene 1: an export ignores `layout`." in capsys.readouterr().err
+
+
 def test_check_plays_a_script(script, capsys):
     call_command("lab", "check", script)
     script.write_text(BROKEN)
