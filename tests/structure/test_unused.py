@@ -53,6 +53,7 @@ ENTRIES = {
     "cluster_viz/urls.py",
     "tools/docs/__main__.py",
     "tools/docs/messages.py",
+    "tools/site/__main__.py",
     *FORMATS,
     "core/teaching/labs/checkpoint_titles.py",  # this and the next four are named in the settings
     "core/web/dashboard/templatetags/addresses.py",
