@@ -2,6 +2,7 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
+from core.lib.language import tr
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE, Tree
 from core.models import Cluster
@@ -13,7 +14,7 @@ from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.inputs import with_manifests
 from core.terminal.kubectl.cli.invocation import Failed, told
-from core.terminal.kubectl.cli.line import Refused, read
+from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.shell_result import ShellResult
 
@@ -69,6 +70,8 @@ class ClusterDriver:
                     raise NeedsShell
                 printed += piece
         except (Refused, Failed, ApiError) as error:
+            if str(error) == tr(NO_SHELL):
+                raise NeedsShell from None
             raise Declined(told(error)) from None
         if printed.startswith(DECLINES):
             raise Declined(printed)

@@ -81,3 +81,17 @@ def test_page_exports_an_upload(client):
     assert (response.status_code, response.text[:23]) == (400, "my-demo.txt:8: scene 2:")
     assert client.post("/demos/export", {"script": "../none"}).status_code == 404
     assert not Cluster.objects.exists()
+
+
+def test_kubectl_line_can_have_a_pipe(script, capsys):
+    lines = "create namespace a --dry-run=client -o yaml | kubectl apply -f -\n> kubectl get namespace a"
+    script.write_text(SCRIPT.replace("get namespaces", lines))
+    call_command("lab", "check", script)
+    assert capsys.readouterr().out == "own.txt: OK, 2 scenes\n"
+
+
+@pytest.mark.parametrize("command", ["$ cat", "kubectl apply -f", "kubectl create configmap a --from-file"])
+def test_script_cannot_read_a_file_of_the_host(script, tmp_path, command):
+    script.write_text(SCRIPT.replace("kubectl get namespaces", f"{command} {script}"))
+    with pytest.raises(CommandError, match=r"(?i)no such file|does not exist"):
+        call_command("demo", "export", script, tmp_path / "a.html")
