@@ -1,5 +1,6 @@
 """The fields that the card of each kind lists, and how a value becomes short text."""
 
+import re
 from collections.abc import Iterator
 from itertools import islice
 from typing import Any
@@ -12,6 +13,7 @@ from core.web.dashboard.application.model import Row
 
 TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
 HIDDEN = "•••"
+DIGEST_TAIL = re.compile(r"(?<=sha256:[0-9a-f]{12})[0-9a-f]{52}$")  # Docker also shows 12 digits
 IMAGES = "spec.template.spec.containers.*.image"
 WEBHOOKS = "webhooks.*.name webhooks.*.rules.*.resources webhooks.*.failurePolicy"
 POLICY_RULES = "spec.matchConstraints.resourceRules.*.resources"
@@ -90,7 +92,7 @@ SHORT_KEYS = {
     "ingressClassName": "class",
     "imageID": "digest",
     "ownerReferences": "owner",
-    f"{POD_SECURITY}enforce": "pod-security…/enforce",
+    f"{POD_SECURITY}enforce": "Pod Security enforce",
     "namespaces.from": "allowedRoutes",
     "status.replicas": "current",
     "conditions.type": "condition",
@@ -143,8 +145,8 @@ def field_row(path: Path, value: Any) -> Row:
             key, value = f"{value.get('path', '/')} →", f"{service}:{port.get('number') or port.get('name')}"
         case {"name": service, "port": number} if name == "backendRefs":
             key, value, note = "→", f"{service}:{number}", f"weight {text_of(value.get('weight', 1))}"
-        case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX and "/" in value:
-            value = f"…/{value.rpartition('/')[2]}"
+        case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX:
+            value = _short_image(value)
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
         case str() if name in ("imageID", "volumeName") and names[0] != "data":
@@ -165,8 +167,14 @@ def field_row(path: Path, value: Any) -> Row:
     return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value)), shortened(note), path=path)
 
 
+def _short_image(image: str) -> str:
+    image = DIGEST_TAIL.sub("", image).removeprefix("docker.io/")
+    return f"…/{image.rpartition('/')[2]}" if len(image) > TEXT_MAX and "/" in image else image
+
+
 def _short_id(identifier: str) -> str:
-    return shortened(identifier.rpartition("@")[2], ID_MAX, tail=4)
+    short, is_digest = DIGEST_TAIL.subn("", identifier.rpartition("@")[2])
+    return short if is_digest else shortened(short, ID_MAX, tail=4)
 
 
 def text_of(value: Any, depth: int = 0) -> str:

@@ -393,4 +393,4 @@ def test_pods_with_one_tag_and_two_digests_do_not_share_a_card(world):
 def test_an_open_node_lists_the_digest_of_each_cached_tag():
     node = {"status": {"images": [{"names": [f"docker.io/cafe/menu@sha256:{'ab' * 32}", "docker.io/cafe/menu:1"]}]}}
     (row,) = field_rows("nodes", node, is_open=True)
-    assert (row.key, row.value) == ("menu:1 →", "sha256:ababab…abab")
+    assert (row.key, row.value) == ("menu:1 →", "sha256:abababababab")

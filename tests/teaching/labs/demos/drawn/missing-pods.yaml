@@ -2,3 +2,4 @@ with only a warning: ['hostNetwork: true', baseline, 0 of 2 ready]
 limits this namespace: [2/3]
 the third fits: [3/3, 3 of 5 ready]
 never stops a running Pod: [5/3]
+chess server: 'Pod Security enforce: baseline'
