@@ -5,3 +5,4 @@ does not include: ['jobs: list']
 The binding remains: [Role job-reader, not found]
 loses access at once: [list jobs.batch 403, not found]
 repairs the chain: ['get,list']
+Its token is valid: '! No role grants'
