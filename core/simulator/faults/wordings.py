@@ -36,7 +36,7 @@ SWITCHED = noted("{target} was restarted with --proxy-mode={peer}")
 SWITCHES = noted("{target} will use --proxy-mode={peer} when it next starts")
 NO_PROCESSES = noted("{target} is not scheduled yet, so it has no processes to kill")
 ALREADY_KILLED = noted("{target} is already being killed")
-KILLS = noted("the processes of {pod} are being killed; the kubelet will detect this")
+KILLS = noted("the processes of {pod} are being killed")
 LAST_COPIES = noted(
     "{target} cannot be wiped: electing a leader needs a majority of members that still have their data"
 )
