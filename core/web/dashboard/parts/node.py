@@ -17,7 +17,7 @@ from core.web.dashboard.inspect.node import facts as nodes
 from core.web.dashboard.inspect.pod.brief import Brief
 from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
 from core.web.dashboard.inspect.pod.probes import probes
-from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, Timer, cells, percent, stacked
+from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, Timer, cells, stacked
 from core.web.dashboard.parts.scheduler import requests_gauge
 from core.web.dashboard.parts.workload import pod_status
 from core.web.dashboard.templatetags.formatting import lasting
@@ -58,7 +58,8 @@ def _machine(facts: nodes.Node) -> Card:
 def _use(capacity: nodes.Capacity) -> str:
     if capacity.used is None:
         return ""
-    return tr("{percent} % in use", percent=round(percent(capacity.used, capacity.room)))
+    used = int(100 * capacity.used / capacity.room) if capacity.room else 0  # rounded down, as in kubectl top
+    return tr("{percent} % in use", percent=used)
 
 
 def _lease(facts: nodes.Node, now: float) -> Card:

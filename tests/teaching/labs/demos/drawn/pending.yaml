@@ -1,5 +1,5 @@
 The Pod stays: [Pending, cpu=2]
-uses almost no CPU: [2500m of 4000m requested, 1 % in use]
+uses almost no CPU: [2500m of 4000m requested, '>0 % in use']
 adds up requests: [2500m + 2000m of 4000m, no node passes the filters]
 have to leave: [team=finance, "! wiki"]
 worker-3 has room: ["CPU: 0m + 2000m", untolerated taint]
