@@ -181,7 +181,8 @@ def requests_by_pod(view: ClusterView) -> Counter[str]:
 def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
     own = [counts[subject] for subject in card.subjects if subject.startswith("pod/")]
     if any(own):
-        value = " · ".join(map(str, own)) if len(own) <= COUNTS_LISTED else f"{min(own)}–{max(own)}"
+        summary = f"{len(own)} × {own[0]}" if min(own) == max(own) else f"{min(own)}–{max(own)}"
+        value = " · ".join(map(str, own)) if len(own) <= COUNTS_LISTED else summary
         yield Row("traffic", tr("served:"), value, tr("recently"))  # an entry of steady load can exceed the window
 
 
