@@ -1,4 +1,5 @@
 You save a recipe: [hostPath, /srv/recipes]
 this StorageClass waits: [WaitForFirstConsumer]
 mounts the claim: [PersistentVolume, Bound]
-waits for the disk: [ContainerCreating]
+waits for the disk: [ContainerCreating, to worker-1]
+reclaim policy: [Delete]
