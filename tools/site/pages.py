@@ -68,7 +68,7 @@ def _render(folder: str, template: str, context: dict[str, Any]) -> dict[str, by
         "home": f"/{language_folder(translation.get_language())}",
         "languages": [(code, name, f"/{language_folder(code)}") for code, name in LANGUAGES.items()],
     }
-    html = render_to_string(template, common | context)
+    html: str = render_to_string(template, common | context)
     html = INSTANCE_LINK.sub(r"<code>\1</code>", html)
     html = LINK_PATH.sub(lambda link: f'{link[1]}="{_relative_file(link[2], folder)}', html)
     return {f"{folder}index.html": html.encode()}
