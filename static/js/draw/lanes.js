@@ -78,8 +78,8 @@ function drawCells(pen, { cells, behind }, place, y, h) {
 }
 
 /** Who leads, and after a change of leader with how many votes, in fewer and fewer words. */
-function leaderTexts({ leader: member, election }) {
-  if (!member) return [tr('no leader')];
+export function leaderTexts({ leader: member, election, quorum }) {
+  if (!member) return [quorum ? tr('no leader') : tr('no quorum')];
   const hasWon = election?.term > 1 && election.member === member;
   return [hasWon && trn('{member} is leader, with {count} vote', '{member} is leader, with {count} votes', election.voters.length, { member }), tr('{member} is leader', { member })].filter(Boolean);
 }

@@ -1,6 +1,7 @@
 // The room of etcd: a ring and lanes for every number of members, time-outs that run down, votes that are counted, logs side by side.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { leaderTexts } from '../../../../static/js/draw/lanes.js';
 import { drawEtcd, noteOf } from '../../../../static/js/draw/etcd.js';
 import { ballots, layoutRing } from '../../../../static/js/layout/ring.js';
 import { isTicking, leftOf, waitedUntil } from '../../../../static/js/model/etcd.js';
@@ -152,4 +153,9 @@ test('the same index is in the same column, and what will be replaced is told ap
 test('nobody is behind entries that will be thrown away', () => {
   const members = [log([[1, 1, 16]], { name: 'cut', commit: 5 }), log([[1, 1, 5], [2, 6, 6]], { name: 'new', commit: 5 })];
   assert.deepEqual(lanes({ members, leader: 'new' }, 4).rows.map(({ behind }) => behind), [0, 0]);
+});
+
+test('without a quorum, the logs do not say that no member leads', () => {
+  assert.deepEqual(leaderTexts({ leader: null, quorum: false }), ['no quorum']);
+  assert.deepEqual(leaderTexts({ leader: null, quorum: true }), ['no leader']);
 });
