@@ -6,4 +6,5 @@ almost idle: '% in use'
 requests 200m: request 200m
 One at first: rounded up to 2
 '**maxReplicas**': 'maxReplicas: 3'
-raise the maximum: range 1 to 10
+raise the maximum: 'maxReplicas: 10'
+a sale brings: '! maxReplicas'
