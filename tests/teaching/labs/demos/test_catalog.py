@@ -2,6 +2,7 @@
 
 `drawn/NAME.yaml` maps words of a caption to a text, or a list of texts, that the scene's picture must contain. After
 `! `, the picture must not contain it. A cell of the Access view reads `ROW -> COLUMN: EXTENT TEXT CAUSE`.
+For the part `etcd`, see `etcd_lines`.
 """
 
 from collections.abc import Iterator
@@ -22,6 +23,7 @@ from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import html
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.inspect.raft import logs
 from core.web.dashboard.matrices.model import Filters
 from core.web.dashboard.matrices.selection import MATRICES, matrix_of
 from core.web.dashboard.parts.names import DETAIL
@@ -107,8 +109,21 @@ def readiness_and_leader(view: ClusterView) -> object:
     return [is_ready(pod) for pod in view.objects.all("pods", "default")], view.status["etcd"]["leader"]
 
 
+def etcd_lines(view: ClusterView) -> Iterator[str]:
+    """Yield the states of each member's newest log cells, the terms in its log, and whether its timer runs down."""
+    members = view.status["etcd"]["members"]
+    for member in members:
+        name = member["name"]
+        yield from (f"{name} cell {cell.state}" for cell in logs.cells(member, members, logs.indexes(members)))
+        yield f"{name} terms {[term for term, _, _ in member['runs']]}"
+        if timer := member["timer"]:
+            yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'}"
+
+
 def picture_of(view: ClusterView, scene: Presentation) -> str:
     texts = [html_of(detail_of(view, part)) for part in scene.parts]
+    if "etcd" in scene.parts:
+        texts += etcd_lines(view)
     if scene.level == "application":
         texts.append(text_of(document_of(view, Query(scene.focus))))
     elif scene.level == "traffic":
