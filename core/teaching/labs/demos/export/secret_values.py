@@ -11,6 +11,8 @@ from contextlib import suppress
 
 import orjson
 
+from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
+from core.lib.kube import bootstraptokens
 from core.models import Cluster, Revision
 from core.teaching.labs.demos.script import Script
 
@@ -35,7 +37,7 @@ CREDENTIALS = tuple(
 )
 """In each pattern, group 1 is the credential."""
 PUBLIC_KEYS = re.compile(r"namespace|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
-GENERATED_TYPES = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
+GENERATED_TYPES = (TOKEN_TYPE, bootstraptokens.TYPE)
 
 SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]* secrets?[ /]")
 SECRET_MANIFEST = re.compile(r"""kind["']?: *["']?Secret\b|secretGenerator:""")
