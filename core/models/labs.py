@@ -11,7 +11,8 @@ INTERNALS = "internals"
 """The key in `LabRun.fog` with which a drill hides the state of processes, machines and etcd members, and the faults."""
 DEMO_PREFIX = "demo/"
 """Precedes the name of a demo where it is stored or listed among labs. No lab's name has a slash."""
-COMPLETED, UNFINISHED = "completed", "unfinished"
+COMPLETED = "completed"
+UNFINISHED = "unfinished"
 """Keys of `DemoRun.acts` that keep a run's status when its script gains or loses scenes."""
 
 
