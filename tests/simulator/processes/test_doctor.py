@@ -40,10 +40,11 @@ def test_unreachable_servers_fail_without_showing_passwords(tmp_path):
     assert "hunter2" not in done.stdout
 
 
-def test_a_mistake_in_a_demo_is_reported_with_its_line(tmp_path, monkeypatch):
+def test_a_mistake_in_a_demo_is_reported_with_its_line(tmp_path, monkeypatch, request):
     (tmp_path / "mine.txt").write_text("# Title\n# About\n\n> cluster --pause-scenes true\n\n# Caption\n")
     monkeypatch.setattr(script_registry, "SHIPPED", tmp_path)
     script_registry.demo_scripts.cache_clear()
+    request.addfinalizer(script_registry.demo_scripts.cache_clear)
     with pytest.raises(CommandError, match=r"mine\.txt:4: --pause-scenes must be yes or no"):
         doctor.check_settings()
 
