@@ -19,11 +19,12 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     caption = page.locator("#caption")
     expect(page.locator("body")).to_have_attribute("data-big", "true", timeout=PATIENCE)
     expect(caption).to_contain_text("Three etcd members store", timeout=PATIENCE)
-    expect(page.locator("body")).to_have_attribute("data-level", "components")
+    expect(page.locator("body")).to_have_attribute("data-level", "overview")
     expect(page.locator("#highlights .highlight")).to_have_count(1)
     assert page.evaluate("said.getBoundingClientRect().bottom <= caption.getBoundingClientRect().top")
     page.keyboard.press("PageDown")
     expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
+    expect(page.locator("body")).to_have_attribute("data-level", "components")
     cluster = empty_machine.cluster("quorum")
     path = "/api/v1/namespaces/default/configmaps/one"
     assert cluster.get(path)["metadata"]["name"] == "one"
