@@ -190,7 +190,7 @@ def is_marked_correctly(cell, budget):
 def test_figures_have_the_benchmarks_budgets_and_a_missed_one_is_marked_in_its_row():
     rows = [row for row in performance_rows() if any(cell.startswith(("≤", "≥")) for cell in row)]
     assert rows
-    for name, _, value, limit, _ in rows:
+    for name, _, value, limit in rows:
         sign, bound = limit.split()
         budget = Budget(high=float(bound)) if sign == "≤" else Budget(low=float(bound))
         if name.startswith("`"):
