@@ -11,7 +11,7 @@ from core.lib.kube.objects import Obj
 from core.lib.language import tr
 from core.web.dashboard.application.model import Row
 
-TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 33, 8, 4, 18
+TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
 HIDDEN = "•••"
 DIGEST_TAIL = re.compile(r"(?<=sha256:[0-9a-f]{12})[0-9a-f]{52}$")  # Docker also shows 12 digits
 IMAGES = "spec.template.spec.containers.*.image"
