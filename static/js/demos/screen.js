@@ -95,6 +95,7 @@ element('#application-loading').remove();
 element('#picture').ariaLabel = element('#application-graph').ariaLabel = element('#diagram').ariaLabel;
 document.addEventListener('diagram:drawn', () => {
   for (const control of document.querySelectorAll('#stage .hit, #part-content :is(a, button)')) {
+    control.removeAttribute('href');
     control.setAttribute('tabindex', '-1');
     control.setAttribute('role', 'group');
   }
