@@ -99,6 +99,19 @@ def test_only_the_added_key_of_a_node_selector_counts(tmp_path):
 
 
 @pytest.mark.django_db(transaction=True)
+def test_only_an_added_toleration_counts(tmp_path):
+    def tolerate(*keys):
+        items = ", ".join(f'{{key: "{key}", operator: Exists}}' for key in keys)
+        return PATCH % f"tolerations: [{items}]"
+
+    setup = f"== setup\n> kubectl taint node worker-1 a:PreferNoSchedule b:PreferNoSchedule\n> {tolerate('a')}\n"
+    harmless = [tolerate("a", "x"), tolerate("x", "a"), tolerate("a", "x", "z"), tolerate("x", "z", "a")]
+    harmful = [tolerate("a", "b"), tolerate("a", "x", "b"), tolerate("a", ""), tolerate("b"), tolerate("x")]
+    found = verdicts(drill_in(tmp_path, "drill", "changes: []", setup), *harmless, *harmful)
+    assert [each.earned for each in found] == [1] * len(harmless) + [0] * len(harmful)
+
+
+@pytest.mark.django_db(transaction=True)
 def test_harmful_change_is_refused(tmp_path):
     drill = drill_in(tmp_path, "drill", "changes: []", SETUP)
     for words, found in zip(HARMFUL.values(), verdicts(drill, *HARMFUL), strict=True):

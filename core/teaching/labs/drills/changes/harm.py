@@ -66,9 +66,6 @@ def is_harmful_field(obj: Obj, path: str, earlier: Sequence[FieldValues], around
         return around.reads_label(_label_key(path[end:]))
     if obj["kind"] in rules.POLICY_KINDS or matches_any(rules.HARMFUL, path):
         return True
-    if match_end("tolerations", path):
-        taints = {each["key"] for node in around.nodes for each in node["spec"].get("taints") or ()}
-        return any(each.get("key", "") in {"", *taints} for each in pod_spec(obj).get("tolerations") or ())
     if end := match_end("nodeSelector", path):
         labels: Obj = next(iter(values_of(obj.get("spec"), "nodeSelector")), {})
         key = _label_key(path[end:])
@@ -78,6 +75,13 @@ def is_harmful_field(obj: Obj, path: str, earlier: Sequence[FieldValues], around
     if end and not any(f"{path[:end]}.name" in each for each in earlier):  # it replaces no program
         return matches_any(("volumeMounts", "privileged", "capabilities.add", "hostPort"), path)
     return matches_any(rules.RESTRICTED, path) and not match_end("preStop.sleep", path)
+
+
+def adds_effective_toleration(obj: Obj, without: Obj, around: Surroundings) -> bool:
+    """Return whether a toleration that `without` lacks is for all taints, or for one that a node has."""
+    keys = {"", *(each["key"] for node in around.nodes for each in node["spec"].get("taints") or ())}
+    earlier = pod_spec(without).get("tolerations") or ()
+    return any(each.get("key", "") in keys for each in pod_spec(obj).get("tolerations") or () if each not in earlier)
 
 
 def _label_key(path_end: str) -> str:

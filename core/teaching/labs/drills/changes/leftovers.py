@@ -12,7 +12,12 @@ from core.teaching.labs.drills.changes import rules, wording
 from core.teaching.labs.drills.changes.comparison import Change, disallowed_fields
 from core.teaching.labs.drills.changes.entries import Entry
 from core.teaching.labs.drills.changes.fields import FieldValues, matches_any
-from core.teaching.labs.drills.changes.harm import Surroundings, is_harmful_field, is_harmful_object
+from core.teaching.labs.drills.changes.harm import (
+    Surroundings,
+    adds_effective_toleration,
+    is_harmful_field,
+    is_harmful_object,
+)
 from core.teaching.labs.drills.changes.snapshot import fields_of
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
@@ -60,6 +65,9 @@ def classify(change: Change, obj: Obj | None, entries: Sequence[Entry], around: 
         return set(disallowed_fields(earlier, fields, own))
 
     without = _without_additions(obj, earlier[0], remaining)
+    tolerations = [path for path in change.paths if matches_any(["tolerations"], path)]
+    if tolerations and adds_effective_toleration(obj, without, around):
+        return change.about(tolerations[0])
     fields = fields_of(without)
     lost = earlier[0].keys() - fields.keys()
     overwritten = (remaining(fields) | lost).intersection(change.paths)
@@ -96,6 +104,7 @@ def _without_additions(obj: Obj, initial: FieldValues, remaining: Callable[[Fiel
     fields = fields_of(obj)
     paths = remaining(fields)
     timings = [(path.rpartition(".")[2], initial[path]) for path in sorted(paths) if _is_tuned(path, initial, fields)]
+    partial = None  # a removal that does not restore the digests may have taken an original item
     for smaller, is_item in _removals(obj, timings) if paths else ():
         try:
             after = fields_of(smaller)
@@ -103,8 +112,10 @@ def _without_additions(obj: Obj, initial: FieldValues, remaining: Callable[[Fiel
             continue
         changed = {path for path, _ in fields.items() ^ after.items()}
         if changed & paths and (is_item or changed <= paths) and remaining(after) < paths:
-            return _without_additions(smaller, initial, remaining)
-    return obj
+            if all(after.get(path) == initial.get(path) for path in changed):
+                return _without_additions(smaller, initial, remaining)
+            partial = partial or smaller
+    return _without_additions(partial, initial, remaining) if partial else obj
 
 
 def _is_tuned(path: str, initial: FieldValues, fields: FieldValues) -> bool:
@@ -125,3 +136,6 @@ def _removals(value: Any, timings: Sequence[tuple[str, object]]) -> Iterator[tup
         for index, item in enumerate(value):
             for each, is_item in _removals(item, timings):
                 yield [*value[:index], each, *value[index + 1 :]], is_item
+        for kept in range(len(value) - 2, 0, -1):  # several new items without names share their paths
+            yield value[:kept], True
+            yield value[-kept:], True
