@@ -15,6 +15,7 @@ from core.linux.kernel.tables import KernelTables
 from core.linux.kernel.traces import is_failure
 
 ROUNDING = 0.503  # round rates often give exactly half a request, which a microsecond must not decide
+MICROSECOND = 1e-6
 
 Group = tuple[str, bool]
 """A Service, and whether the requests fail."""
@@ -43,10 +44,11 @@ class Counts:
 
     def during(self, time: float, seconds: float) -> Iterator[Exchange]:
         """Yield the requests of a period that starts at `time`."""
+        period = seconds - MICROSECOND  # its end belongs to the next period
         for group, paths in self._rates.items():
             for path, weight in self._share_out(group, seconds).items():
                 rate, total = paths[path]
-                yield path[0]._replace(time=time, seconds=total / rate, weight=weight)
+                yield path[0]._replace(time=time, seconds=total / rate, weight=weight, period=period)
 
     def _share_out(self, group: Group, seconds: float) -> dict[Path, int]:
         """Give each path its whole requests, and the rest to those with the largest fractions."""

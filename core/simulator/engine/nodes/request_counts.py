@@ -52,7 +52,8 @@ class RequestCounts:
             return
         if not self._paths and exchange.time < self._next_write:
             self._agenda.at(self._next_write, lambda: None)  # the driver then finds the counts due
-        self._start, self._end = min(self._start, exchange.time), max(self._end, exchange.time)
+        self._start = min(self._start, exchange.time)
+        self._end = max(self._end, exchange.time + exchange.period)
         self._paths[exchange.client, exchange.service, exchange.pod, outcome] += weight
         route = exchange.client, exchange.via, exchange.service, "" if exchange.service else exchange.pod
         sums = self._edges.setdefault((*route, exchange.policy), [0, 0, 0, 0, 0])

@@ -7,14 +7,17 @@ import pytest
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.models import LabRun
+from core.simulator.faults.verbs import act
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.request_path import request_document
+from core.web.dashboard.application.traffic import flows_of
 from core.web.dashboard.feed.batches import Batch
 from core.web.dashboard.feed.reading import read_batch, status_at
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.traffic.failed_calls import CONFIGURED_HOST, SECRET_HOST, failing_clients
 from tests.support.web.dashboard.recorded_site import in_virtual_time
+from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
 
@@ -187,3 +190,18 @@ def test_request_to_a_cluster_ip_needs_no_lookup() -> None:
     assert lookup == ("good", "web.default", "web.default")
     assert lines_of(by_address, "active") == connection
     assert by_address.cards[0].request == f"pod/default/good,{address},80,2"
+
+
+def test_a_steady_rate_stays_exact_while_the_pods_change() -> None:
+    world = World("demo", members=1, workers=2)
+    kubectl(world, "create deployment web --image=nginx:1.27")
+    kubectl(world, "expose deployment web --port=80")
+    world.run(15)
+    act(world.cluster, "load", "service/default/web", "100", now=lambda _: world.now)
+    world.run(20)
+    rates = set()
+    for replicas in range(2, 12):
+        kubectl(world, f"scale deployment web --replicas={replicas}")
+        world.run(2.3)
+        rates |= {round(rate) for _, rate in flows_of(view_of(world))}
+    assert rates == {100}
