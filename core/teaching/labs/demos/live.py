@@ -1,11 +1,14 @@
 """Runs the shell commands of a live demo as jobs, on a copy of its cluster in virtual time.
 
 So a command also ends while the clock is paused. The copy replaces the cluster in the transaction that stores the
-demo's progress, so the command takes effect completely and once, or not at all.
+demo's progress, so the command takes effect completely and once, or not at all. If someone has changed the cluster
+meanwhile, the playback discards the copy, and runs the command on a new one.
 """
 
-from core.journal.events import Continued
+from core.journal.actors import COMPONENTS
+from core.journal.events import ClockSet, Continued, Intervened
 from core.linux.kernel.inodes import Tree
+from core.models.store import store
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
 from core.simulator.jobs.client import JobClient
@@ -21,15 +24,26 @@ class LiveDriver(ClusterDriver):
     """Acts on a cluster that the workers run."""
 
     _copy: Checkpoint | None = None
+    _copied_revision = 0
+    _copied_entry = 0
 
     def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
         """Run the line on a copy, which `commit` applies. Raises ActionFailed."""
         try:
             with jobs.using(JobClient("set-up", requester_of(self.cluster))):
-                outcome, self._copy = jobs.call_deferred(run_on_copy, lambda: (take(self.cluster), line, stdin, files))
+                outcome, self._copy = jobs.call_deferred(run_on_copy, lambda: (self._take(), line, stdin, files))
         except jobs.JobFailed as error:
             raise ActionFailed(str(error)) from None
         return outcome
+
+    def is_result_outdated(self) -> bool:
+        """Components and Pods do the same work on the copy. The cluster stays locked until the transaction ends."""
+        if self._copy is None:
+            return False
+        with store.transaction(self.cluster.pk) as row:
+            writes = row.revisions.filter(revision__gt=self._copied_revision).exclude(actor="")
+            actions = row.journal.filter(seq__gt=self._copied_entry, kind__in=(Intervened.kind, ClockSet.kind))
+            return actions.exists() or writes.exclude(actor__startswith=COMPONENTS).exists()
 
     def commit(self) -> None:
         """Replace the cluster with the copy on which the last action ran, if it used one."""
@@ -37,6 +51,12 @@ class LiveDriver(ClusterDriver):
             put_back(self._copy, self.cluster)
             forks.announce_continuation(self.cluster, Continued("demo", self.cluster.name))
             self._copy = None
+
+    def _take(self) -> Checkpoint:
+        state = take(self.cluster)
+        (row,) = state.cluster
+        self._copied_revision, self._copied_entry = row["revision"], row["journal_seq"]
+        return state
 
 
 def run_on_copy(state: Checkpoint, line: str, stdin: str, files: Tree) -> tuple[tuple[ShellResult, Tree], Checkpoint]:

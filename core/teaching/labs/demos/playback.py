@@ -28,6 +28,7 @@ from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.terminal.workstation.task_files import decode_files, encode_files
 
 CLAIM_SECONDS = 20.0  # after which a page repeats an action, because the process that claimed it may have died
+REPEATS_MAX = 3  # of outdated actions in one scene, because a chaos experiment can change the cluster all the time
 
 WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
 NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
@@ -178,7 +179,7 @@ class Playback:
         return self._conclude(action, context, said.rstrip("\n"), problem)
 
     def _conclude(self, action: ScriptAction, context: ActionContext, said: str, problem: str) -> bool:
-        """Store the result of an action. A failed action remains the current one."""
+        """Store the result of an action. A failed or outdated action remains the current one."""
         changes: dict[str, Any] = {
             "busy": False,
             "problem": problem,
@@ -191,6 +192,11 @@ class Playback:
         if (files := encode_files(context.files)) != self._files():
             record["files"] = files
         with turn(), transaction.atomic():
+            repeats = record.get("repeats", 0)
+            if repeats < REPEATS_MAX and self.driver.is_result_outdated():
+                self._note(**self._record() | {"repeats": repeats + 1})
+                self._move(busy=False)
+                return False
             if not self._move(**changes, acts={**self.row.acts, str(self.row.act): record}):
                 return False
             self.driver.commit()

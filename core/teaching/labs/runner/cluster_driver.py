@@ -81,6 +81,10 @@ class ClusterDriver:
         """Run a line on a new workstation with this home directory. Return its result, and the files afterward."""
         raise NotImplementedError
 
+    def is_result_outdated(self) -> bool:
+        """Return whether `commit` would undo a change that someone has made during the last action."""
+        return False
+
     def commit(self) -> None:
         """Apply what the last action has deferred, in the transaction that stores its result."""
 

@@ -5,8 +5,9 @@ from unittest.mock import patch
 import pytest
 
 from core.models import DemoRun
+from core.simulator.engine.loop import control
 from core.teaching.labs.demos.live import LiveDriver
-from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.playback import REPEATS_MAX, Playback
 from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.views import start_demo
 from core.teaching.labs.demos.virtual import VirtualDemo
@@ -118,6 +119,41 @@ def test_command_has_no_effect_if_another_window_goes_back_meanwhile(window):
     with patch.object(LiveDriver, "bash", interrupted):
         window().go_on(0)
     assert (window().caption, has_configmap(window())) == ("First.", False)
+
+
+def run_scene_with_changes(window, changes):
+    """Apply one of the changes to the live cluster during each run of the second scene's command."""
+    bash = LiveDriver.bash
+
+    def run_and_change(driver, *arguments):
+        outcome = bash(driver, *arguments)
+        if changes:
+            changes.pop()(driver)
+        return outcome
+
+    with patch.object(LiveDriver, "bash", run_and_change):
+        window().go_on(0)
+        for _ in range(REPEATS_MAX):
+            window().follow()
+    assert [output for _, output in window().said] == ["configmap/one created"]
+    assert has_configmap(window())
+
+
+def test_changes_that_you_make_during_a_command_are_kept(window):
+    changes = [
+        lambda driver: driver.kubectl("kubectl create configmap mine", ""),
+        lambda driver: driver.turn("kill", "scheduler"),
+        lambda driver: control.set_speed(driver.cluster, 5),
+    ]
+    run_scene_with_changes(window, changes)
+    view = window().driver.look()
+    assert view.objects.get("configmaps", "default", "mine")
+    assert view.cluster.journal.filter(kind="fault").exists()
+    assert view.cluster.speed == 5
+
+
+def test_command_ends_although_the_cluster_keeps_changing(window):
+    run_scene_with_changes(window, [lambda driver: control.set_speed(driver.cluster, driver.cluster.speed + 1)] * 9)
 
 
 def test_only_one_window_repeats_an_interrupted_command(window):
