@@ -1,10 +1,11 @@
-"""Writes the site's folder. A build deletes only the files that the previous build listed in its manifest."""
+"""Writes the site's folder. A build deletes only the files in the previous build's manifest, and caches."""
 
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 
 MANIFEST = ".site-files"
+FILE_MANAGER_CACHES = (".DS_Store", "Thumbs.db")  # which appear when you open a folder
 
 
 class BuildError(Exception):
@@ -19,7 +20,7 @@ def check_replaceable(folder: Path) -> None:
     listed = manifest.read_text(encoding="utf-8").splitlines() if manifest.is_file() else []
     for path in folder.rglob("*"):
         is_file = path.is_symlink() or not path.is_dir()
-        if is_file and path.relative_to(folder).as_posix() not in listed:
+        if is_file and path.name not in FILE_MANAGER_CACHES and path.relative_to(folder).as_posix() not in listed:
             raise BuildError(f"{path} is not part of a built site; move it, or choose another folder")
 
 

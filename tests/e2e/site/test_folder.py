@@ -7,6 +7,7 @@ from tools.site.folder import MANIFEST, BuildError, replace_site
 
 def test_a_new_site_replaces_every_file_of_the_old_one(tmp_path):
     replace_site(tmp_path / "site", {"index.html": b"old", "demos/old.html": b""})
+    (tmp_path / "site/demos/.DS_Store").touch()
     replace_site(tmp_path / "site", {"index.html": b"new"})
     assert {path.name for path in tmp_path.rglob("*")} == {"site", "index.html", MANIFEST}
     assert (tmp_path / "site/index.html").read_text() == "new"
