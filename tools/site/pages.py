@@ -13,10 +13,9 @@ from django.template.loader import render_to_string
 from django.utils import translation
 
 from core.lib.instance.paths import STATIC
-from core.lib.language import ENGLISH, LANGUAGES, speaking, tr
-from core.teaching.labs.course.topics import topics
+from core.lib.language import ENGLISH, LANGUAGES, speaking
 from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.script_registry import offered
+from core.teaching.labs.demos.script_registry import by_topic
 from core.web.dashboard.manual.files import attachment_names, path_of
 from core.web.dashboard.manual.pages import all_pages, contents, navigation
 from core.web.dashboard.recording.assets import licenses
@@ -46,8 +45,7 @@ def page_files(scripts: Sequence[Script]) -> dict[str, bytes]:
 
 def _demos_by_topic(scripts: Sequence[Script]) -> dict[str, list[Script]]:
     names = {script.name for script in scripts}
-    translated = {script.name: script for script in offered()}
-    demos = {tr(topic.title): [translated[name] for name in topic.demos if name in names] for topic in topics()}
+    demos = {title: [script for script in offered if script.name in names] for title, offered in by_topic()}
     return {title: found for title, found in demos.items() if found}
 
 
