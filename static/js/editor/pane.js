@@ -7,6 +7,7 @@ const send = (type) => document.dispatchEvent(new CustomEvent(type, { detail: { 
 const isEmpty = () => !pane.querySelector(':scope > :not([hidden])');
 const stepLink = () => document.querySelector('#lab article :is(a[data-manifest], a[href^="#edit/"])');
 const subjectOf = (link) => decodeURIComponent(link.hash.slice(1));
+const manifestLink = (subject) => [...document.querySelectorAll('a[data-manifest]')].find((each) => subjectOf(each) === subject);
 
 /** Whether the subject of a link, such as `edit/pods/default/web`, opens in the editor. */
 export const isManifest = (subject) => Boolean(pane) && /^(apply|edit)\//.test(subject);
@@ -25,6 +26,8 @@ export class ManifestEditor {
     document.addEventListener('pane:opened', ({ detail }) => detail.name === 'editor' && isEmpty() && this.showDefault(detail.passive));
     document.addEventListener('pane:closed', ({ detail }) => detail.name === 'editor' && this.onClose());
     new MutationObserver(() => isEmpty() && send('pane:close')).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
+    const observer = new MutationObserver(() => this.markStepManifest());
+    for (const each of [pane, this.panel]) observer.observe(each, { attributeFilter: ['hidden', 'data-here'] });
     document.addEventListener('step:changed', () => this.followStep());
     document.addEventListener('step:restarted', () => this.subject && this.load(true));
     document.addEventListener('htmx:after:swap', () => this.mount());
@@ -35,6 +38,12 @@ export class ManifestEditor {
       const area = this.panel.querySelector('textarea[name=text]');
       if (example && !area.hidden) area.value = example; // CodeMirror is still loading, and starts with this text
     });
+  }
+
+  /** While the pane shows the step's manifest, the lesson needs no button that opens it (editor.css). */
+  markStepManifest() {
+    const isShown = !pane.hidden && Boolean(manifestLink(this.subject));
+    document.body.classList.toggle('edits-step-manifest', isShown);
   }
 
   /** With nothing else to show, the pane shows the manifest that the lab step links to, or a new one. */
@@ -92,7 +101,7 @@ export class ManifestEditor {
 
 /** A lab step's manifest is the first draft under its own subject, so each step keeps what the learner made of it. */
 function seedDraft(subject) {
-  const link = [...document.querySelectorAll('a[data-manifest]')].find((each) => subjectOf(each) === subject);
+  const link = manifestLink(subject);
   const draft = new Draft(location.pathname, subject);
   if (link && !draft.read()) draft.write(link.dataset.manifest);
 }

@@ -170,3 +170,20 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
     page.goto("about:blank")
     empty_machine.delete_clusters()
     assert not problems, "\n".join(problems)
+
+
+def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page: Page, empty_machine: Machine) -> None:
+    lab = LABS["the-gatekeepers"]
+    page.goto(start(empty_machine, lab, skipped=[step.id for step in lab.steps].index("Five lines")))
+    link = page.get_by_role("link", name="Open in the editor")
+    for _ in range(2):
+        expect(page.locator("#manifest-editor .cm-content")).to_contain_text("small")
+        expect(link).to_be_hidden()
+        page.get_by_role("button", name="Close the editor").click()
+        link.click()
+    page.set_viewport_size(VIEWPORTS["phone"])
+    page.locator("#pane-bar [data-pane-open=lesson]").click()
+    expect(link).to_be_visible()
+    page.set_viewport_size(VIEWPORTS["laptop"])
+    page.goto("about:blank")
+    empty_machine.delete_clusters()

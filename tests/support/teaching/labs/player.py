@@ -184,7 +184,11 @@ class Player:
 
     def apply(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """The step's manifest, written anew in the editor."""
-        self.hand.press(self.column.get_by_role("link", name="Open in the editor"))
+        link = self.column.get_by_role("link", name="Open in the editor")
+        if self.column.locator("article[data-layout=editor]").count():
+            expect(link).to_be_hidden()
+        elif link.is_visible():
+            self.hand.press(link)
         self.hand.press(self.page.locator("#manifest-editor .cm-content"))
         self.page.keyboard.press("Control+a")
         self.page.keyboard.insert_text("\n".join(given))
