@@ -66,7 +66,7 @@ def answer_of(view: View, subject: Subject) -> Answer | None:
     found = next(filter(None, (question.why(view, subject) for question in about(subject))), None)
     if found is None or view.shows_commands or subject.kind not in ("pods", "jobs.batch"):
         return found
-    pod = subject.obj["spec"].get("template", subject.obj)
+    pod = subject.obj["spec"].get("template", subject.obj) | {"metadata": subject.obj["metadata"]}
     return replace(found, clauses=tuple(without_commands(each, pod) for each in found.clauses))
 
 

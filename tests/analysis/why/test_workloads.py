@@ -1,5 +1,6 @@
 """What controllers keep up: rollouts that stick, Jobs that do not end, autoscalers that do nothing."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -191,6 +192,12 @@ def test_job_that_works_says_that_its_pods_do() -> None:
     assert "2 of its Pods are still running." in asked(scene(job(), pod, other), "object/jobs.batch/default/sum")[0]
     done = job(conditions=[{"type": "Complete", "status": "True"}])
     assert asked(scene(done), "object/jobs.batch/default/sum") == ("", "")
+
+
+def test_a_shared_view_explains_a_job() -> None:
+    template = {"metadata": {}, "spec": make_pod("sum").obj()["spec"]}
+    view = replace(scene(job(suspend=True, template=template)), is_shared=True)
+    assert "suspend" in asked(view, "object/jobs.batch/default/sum")[0]
 
 
 def scaler(*conditions: tuple[str, str, str, str], is_measured: bool = True) -> Obj:
