@@ -311,7 +311,7 @@ jobs:
   week: 5
   documentation: https://kubernetes.io/docs/concepts/workloads/controllers/job/
   core: [apps-jobs, apps-init-containers, run-a-parallel-job, stuck-at-init]
-  demos: [endless-job]
+  demos: [job-retry]
   labs: [apps-jobs, apps-init-containers]
   tasks:
     run-a-parallel-job: [jobs]

@@ -1,10 +1,5 @@
 '**CPU limit**': limit 200m
 an estimated 50: can serve 50
-'**queue**': queue full
-'**throttles**': throttled
-almost idle: '% in use'
-requests 200m: request 200m
-One at first: rounded up to 2
-'**maxReplicas**': 'maxReplicas: 3'
-raise the maximum: 'maxReplicas: 10'
-a sale brings: '! maxReplicas'
+up to 20: ['maxReplicas: 20', cpu 60%]
+Only two: 'desiredReplicas: 2'
+'**minimum**': ['minReplicas: 7', 7 of 7 ready]

@@ -1,6 +1,6 @@
 The Pod stays: [Pending, cpu=2]
 uses almost no CPU: [2500m of 4000m requested, '>0 % in use']
 adds up requests: [2500m + 2000m of 4000m, no node passes the filters]
-have to leave: [team=finance, "! wiki"]
+have to leave: [reserved, "! wiki"]
 worker-3 has room: ["CPU: 0m + 2000m", untolerated taint]
-You lower it: [cpu=200m, 3 of 3 ready]
+scale it down: [cpu=2500m, 1 of 1 ready]

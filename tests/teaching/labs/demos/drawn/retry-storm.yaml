@@ -1,3 +1,3 @@
-plenty of headroom: gets 30/s, can serve 100
-queue fills: queue full
-'**retry storm**': queue full
+plenty of headroom: gets 20/s, can serve 100
+'**retry storm**': [queue full, 'gets 180/s, can serve 100']
+recovers by itself: gets 20/s, can serve 100

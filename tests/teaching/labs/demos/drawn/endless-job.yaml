@@ -1,6 +1,0 @@
-one successful Pod: ['completions: 1', 'succeeded: 1']
-a second container: [Container proxy]
-still waits: [Container proxy  Running]
-does not even start: [Init container proxy, PodInitializing]
-starts the sidecar first: [Sidecar proxy]
-stops the sidecar: [Terminated, 'succeeded: 1']

@@ -1,0 +1,5 @@
+one successful Pod: ['completions: 1', 'failed: 1']
+the power again: 'power: paid twice'
+from six to zero: 'backoffLimit: 0'
+allow retries again: ['backoffLimit: 6', 'pay:2.0']
+'**idempotent**': ['succeeded: 1', '! twice', '! unpaid']
