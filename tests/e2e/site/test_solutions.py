@@ -7,6 +7,7 @@ import pytest
 from core.teaching.catalog import CATALOG
 from core.web.dashboard.manual.files import attachment_names, page_names, path_of
 
+REPAIR = r"^== repair.*((?:\n(?!==).*)*)"
 NAMED_DRILLS = {
     # Before you add a drill, check that the page does not give its cause away.
     "docs/drills.md": {"service-unreachable"},
@@ -41,7 +42,7 @@ def quoted(published, solutions):
 @pytest.mark.parametrize(
     ("files", "section"),
     [
-        ("drills/*/scripts.txt", r"^== repair.*((?:\n(?!==).*)*)"),
+        ("drills/*/scripts.txt", REPAIR),
         ("game_days/*/designs.txt", r"^== meets.*((?:\n(?!==).*)*)"),
         ("labs/*/solution.txt", r"(?s).+"),
     ],
@@ -50,6 +51,21 @@ def quoted(published, solutions):
 def test_no_page_has_the_commands_of_a_solution(published, files, section):
     command = re.compile(r"^[>|] +(?!run |within )(.+)", re.MULTILINE)
     assert quoted(published, map(command.findall, matches(files, section))) == []
+
+
+def changes_in(script):
+    """Return the `kubectl set` and `kubectl patch` commands without their object's name, namespace and numbers."""
+    script = re.sub(r" -n \S+", "", script)
+    script = re.sub(r"{{\w+}}|\d+", "N", script)
+    commands = re.findall(r"^> (?:\$ )?kubectl (set \w+|patch) (\w+)[ /]\S+ (.+)", script, re.MULTILINE)
+    return {(verb, kind, arguments.replace(" ", "")) for verb, kind, arguments in commands}
+
+
+def test_no_demo_makes_the_changes_of_a_repair_with_other_names_or_numbers():
+    repairs = [changes for script in matches("drills/*/scripts.txt", REPAIR) if (changes := changes_in(script))]
+    assert repairs
+    demos = {path.stem: changes_in(path.read_text()) for path in CATALOG.glob("demos/*.txt")}
+    assert [(name, repair) for name, changes in demos.items() for repair in repairs if repair <= changes] == []
 
 
 def test_no_example_is_adapted_from_a_repair_or_a_design(published):
