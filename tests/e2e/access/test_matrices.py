@@ -52,6 +52,15 @@ def test_connections_name_their_policy_now_and_in_the_past():
     assert cells(world, "name=connections&at=20") == before
 
 
+@pytest.mark.parametrize(("replicas", "text"), [(1, "all ports"), (2, "blocked")])
+def test_an_isolated_pod_reaches_itself_but_not_its_replicas(replicas, text):
+    world = blocked_database()
+    kubectl(world, f"create deployment cache --image=redis:7 --replicas={replicas}")
+    kubectl(world, """patch netpol deny-all -p '{"spec":{"podSelector":{"matchLabels":null}}}'""")
+    world.run(30)
+    assert cells(world, "name=connections")["cache", "cache"]["text"] == text
+
+
 def test_permissions_link_the_binding_and_the_role():
     world = blocked_database()
     kubectl(world, "create clusterrole reader --verb=get --resource=secrets,nodes --resource-name=license")

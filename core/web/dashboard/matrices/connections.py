@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from functools import cache, partial
+from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube import addons
@@ -41,16 +42,30 @@ BLOCKED = {
 }
 
 
+class _Group(NamedTuple):
+    """The Pods or addresses of one row and column."""
+
+    profile: Profile
+    is_one_pod: bool = False
+
+
 def connection_matrix(view: ClusterView, filters: Filters) -> Matrix:
     """Raises TooComplex."""
     reachability = Reachability(view.objects.all(POLICIES), view.objects.all("namespaces"))
     peers = dict([*_workloads(view, reachability), *_addresses(reachability)])
+    itself = Cell(ALL, _text(ALL_PORTS), "", (Reason(tr("A Pod can always reach itself.")),))
     reasons_of = cache(lambda direction, side: tuple(_reasons(direction, side)))
     cell_of = cache(partial(_cell, reasons_of))
-    return build_matrix(peers, peers, lambda source, target: cell_of(reachability.between(source, target)), filters)
+
+    def between(source: _Group, target: _Group) -> Cell:
+        if source is target and source.is_one_pod:
+            return itself
+        return cell_of(reachability.between(source.profile, target.profile))
+
+    return build_matrix(peers, peers, between, filters)
 
 
-def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[Heading, Profile]]:
+def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[Heading, _Group]]:
     """If the policies treat the Pods of a workload differently, each Pod gets a heading."""
     workloads: dict[Heading, dict[str, Profile]] = defaultdict(dict)
     for peer in _peers(view):
@@ -60,9 +75,10 @@ def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[
     for heading in sorted(workloads, key=lambda each: (each.detail == "kube-system", each.detail, each.name)):
         first, *others = workloads[heading].values()
         if all(each == first for each in others):
-            yield heading, first
+            yield heading, _Group(first, is_one_pod=not others)
         else:
-            yield from ((Heading(name, heading.detail), profile) for name, profile in workloads[heading].items())
+            for name, profile in workloads[heading].items():
+                yield Heading(name, heading.detail), _Group(profile, is_one_pod=True)
 
 
 def _peers(view: ClusterView) -> list[Peer]:
@@ -72,15 +88,15 @@ def _peers(view: ClusterView) -> list[Peer]:
     return [*(each for each in pods if each.address), *(each.peer for each in servers.values())]
 
 
-def _addresses(reachability: Reachability) -> Iterator[tuple[Heading, Profile]]:
+def _addresses(reachability: Reachability) -> Iterator[tuple[Heading, _Group]]:
     ranges: dict[Profile, list[str]] = defaultdict(list)
     for each in address_ranges(list(reachability.policies.values())):
         if not each.is_for_pods:
             ranges[reachability.profile(Peer(str(each.first)))].append(str(each))
     rest, *blocks = ranges
     for profile in blocks:
-        yield Heading(listed(ranges[profile]), "ipBlock"), profile
-    yield Heading(tr("Outside"), tr("other addresses")), rest
+        yield Heading(listed(ranges[profile]), "ipBlock"), _Group(profile)
+    yield Heading(tr("Outside"), tr("other addresses")), _Group(rest)
 
 
 def _cell(reasons_of: Callable[[str, Side], tuple[Reason, ...]], connection: Connection) -> Cell:
