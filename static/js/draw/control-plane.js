@@ -5,7 +5,7 @@ import { tr, trn } from '../language.js';
 import { ETCD_CAPTION, ETCD_LABEL } from '../layout/control-plane.js';
 import { CORNER } from '../layout/rhythm.js';
 import { actingState, cutFrom, failureOf, processes } from '../model/components.js';
-import { quorum } from '../model/etcd.js';
+import { isLeaderStale, quorum } from '../model/etcd.js';
 import { impairmentOf } from '../model/links.js';
 import { TOGGLE, drawToggle } from '../parts/buttons.js';
 import { worded } from '../words.js';
@@ -28,8 +28,9 @@ function stateOf(state, kind) {
 const isHidden = (state, kind) => processes(state, kind).some(({ fog }) => fog);
 
 /** What blocks writes, in fewer and fewer words, or null. */
-function writeProblem(state) {
+export function writeProblem(state) {
   if (!state.quorum) return [tr('no quorum: writes hang'), tr('no quorum')];
+  if (isLeaderStale(state)) return [tr('stale leader: writes wait'), tr('writes wait')];
   return state.leader ? null : [tr('no leader: writes wait'), tr('no leader')];
 }
 

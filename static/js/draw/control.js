@@ -2,6 +2,7 @@
 import { QUEUES, STAGES, STATES } from '../events.gen.js';
 import { decimal, tr, trc, trn } from '../language.js';
 import { actingState, componentState, failureOf, leaderOf, processes } from '../model/components.js';
+import { isLeaderStale } from '../model/etcd.js';
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
 import { CLOUD, queues } from '../model/work.js';
@@ -9,6 +10,7 @@ import { CORNER, MARGIN, box } from '../layout/rhythm.js';
 import { PART_NAMES, TOGGLE } from '../parts/buttons.js';
 import { drawLoops } from '../parts/controllers.js';
 import { podName, span, who, worded } from '../words.js';
+import { writeProblem } from './control-plane.js';
 import { fit, width } from './letters.js';
 
 const LABELS = { ...PART_NAMES, controllers: tr('Controllers') };
@@ -27,9 +29,10 @@ export function drawApiserver(pen, state, plan, now) {
   });
   const rate = requestRate(state, now.time, state.speed > 1 ? 30 : 10);
   const stuck = up === STATES.RUNNING && (!state.quorum || !state.leader);
+  const leaderless = isLeaderStale(state) ? writeProblem(state) : [tr('no leader: writes wait for the election'), tr('no leader: writes wait')];
   const line = up !== STATES.RUNNING ? [tr('{state}: not serving requests', { state: worded(up) }), worded(up)]
     : !state.quorum ? [tr('no quorum: writes hang until they time out'), tr('no quorum: writes hang')]
-      : !state.leader ? [tr('no leader: writes wait for the election'), tr('no leader: writes wait')]
+      : !state.leader ? leaderless
         : state.paused ? [tr('clock paused: still serving requests'), tr('clock paused')]
           : rate ? tr('{rate} requests/s', { rate: decimal(rate, rate >= 10 ? 0 : 1) }) : ''; // none may also mean: none was heard of yet
   const chip = room.x + room.w - TOGGLE;

@@ -1,7 +1,7 @@
 // The logs of etcd's members as lanes, the same index in the same column: who holds what, and who differs, is seen at a glance.
 import { ROLES, STATES } from '../events.gen.js';
 import { decimal, tr, trc, trn } from '../language.js';
-import { leftOf } from '../model/etcd.js';
+import { isLeaderStale, leftOf } from '../model/etcd.js';
 import { lanes } from '../model/logs.js';
 import { grouped, letter, worded } from '../words.js';
 import { fit, width } from './letters.js';
@@ -78,7 +78,8 @@ function drawCells(pen, { cells, behind }, place, y, h) {
 }
 
 /** Who leads, and after a change of leader with how many votes, in fewer and fewer words. */
-export function leaderTexts({ leader: member, election, quorum }) {
+export function leaderTexts({ leader: member, election, quorum, members = [] }) {
+  if (quorum && isLeaderStale({ leader: member, members })) return [tr('stale leader')];
   if (!member) return [quorum ? tr('no leader') : tr('no quorum')];
   const hasWon = election?.term > 1 && election.member === member;
   return [hasWon && trn('{member} is leader, with {count} vote', '{member} is leader, with {count} votes', election.voters.length, { member }), tr('{member} is leader', { member })].filter(Boolean);

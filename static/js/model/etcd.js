@@ -76,3 +76,6 @@ export function candidateOf({ members }) {
   const as = (wanted) => members.find(({ role, state }) => state === STATES.RUNNING && role === wanted);
   return as(ROLES.CANDIDATE) ?? as(ROLES.PRE_CANDIDATE);
 }
+
+/** Whether the only member that acts as the leader reaches no majority. */
+export const isLeaderStale = ({ leader, members }) => !leader && members.some(({ role, state }) => state === STATES.RUNNING && role === ROLES.LEADER);
