@@ -5,6 +5,7 @@ import { cutFrom } from '../model/components.js';
 import { candidateOf, quorum, waitedUntil } from '../model/etcd.js';
 import { impairmentOf, isBlocked, wireClass } from '../model/links.js';
 import { drawReplayButton } from '../parts/buttons.js';
+import { heldVotes } from '../parts/held-votes.js';
 import { along, pathData, route } from '../ways.js';
 import { drawLanes } from './lanes.js';
 import { fit, width } from './letters.js';
@@ -28,6 +29,7 @@ export function drawEtcd(pen, state, plan, now = { time: state.now }) {
   }
   if (ry) pen.el('ring', 'ellipse', { cx: centre.x, cy: centre.y, rx, ry, class: 'ring' });
   drawWires(pen, state, plan);
+  drawHeldVotes(pen, state, plan);
   drawLanes(pen, state, plan.ring, moment);
   const canReplay = state.election?.term > 1 && state.election.member === state.leader && state.quorum;
   drawNote(pen, state, { ...note, w: note.w - (canReplay ? drawReplayButton(pen, note) : 0) });
@@ -55,7 +57,7 @@ function drawNote(pen, state, { x, y, w }) {
   pen.text('term', x, y, term, 'small strong');
   const impaired = state.members.filter(({ name }) => impairmentOf(state, name)).map(({ name }) => `${name}: ${impairmentOf(state, name)}`);
   const isSteady = state.quorum && state.leader && !candidateOf(state);
-  const [notes, style] = isSteady && impaired.length ? [[impaired.join(', '), impaired[0]], 'small strong tone-wait'] : [noteOf(state), 'small mute'];
+  const [notes, style] = isSteady && impaired.length ? [[impaired.join(', '), impaired[0]], 'small strong tone-wait'] : [noteOf(state), heldVotes(quorum(state)).length ? 'small strong' : 'small mute'];
   pen.text('note', left, y, fit(notes, x + w - left, style), style);
 }
 
@@ -70,7 +72,8 @@ export function noteOf(state) {
     const asks = standing.role === ROLES.CANDIDATE
       ? tr('{member} requests votes: has {yes}, needs {needed}', tally)
       : tr('{member} requests pre-votes: has {yes}, needs {needed}', tally);
-    return [asks, tr('{member}: {yes} of {needed} votes', tally)];
+    const held = heldVotes(quorum(state)).map(({ label }) => label).join(' · ');
+    return [held, asks, tr('{member}: {yes} of {needed} votes', tally)].filter(Boolean);
   }
   if (!state.leader) return [tr('no heartbeats: the first member to time out starts an election'), tr('no heartbeats: election pending')];
   if (state.election?.member !== state.leader) return [tr('{member} is leader', { member: state.leader })];
@@ -108,4 +111,16 @@ function drawBlockedEnds(pen, state, curve, from, to) {
     const [x, y] = along(curve, t);
     if (isBlocked(state, sender, receiver)) pen.text(`blocked-${sender}-${receiver}`, x, y + 4, '✕', 'sign middle tone-bad');
   }
+}
+
+/** A held vote waits on its link, near the receiver. */
+function drawHeldVotes(pen, state, plan) {
+  const isMember = (name) => state.members.some((member) => member.name === name);
+  heldVotes(quorum(state)).filter(({ from, to }) => isMember(from) && isMember(to)).forEach(({ from, to, sign, reject }, i) => {
+    const curve = route(plan, from, to);
+    const [x, y] = along(curve, 0.75);
+    pen.path(`held-wire-${i}`, pathData(curve), 'wire etcd');
+    pen.circle(`held-${i}`, x, y, 12, 'held-vote');
+    pen.text(`held-sign-${i}`, x, y + 5, sign, `strong middle ${reject ? 'tone-bad' : 'etcd-word'}`);
+  });
 }

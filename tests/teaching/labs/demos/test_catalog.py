@@ -110,14 +110,16 @@ def readiness_and_leader(view: ClusterView) -> object:
 
 
 def etcd_lines(view: ClusterView) -> Iterator[str]:
-    """Yield the states of each member's newest log cells, the terms in its log, and whether its timer runs down."""
+    """Yield the states of each member's newest log cells, the terms in its log, its timer, and the messages in flight."""
+    for message in view.status["etcd"]["in_flight"]:
+        yield f"{message['from']} -> {message['to']} {message['type']}{' rejected' * message['reject']}."
     members = view.status["etcd"]["members"]
     for member in members:
         name = member["name"]
         yield from (f"{name} cell {cell.state}" for cell in logs.cells(member, members, logs.indexes(members)))
         yield f"{name} terms {[term for term, _, _ in member['runs']]}"
         if timer := member["timer"]:
-            yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'}"
+            yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'} of {timer['of']:.1f}"
 
 
 def picture_of(view: ClusterView, scene: Presentation) -> str:

@@ -1,6 +1,7 @@
 // The room of etcd: a ring and lanes for every number of members, time-outs that run down, votes that are counted, logs side by side.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { writeProblem } from '../../../../static/js/draw/control-plane.js';
 import { leaderTexts } from '../../../../static/js/draw/lanes.js';
 import { drawEtcd, noteOf } from '../../../../static/js/draw/etcd.js';
 import { ballots, layoutRing } from '../../../../static/js/layout/ring.js';
@@ -88,7 +89,29 @@ test('time alone changes the picture only while a time-out runs', () => {
   assert.deepEqual([isTicking(alone(), 1000.5), isTicking({ ...alone(), paused: true }, 1000.5), isTicking(alone(), 1009), isTicking(fromSnapshot(snapshot(), 0), 1000.5)], [true, false, false, false]);
 });
 
+test('no text says "no leader" beside a leader that is cut off', () => {
+  const state = alone();
+  assert.equal(writeProblem(state)[0], 'no leader: writes wait');
+  Object.assign(state.members[0], { state: 'running', role: 'leader' });
+  assert.equal(writeProblem(state)[0], 'stale leader: writes wait');
+  assert.deepEqual(leaderTexts(state), ['stale leader']);
+});
+
 // -- votes --
+
+test('votes in flight are drawn and named only while they are held', () => {
+  const state = reduce(alone(), { moment: 1, journal: numbered(6, election('etcd-1', 'etcd-2').slice(0, 1)) });
+  const etcd = ROOMS[3];
+  const texts = () => drawn((pen) => drawEtcd(pen, state, { etcd, ring: layoutRing(state.members, etcd) })).words.map(({ text }) => text);
+  state.verdict.in_flight = [
+    { type: 'MsgVote', from: 'etcd-1', to: 'etcd-2', reject: false },
+    { type: 'MsgVoteResp', from: 'etcd-2', to: 'etcd-1', reject: true },
+    { type: 'MsgHeartbeat', from: 'etcd-0', to: 'etcd-1', reject: false },
+  ];
+  const before = texts();
+  state.verdict.held = true;
+  assert.deepEqual(texts().filter((text) => !before.includes(text)), ['?', 'etcd-1 → etcd-2 vote request · etcd-2 → etcd-1 vote: no']);
+});
 
 test('who stands has its own vote, and then those that are given to it', () => {
   const [stands, asks, , , voted] = election('etcd-1', 'etcd-2');
