@@ -158,7 +158,8 @@ def _failure_ends(call: FailedCall, reference: Reference) -> tuple[Row, Card]:
         key, note, server = "", "404", tr("Ingress controller")
     else:
         key, note, server = tr("to port"), "", "NetworkPolicy"
-    value = shortened(reference.desired or reference.actual or HIDDEN)
+    unnamed = tr("other URL") if call.cause == Cause.NO_RULE else HIDDEN
+    value = shortened(reference.desired or reference.actual or unnamed)
     tone: Tone = "bad" if reference.is_problem else ""
     row = Row(f"call/{key}/{value}", key, value, note, tone, path=reference.source.path)
     return row, Card(f"server/{server}", tr("Cluster"), server)
