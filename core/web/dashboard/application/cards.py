@@ -1,5 +1,6 @@
 """Gives each object a card. Equal Pods share one, and so does a workload that adds nothing to its Pods."""
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
@@ -17,6 +18,7 @@ from core.web.dashboard.application.objects import matching, path_of, path_patte
 from core.web.dashboard.application.status import NAME_MAX, TONES, Statuses, pod_name
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
+VOLUME_UID_TAIL = re.compile(r"(?<=^pvc-[0-9a-f]{8})[0-9a-f-]{28}$")  # of a provisioned volume's name
 OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
 FOLDING_ORDER = (
     "replicasets.apps",
@@ -48,6 +50,7 @@ class Cards:
         resource, namespace, name = address
         row = self.view.registry.find(resource)
         obj = self.objects.get(address)
+        name = VOLUME_UID_TAIL.sub("", name) if resource == "persistentvolumes" else name
         name = pod_name(obj) if obj and resource == "pods" else shortened(name, NAME_MAX)
         card = Card(card_id, shortened(row.kind if row else resource), name, group=namespace)
         card.subjects = [subject_of(address)]

@@ -1,5 +1,5 @@
 You save a recipe: [hostPath, /srv/recipes]
 this StorageClass waits: [WaitForFirstConsumer]
-mounts the claim: [PersistentVolume, Bound]
+mounts the claim: [PersistentVolume pvc-, PersistentVolumeClaim recipes Bound, '! …']
 waits for the disk: [ContainerCreating, to worker-1]
-reclaim policy: [Delete]
+reclaim policy: [PersistentVolume pvc-, 'reclaim policy: Delete']
