@@ -15,6 +15,7 @@ TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
 HIDDEN = "•••"
 DIGEST_TAIL = re.compile(r"(?<=sha256:[0-9a-f]{12})[0-9a-f]{52}$")  # Docker also shows 12 digits
 IMAGES = "spec.template.spec.containers.*.image"
+CONFIGMAP_REFS = "spec.template.spec.containers.*.envFrom.*.configMapRef.name"
 WEBHOOKS = "webhooks.*.name webhooks.*.rules.*.resources webhooks.*.failurePolicy"
 POLICY_RULES = "spec.matchConstraints.resourceRules.*.resources"
 FIELDS = {
@@ -73,13 +74,13 @@ DETAILS = {
     "configmaps": "metadata.resourceVersion",
     "customresourcedefinitions": "spec.versions.*.schema.openAPIV3Schema.properties.spec.properties.*",
     "daemonsets": "spec.template.spec.hostNetwork",
-    "deployments": "spec.selector spec.strategy.rollingUpdate.* spec.template.spec.hostNetwork",
+    "deployments": f"spec.selector spec.strategy.rollingUpdate.* spec.template.spec.hostNetwork {CONFIGMAP_REFS}",
     "gateways": "spec.listeners.*.allowedRoutes.namespaces.from spec.listeners.*.tls.certificateRefs.*",
     "ingressclasses": "spec.controller",
     "nodes": "status.nodeInfo.kubeletVersion status.images.*",
     "persistentvolumeclaims": "spec.accessModes",
     "persistentvolumes": "spec.accessModes",
-    "replicasets": "spec.replicas status.replicas",
+    "replicasets": "spec.replicas status.replicas status.conditions.*",
     "secrets": "type",
     "services": "spec.type spec.clusterIP",
     "storageclasses": "provisioner volumeBindingMode",
@@ -160,6 +161,8 @@ def field_row(path: Path, value: Any) -> Row:
             key, value = "target:", f"{metric} {percent}%"
         case {"protocol": protocol, "port": number} if "endPort" not in value:
             value = f"{protocol} {number}"
+        case {"type": "ReplicaFailure", "reason": reason}:
+            key, value = "ReplicaFailure:", reason
         case {"kind": kind, "name": target}:
             value = f"{kind} {target}"
         case {"key": taint} if name in ("taints", "tolerations"):

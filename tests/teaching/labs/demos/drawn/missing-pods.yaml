@@ -5,3 +5,5 @@ never stops a running Pod: [5/3]
 chess server: 'Pod Security enforce: baseline'
 they do not exist: 'current: 0'
 three Pods are healthy: 3 of 5 ready
+gets the same error: ['ReplicaFailure: FailedCreate']
+Again, the reason: ['ReplicaFailure: FailedCreate']
