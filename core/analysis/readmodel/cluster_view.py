@@ -44,6 +44,7 @@ from core.simulator.engine.history.past import Then, cluster_then, position_at, 
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
+from core.simulator.engine.nodes.image_store import ImageStore
 from core.simulator.engine.nodes.volume_contents import volumes_beside
 
 NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
@@ -165,6 +166,7 @@ class ClusterView:
     listener_rows: Callable[[], Mapping[str, str | None]] = dict
     is_shared: bool = False
     failed_at: Callable[[], float] = lambda: inf  # no call has failed since
+    pushed_tags: Callable[[], Mapping[str, str]] = dict
 
     @property
     def shows_commands(self) -> bool:
@@ -234,6 +236,7 @@ class ClusterView:
             History.of(cluster, server, now),
             traffic=counts.since,
             failed_at=counts.failed_at,
+            pushed_tags=ImageStore(cluster.pk).pushed_tags,
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             listener_rows=lambda: dict(load_listeners(cluster.pk)),
             container_rows=partial(load_container_rows, cluster.pk),

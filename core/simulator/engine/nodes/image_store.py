@@ -45,6 +45,12 @@ class ImageStore(Registry):
         """Return the manifest that was pushed under a full name, or nothing."""
         return self.get(name, Kind.PUSHED)
 
+    def pushed_tags(self) -> dict[str, str]:
+        """Return the digest of each full name with a tag, the oldest push first."""
+        pushed = self.all(Kind.PUSHED)
+        digests = {manifest: name.partition("@")[2] for name, manifest in pushed.items() if "@" in name}
+        return {name: digests.get(manifest, "") for name, manifest in pushed.items() if "@" not in name}
+
     def layer(self, digest: str) -> Tree:
         """Return the files and whiteouts of a layer."""
         return layer_from_text(self.get(digest, Kind.LAYER) or "{}")

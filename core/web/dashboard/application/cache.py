@@ -11,6 +11,7 @@ from core.analysis.references.table import TABLE, object_versions
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.language import language
 from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.registry import REGISTRY
 from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.inspect.disclosure import disclosed_references
 from core.web.dashboard.inspect.veil import Veiled
@@ -21,13 +22,13 @@ _clusters: WeakKeyDictionary[WatchCache, tuple[Lock, dict[str, tuple[object, byt
 
 
 def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = False) -> bytes:
-    """Return the document as JSON. The past and the path of a request are not cached."""
+    """Return the document as JSON. The past, the registry and the path of a request are not cached."""
 
     def build() -> bytes:
         return orjson.dumps(traffic_map(view, query.focus) if is_traffic_map else document_of(view, query))
 
     objects = view.objects.objects if isinstance(view.objects, Veiled) else view.objects
-    if not isinstance(objects, WatchCache) or any(each.startswith("packet/") for each in query.focus):
+    if not isinstance(objects, WatchCache) or any(each.startswith(("packet/", REGISTRY)) for each in query.focus):
         return build()
     key = repr((query, is_traffic_map, language(), view.hidden, objects is view.objects))
     lock, documents = _clusters.setdefault(objects, (Lock(), {}))

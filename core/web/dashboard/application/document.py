@@ -15,6 +15,7 @@ from core.web.dashboard.application.focus import focused
 from core.web.dashboard.application.links import Link, links_of
 from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
+from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
 from core.web.dashboard.application.traffic import add_traffic
 from core.web.dashboard.feed.compact import COMPACT
@@ -66,7 +67,9 @@ def document_of(view: ClusterView, query: Query) -> Document:
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
     if rest := len(wanted - shown):
         document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))
-    if not shown:
+    if REGISTRY in query.focus and not query.is_recording:
+        add_registry(document, view)
+    if not document.cards:
         document.notes.append(tr("There are no objects to show yet."))
     return document
 

@@ -1,0 +1,41 @@
+"""The card of the image registry."""
+
+from dataclasses import replace
+
+import orjson
+import pytest
+
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.simulator.engine.nodes.image_store import ImageStore, Kind
+from core.web.dashboard.application.cache import document_json
+from core.web.dashboard.application.document import Query
+from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+QUERY = Query(["registry/", "object/deployments.apps/default/menu#image"])
+
+
+def push(world, digit):
+    names = ("docker.io/cafe/menu:stable", f"docker.io/cafe/menu@sha256:{digit * 64}")
+    ImageStore(world.cluster.pk).write({(Kind.PUSHED, name): digit for name in names})
+
+
+def test_the_card_follows_a_push_that_changes_no_object():
+    world = World(members=1, workers=0)
+    kubectl(world, "create deployment menu --image=cafe/menu:stable --replicas=0")
+    for digit in "12":
+        push(world, digit)
+        document = orjson.loads(document_json(view_of(world), QUERY))
+        assert [row["value"] for row in document["cards"][-1]["rows"]] == [f"sha256:{digit * 12}"]
+        assert [edge["target"] for edge in document["edges"]] == ["registry/"]
+        assert document["is_changing"]
+
+
+def test_drills_share_links_recordings_and_the_past_have_no_card():
+    view = view_of(World(members=1, workers=0))
+    assert b"Image registry" in document_json(view, QUERY)
+    assert b"Image registry" not in document_json(view, replace(QUERY, is_recording=True))
+    for change in ({"hidden": {EXPLANATIONS: "hidden"}}, {"is_shared": True}, {"is_past": True}):
+        assert b"Image registry" not in document_json(replace(view, **change), QUERY)
