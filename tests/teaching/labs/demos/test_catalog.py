@@ -110,7 +110,7 @@ def readiness_and_leader(view: ClusterView) -> object:
 
 
 def etcd_lines(view: ClusterView) -> Iterator[str]:
-    """Yield the states of each member's newest log cells, the terms in its log, its timer, and the messages in flight."""
+    """Yield the states of each member's newest log cells, its terms, its timer, and the messages in flight."""
     for message in view.status["etcd"]["in_flight"]:
         yield f"{message['from']} -> {message['to']} {message['type']}{' rejected' * message['reject']}."
     members = view.status["etcd"]["members"]
@@ -118,6 +118,7 @@ def etcd_lines(view: ClusterView) -> Iterator[str]:
         name = member["name"]
         yield from (f"{name} cell {cell.state}" for cell in logs.cells(member, members, logs.indexes(members)))
         yield f"{name} terms {[term for term, _, _ in member['runs']]}"
+        yield f"{name} in term {member['term']}."
         if timer := member["timer"]:
             yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'} of {timer['of']:.1f}"
 

@@ -6,3 +6,4 @@ The binding remains: [Role job-reader, not found]
 loses access at once: [list jobs.batch 403, not found]
 repairs the chain: ['get,list']
 Its token is valid: '! No role grants'
+Rules belong to: ['jobs: list', ServiceAccount bot]

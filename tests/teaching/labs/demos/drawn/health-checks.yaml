@@ -1,6 +1,6 @@
 simulate a bug: [readinessProbe]
 marks the Pod: [not ready, 1 of 2 ready]
-the same path: ['livenessProbe: :8080/ready']
+the same path: ['livenessProbe: :8080/ready', 'readinessProbe: :8080/ready']
 The Pod recovers: [1 restart, 2 of 2 ready]
 again and again: [CrashLoopBackOff, scaled to 0]
 The database is back: [1 of 1 ready, 0 of 2 ready]

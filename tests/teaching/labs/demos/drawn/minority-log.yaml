@@ -5,3 +5,4 @@ the cell is hatched: etcd-0 cell conflicting
 '**overwrites**': *equal
 equal again: *equal
 reaches all three logs: *equal
+kubectl reports success: *equal

@@ -7,3 +7,4 @@ they do not exist: 'current: 0'
 three Pods are healthy: 3 of 5 ready
 gets the same error: ['ReplicaFailure: FailedCreate']
 Again, the reason: ['ReplicaFailure: FailedCreate']
+After the tournament: [5 of 5 ready]

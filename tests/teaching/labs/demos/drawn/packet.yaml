@@ -1,4 +1,4 @@
-one address: clusterIP
+one address: [clusterIP, 3 of 3 ready]
 '**DNAT**': DNAT 10.244.
 '**at random**': requests
 '**writes the rules**': written by kube-proxy

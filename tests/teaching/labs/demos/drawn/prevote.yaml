@@ -1,3 +1,5 @@
 hears no heartbeats: [etcd-1 timer running, etcd-2 timer reset]
 falls behind: [etcd-1 cell absent, '! etcd-2 cell absent']
 catches up: [etcd-0 cell committed, '! absent', '! uncommitted', '! conflicting']
+no harm is done: ['etcd-0 terms [1]', 'etcd-2 terms [1]', etcd-1 cell absent]
+It keeps rising: [etcd-0 in term 1., etcd-1 in term, '! etcd-1 in term 1.', '! etcd-1 in term 2.']

@@ -3,3 +3,5 @@ runs nginx 1.27: nginx:1.27
 cannot pull the image: ImagePullBackOff
 '**maxUnavailable**': 'maxUnavailable: 25%'
 '**maxSurge**': 'maxSurge: 25%'
+keeps trying: [0 of 2 ready, 3 of 4 ready]
+down to zero: [scaled to 0, 4 of 4 ready]

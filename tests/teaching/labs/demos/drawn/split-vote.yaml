@@ -4,3 +4,4 @@ Both say yes: [etcd-1 -> etcd-2 MsgPreVoteResp., etcd-2 -> etcd-1 MsgPreVoteResp
 The replies arrive: [etcd-1 -> etcd-2 MsgVote., etcd-2 -> etcd-1 MsgVote.]
 Each rejects: [etcd-1 -> etcd-2 MsgVoteResp rejected., etcd-2 -> etcd-1 MsgVoteResp rejected.]
 whether it could win: [etcd-1 -> etcd-2 MsgPreVote.]
+has one vote and needs two: ['! Msg', 'etcd-1 terms [1]', 'etcd-2 terms [1]']
