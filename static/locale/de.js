@@ -179,6 +179,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "some components are hidden": "einige Komponenten sind verborgen",
 "stale": "veraltet",
 "stale leader": "alter Leader",
+"stale leader: writes wait": "alter Leader: Schreiben wartet",
+"writes wait": "Schreiben wartet",
 "{count} system Pod": [
 "{count} System-Pod",
 "{count} System-Pods"
@@ -443,6 +445,11 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "the last election": "die letzte Wahl",
 "{loop} failed": "{loop} gestört",
 "{name} controller, {action}": "Controller {name}, {action}",
+"pre-vote request": "Pre-Vote?",
+"pre-vote: no": "Pre-Vote: nein",
+"pre-vote: yes": "Pre-Vote: ja",
+"vote: no": "Stimme: nein",
+"vote: yes": "Stimme: ja",
 "{watchers} on nodes": "{watchers} auf Nodes",
 "last minute": "letzte Minute",
 "latency {time}": "Latenz {time}",
