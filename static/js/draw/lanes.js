@@ -40,7 +40,7 @@ function drawAxis(pen, { cells, step, y, columns }, first, newest) {
 function drawHead(pen, state, member, { x, names, role }, y, moment) {
   if (!role) pen.text('letter', x, y, letter(member), 'small etcd-word');
   pen.text('name', x + (role ? 0 : 18), y, member.name, 'small strong');
-  if (role) pen.text('role', x + names, y, fit(wordsOf(state, member, moment), role - 6, 'small'), `small ${member.state === STATES.RUNNING ? 'mute' : 'tone-bad'}`);
+  if (role) pen.text('role', x + names, y, fit(wordsOf(state, member, moment), role - 3, 'small'), `small ${member.state === STATES.RUNNING ? 'mute' : 'tone-bad'}`);
 }
 
 /** What it is, and what it waits for; in fewer and fewer words. */
