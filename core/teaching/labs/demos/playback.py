@@ -194,8 +194,8 @@ class Playback:
         with turn(), transaction.atomic():
             repeats = record.get("repeats", 0)
             if repeats < REPEATS_MAX and self.driver.is_result_outdated():
-                self._note(**self._record() | {"repeats": repeats + 1})
-                self._move(busy=False)
+                if self._note(**self._record() | {"repeats": repeats + 1}):
+                    self._move(busy=False)
                 return False
             if not self._move(**changes, acts={**self.row.acts, str(self.row.act): record}):
                 return False

@@ -164,3 +164,19 @@ def test_only_one_window_repeats_an_interrupted_command(window):
     with patch.object(second.driver, "bash", side_effect=AssertionError("both windows run the command")):
         second.follow()
     assert window().row.busy
+
+
+def test_outdated_command_keeps_the_claim_of_a_window_that_has_skipped_it(window):
+    bash = LiveDriver.bash
+
+    def run_and_skip(*arguments):
+        outcome = bash(*arguments)
+        second = window()
+        second.driver.kubectl("kubectl create configmap mine", "")
+        with patch.object(second.driver, "bash", side_effect=SystemExit), pytest.raises(SystemExit):
+            second.go_on(1, skips=True)
+        return outcome
+
+    with patch.object(LiveDriver, "bash", run_and_skip):
+        window().go_on(0)
+    assert (window().row.act, window().row.busy) == (2, True)
