@@ -76,10 +76,14 @@ Error
 """  # noqa: E501
 
 
-def test_export_has_no_confidential_value(tmp_path, settings):
-    (tmp_path / "own.txt").write_text(SCRIPT.replace("HOST_PATH", str(settings.DATA_DIR)))
+def exported_scenes(tmp_path, script):
+    (tmp_path / "own.txt").write_text(script)
     page = export_demo(read_script(tmp_path / "own.txt"), ["en"])["en"].decode()
-    scenes = json.loads(gzip.decompress(b64decode(re.search(r"H4sI[\w+/=]+", page)[0])))["content"]["scenes"]
+    return json.loads(gzip.decompress(b64decode(re.search(r"H4sI[\w+/=]+", page)[0])))["content"]["scenes"]
+
+
+def test_export_has_no_confidential_value(tmp_path, settings):
+    scenes = exported_scenes(tmp_path, SCRIPT.replace("HOST_PATH", str(settings.DATA_DIR)))
     content = json.dumps(scenes, ensure_ascii=False)
     for value in ("QZ", "UVp", "UVo", b64encode(b"42").decode(), str(settings.DATA_DIR)):
         assert value not in content, re.findall(f".{{40}}{value}.{{20}}", content)
@@ -98,3 +102,25 @@ def test_export_has_no_confidential_value(tmp_path, settings):
     assert "magenta" in third
     outputs = " ".join(re.findall(r"<samp>([^<]*)", scenes[3]["caption"]))
     assert set(re.sub(r"-----.*?-----|client-key-data:", "", outputs).split()) == {"•••"}
+
+
+SPELLINGS = r"""# Spellings
+# Every confidential value contains QZ.
+
+> cluster --members 1 --workers 0 --pause-scenes yes
+
+> kubectl create secret generic db --from-literal=a=QZword --from-literal=b="*QZ it's"
+> $ true mysql -pQZword; printf 'first\nQZword\n'
+> kubectl create configmap copy --from-literal=c="*QZ it's" -o yaml
+> kubectl create secret docker-registry pull --docker-username=admin1 --docker-password=QZpull
+> $ kubectl get secret pull -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d | jq .
+# Done.
+"""
+
+
+def test_value_is_masked_as_commands_and_output_spell_it(tmp_path):
+    [scene] = exported_scenes(tmp_path, SPELLINGS)
+    caption = unescape(strip_tags(scene["caption"]))
+    expected = ("mysql -p•••;", r"first\n•••\n", "c: '•••'", '"auth": "•••"')
+    assert [text for text in expected if text not in caption] == []
+    assert "QZ" not in caption

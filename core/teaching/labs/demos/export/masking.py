@@ -32,7 +32,8 @@ HTML_FIELDS = ("caption", "panel", "part")
 TAG_AND_TEXT = re.compile(r"(<nav.*?</nav>|<[^>]*>)([^<]*)", re.DOTALL)
 ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 LINE_BREAKING = re.compile(r'<span class="name">([^<]*)</span>|<wbr>')
-START, END = r"(?<![\w-])", r"(?![\w-]|\.\w)"
+START = r"(?:(?<![\w-])|(?<= -\w)|(?<=\\n))"  # also after a short flag, as in `mysql -pVALUE`, or after `\n`
+END = r"(?![\w-]|\.\w)"
 
 
 def masked(content: Any, cluster: Cluster, script: Script) -> Any:
@@ -108,6 +109,7 @@ def _forms(value: str) -> Iterator[str]:
     """Yield a value as commands and output can spell it."""
     if plain := value.strip():
         yield from (plain, quote(plain, safe=""), orjson.dumps(plain).decode()[1:-1], " ".join(plain.split()))
+        yield plain.replace("'", "''")  # in YAML's single quotes
         yield from (line.strip() for line in plain.splitlines() if len(line.strip()) >= DISTINCTIVE_MIN)
         for text in (plain, f"{plain}\n"):
             encoded = b64encode(text.encode()).decode()

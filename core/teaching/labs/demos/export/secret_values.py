@@ -28,6 +28,7 @@ CREDENTIALS = tuple(
         r"(?<![\w.-])((?=[a-z.]*\d)[a-z0-9]{6}\.[a-z0-9]{16})(?![\w-])",  # a bootstrap token
         r"""^ *"?(?:token|client-key-data)"?: "?([^\s"]{16,})""",
         r"Authorization: (?:Bearer|Basic) ([\w+/=.~-]+)",
+        r'"auth": ?"((?=\w*[A-Z])[A-Za-z0-9+/=]{12,})"',  # `user:password` in a Docker configuration
         r"certificate key:\s+([0-9a-f]{64})",
         rf"""--(?:[a-z-]*-)?(?:password|token|certificate-key)(?:=| +)(?!-|"?\$)({WORD})""",
         rf"\b(?:docker|podman) login .*?(?<= )-p +({WORD})",
