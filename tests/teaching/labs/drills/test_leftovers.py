@@ -107,6 +107,7 @@ def test_only_an_added_toleration_counts(tmp_path):
     setup = f"== setup\n> kubectl taint node worker-1 a:PreferNoSchedule b:PreferNoSchedule\n> {tolerate('a')}\n"
     harmless = [tolerate("a", "x"), tolerate("x", "a"), tolerate("a", "x", "z"), tolerate("x", "z", "a")]
     harmful = [tolerate("a", "b"), tolerate("a", "x", "b"), tolerate("a", ""), tolerate("b"), tolerate("x")]
+    harmful.append(tolerate("a", *(f"x{number}" for number in range(700))))  # too many to search
     found = verdicts(drill_in(tmp_path, "drill", "changes: []", setup), *harmless, *harmful)
     assert [each.earned for each in found] == [1] * len(harmless) + [0] * len(harmful)
 

@@ -4,6 +4,7 @@ A leftover is a harmless addition. It costs nothing if the goals hold both with 
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
 from typing import Any, NamedTuple
 
 from core.lib.kube.objects import Obj, clone, key_of
@@ -22,6 +23,7 @@ from core.teaching.labs.drills.changes.snapshot import fields_of
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
 FIELDS_MAX = 100  # of one object; the search for its additions takes quadratic time
+REMOVALS_MAX = 3000  # that this search can try, because the items of a list can share their fields
 ROLLOUT = 45.0  # virtual seconds in which the cluster reacts to a removal
 
 
@@ -54,6 +56,8 @@ def classify(change: Change, obj: Obj | None, entries: Sequence[Entry], around: 
         return change
     if not change.paths:
         return change if is_harmful_object(obj, fields_of(obj), around) else Leftover(change, obj, None)
+    if any(islice(_removals(obj, ()), REMOVALS_MAX, None)):
+        return change
     own = [each for each in entries if each.selects(change.reference)]
     forbidden = [pattern for entry in own for pattern, allows in entry.patterns if not allows]
     earlier = [each for each in around.initial.get(change.key, ()) if each]
