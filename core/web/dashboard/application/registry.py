@@ -18,7 +18,12 @@ def add_registry(document: Document, view: ClusterView) -> None:
     for tag, digest in list(view.pushed_tags().items())[-ROWS_MAX:]:
         cached = field_row(("status", "images"), {"names": [digest, tag]})  # as on the card of a node
         registry.rows.append(Row(tag, cached.key, cached.value))
-        spellings = (tag, tag.removeprefix("docker.io/"))
+        spellings = {field_row(("image",), name).value for name in _spellings(tag)}
         document.edges += [Edge(card.id, REGISTRY, row.id, tag) for card, row in images if row.value in spellings]
     document.cards.append(registry)
     document.is_changing = True  # a push sends no feed message
+
+
+def _spellings(tag: str) -> list[str]:
+    names = [tag.removeprefix(default) for default in ("", "docker.io/", "docker.io/library/")]
+    return names + [name.removesuffix(":latest") for name in names]

@@ -6,6 +6,7 @@ import orjson
 import pytest
 
 from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.kubernetes.runtime.references import parse_reference
 from core.simulator.engine.nodes.image_store import ImageStore, Kind
 from core.web.dashboard.application.cache import document_json
 from core.web.dashboard.application.document import Query
@@ -31,6 +32,14 @@ def test_the_card_follows_a_push_that_changes_no_object():
         assert [row["value"] for row in document["cards"][-1]["rows"]] == [f"sha256:{digit * 12}"]
         assert [edge["target"] for edge in document["edges"]] == ["registry/"]
         assert document["is_changing"]
+
+
+@pytest.mark.parametrize("image", ["menu", "cafe/menu", "registry.example/a-team-with-a-long-name/menu:1"])
+def test_each_spelling_of_an_image_is_joined_to_its_tag(image):
+    world = World(members=1, workers=0)
+    kubectl(world, f"create deployment menu --image={image} --replicas=0")
+    ImageStore(world.cluster.pk).write({(Kind.PUSHED, str(parse_reference(image))): "1"})
+    assert [edge["target"] for edge in orjson.loads(document_json(view_of(world), QUERY))["edges"]] == ["registry/"]
 
 
 def test_drills_share_links_recordings_and_the_past_have_no_card():
