@@ -193,7 +193,7 @@ class Playback:
             record["files"] = files
         with turn(), transaction.atomic():
             repeats = record.get("repeats", 0)
-            if repeats < REPEATS_MAX and self.driver.is_result_outdated():
+            if self.driver.is_result_outdated() and repeats < REPEATS_MAX:  # always locks the cluster before the row
                 if self._note(**self._record() | {"repeats": repeats + 1}):
                     self._move(busy=False)
                 return False
