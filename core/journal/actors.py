@@ -34,6 +34,8 @@ OF_NO_PERSON = (
     | Q(actor__startswith=COMPONENTS) & ~Q(actor__startswith=SERVICE_ACCOUNT)
 )
 """The rows of which `is_person` is not true, for the database."""
+SENT_BY_PERSON = Q(cause__lt=0) | ~(Q(actor="") | Q(actor__startswith=COMPONENTS))
+"""The revisions that a person has requested under any identity, unlike those of a workload."""
 
 
 def author(cluster: Cluster, by: str) -> str:

@@ -5,7 +5,7 @@ demo's progress, so the command takes effect completely and once, or not at all.
 meanwhile, the playback discards the copy, and runs the command on a new one.
 """
 
-from core.journal.actors import COMPONENTS
+from core.journal.actors import SENT_BY_PERSON
 from core.journal.events import ClockSet, Continued, Intervened
 from core.linux.kernel.inodes import Tree
 from core.models.store import store
@@ -41,9 +41,9 @@ class LiveDriver(ClusterDriver):
         if self._copy is None:
             return False
         with store.transaction(self.cluster.pk) as row:
-            writes = row.revisions.filter(revision__gt=self._copied_revision).exclude(actor="")
+            writes = row.revisions.filter(SENT_BY_PERSON, revision__gt=self._copied_revision)
             actions = row.journal.filter(seq__gt=self._copied_entry, kind__in=(Intervened.kind, ClockSet.kind))
-            return actions.exists() or writes.exclude(actor__startswith=COMPONENTS).exists()
+            return actions.exists() or writes.exists()
 
     def commit(self) -> None:
         """Replace the cluster with the copy on which the last action ran, if it used one."""

@@ -152,6 +152,12 @@ def test_changes_that_you_make_during_a_command_are_kept(window):
     assert view.cluster.speed == 5
 
 
+def test_change_that_you_make_as_another_user_is_kept(window):
+    line = "kubectl create configmap mine --as=system:admin --as-group=system:masters"
+    run_scene_with_changes(window, [lambda driver: driver.kubectl(line, "")])
+    assert window().driver.look().objects.get("configmaps", "default", "mine")
+
+
 def test_command_ends_although_the_cluster_keeps_changing(window):
     run_scene_with_changes(window, [lambda driver: control.set_speed(driver.cluster, driver.cluster.speed + 1)] * 9)
 
