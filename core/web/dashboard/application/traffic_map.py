@@ -12,6 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import State
+from core.journal.events import EdgeCount
 from core.journal.traffic import LATE_MAX, is_failing, is_troubled
 from core.journal.traffic_text import latency_text
 from core.lib.kube.objects import key_of
@@ -68,7 +69,7 @@ def traffic_map(view: ClusterView, focus: Sequence[str] = ()) -> Document:
         if flows := [flow for (_, target), flow in calls.items() if target == card.id and flow[0].requests]:
             count, rate = total_of(flows)
             card.figures = [
-                f"{rate_text(rate)} · {latency_text(count.millis)}",
+                " · ".join(_figures(count, rate)),
                 *call_problems(view, count),
                 *card.figures,
             ]
@@ -155,13 +156,20 @@ def _edge(view: ClusterView, call: Call, flow: Flow, target: Card, tones: dict[s
     if not count.requests:
         return Edge(*call, state=State.UNKNOWN, label=tr("idle"), rate=0)
     edge = call_edge(view, *call, flow)
-    edge.label = "\n".join([rate_text(rate), latency_text(count.millis), *call_problems(view, count)])
+    edge.label = "\n".join([*_figures(count, rate), *call_problems(view, count)])
     if tones is not None and target.subject.startswith("service/") and tones.get(target.subject) != "bad":
         is_amber = is_failing(count) or (is_troubled(count) and target.subject in tones)
         edge.state = State.WAITING if is_amber else State.MET
     if count.policy and EXPLANATIONS not in view.hidden:
         edge.subject = f"object/{POLICIES}/{count.policy.rpartition(',')[2]}"
     return edge
+
+
+def _figures(count: EdgeCount, rate: float) -> list[str]:
+    """The mean latency leaves out refusals, so it misleads if the target refuses most requests."""
+    if count.refused > count.requests / 2:
+        return [rate_text(rate)]
+    return [rate_text(rate), latency_text(count.millis)]
 
 
 def _note(shown: int, total: int) -> str:

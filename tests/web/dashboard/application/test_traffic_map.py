@@ -80,3 +80,11 @@ def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_caus
     for document in (traffic_map(view), document_of(view, Query())):
         assert any(row.id == "queue" and row.filled for card in document.cards for row in card.rows)
     assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
+
+
+@pytest.mark.parametrize(("refused", "figures"), [(5, ["10/s", "5.0 ms"]), (6, ["10/s"])])
+def test_calls_that_are_mostly_refused_show_no_latency(refused: int, figures: list[str]) -> None:
+    view = with_calls(view_of(blocked_database()), call("", "web", 10)._replace(refused=refused))
+    document = traffic_map(view)
+    assert document.edges[0].label.splitlines() == [*figures, "100 % fail"]
+    assert document.cards[1].figures[0] == " · ".join(figures)
