@@ -18,7 +18,7 @@ def add_registry(document: Document, view: ClusterView) -> None:
     for tag, digest in list(view.pushed_tags().items())[-ROWS_MAX:]:
         cached = field_row(("status", "images"), {"names": [digest, tag]})  # as on the card of a node
         registry.rows.append(Row(tag, cached.key, cached.value))
-        spellings = {field_row(("image",), name).value for name in _spellings(tag)}
+        spellings = {field_row(("spec", "image"), name).value for name in _spellings(tag)}
         document.edges += [Edge(card.id, REGISTRY, row.id, tag) for card, row in images if row.value in spellings]
     document.cards.append(registry)
     document.is_changing = True  # a push sends no feed message
