@@ -42,6 +42,7 @@ from core.simulator.engine.lifecycle.shape import (
     TAKEN,
     WORKERS,
     BadCluster,
+    NameTaken,
     check_name,
     check_shape,
     control_plane_rows,
@@ -134,7 +135,7 @@ def _create_row(name: str, layout: str, seed: int, begins: float, wall: float, *
             **fields,
         )
     except IntegrityError:
-        raise BadCluster(TAKEN.format(name=name)) from None  # another request has just created it
+        raise NameTaken(TAKEN.format(name=name)) from None  # another request has just created it
 
 
 @lru_cache(PREPARED_MAX)

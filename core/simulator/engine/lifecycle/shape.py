@@ -30,13 +30,17 @@ class BadCluster(ValueError):
     """The cluster cannot be created. The message says why."""
 
 
+class NameTaken(BadCluster):
+    """Another cluster has this name."""
+
+
 def check_name(name: str) -> None:
     """Raise BadCluster when no new cluster can be called so."""
     if not isinstance(name, str) or dns_label(name) is not None:
         shown = name if not isinstance(name, str) or len(name) <= 2 * NAME_MAX else f"{name[:NAME_MAX]}…"
         raise BadCluster(BAD_NAME.format(most=NAME_MAX, name=shown))
     if Cluster.objects.filter(name=name).exists():
-        raise BadCluster(TAKEN.format(name=name))
+        raise NameTaken(TAKEN.format(name=name))
 
 
 def check_shape(members: int, workers: int, profile: str, seed: int = 0, layout: str = "managed") -> None:

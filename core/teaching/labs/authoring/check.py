@@ -33,7 +33,7 @@ class Check:
         """Return why an uploaded lab cannot start, or an empty string. No worker or page sees the trial cluster."""
         with turn(), transaction.atomic():  # always commits: a rollback would give the cluster's number to the next one
             try:
-                clusters.delete(gallery.begin(self.lab.beginning, gallery.free_name("trial")))
+                clusters.delete(gallery.begin_with_free_name(self.lab.beginning, "trial"))
             except clusters.BadCluster as error:
                 return f"{CARD}: {error}"
         return ""

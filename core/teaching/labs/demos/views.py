@@ -12,7 +12,9 @@ from django.utils.safestring import SafeString
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
+from core.lib.language import retold
 from core.models import Cluster, DemoRun
+from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver
 from core.teaching.labs.demos.playback import Playback
@@ -42,13 +44,16 @@ def demo_list(request: HttpRequest) -> HttpResponse:
 @require_POST
 def begin(request: HttpRequest, script: str) -> HttpResponse:
     """Start a demo in a new cluster, and redirect to its page in large type."""
-    cluster = start_demo(script_named(script))
+    try:
+        cluster = start_demo(script_named(script))
+    except BadCluster as error:
+        return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", HTTPStatus.CONFLICT)
     return redirect(f"{reverse('showing', args=[cluster.name])}?big=yes")
 
 
 def start_demo(script: Script) -> Cluster:
     """Create the cluster of a demo. Raises BadCluster."""
-    cluster = gallery.begin(script.beginning, gallery.free_name(script.name), SEED)
+    cluster = gallery.begin_with_free_name(script.beginning, script.name, SEED)
     DemoRun.objects.create(cluster=cluster, script=script.name, edition=script.edition)
     return cluster
 

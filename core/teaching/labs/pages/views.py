@@ -108,7 +108,7 @@ def start_lab(lab: Lab) -> LabRun:
     """Start a run outside a class. Raises BadCluster."""
     check_installed(lab.requires)
     seed = 1 + LabRun.objects.filter(lab=lab.name).count()  # so that each run differs
-    cluster = gallery.begin(lab.beginning, gallery.free_name(lab.name), seed)
+    cluster = gallery.begin_with_free_name(lab.beginning, lab.name, seed)
     return LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab).run
 
 

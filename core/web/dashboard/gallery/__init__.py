@@ -8,6 +8,7 @@ Start with: `starts/guestbook.yaml`.
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
@@ -24,6 +25,7 @@ from core.models import Cluster, SavedCheckpoint
 from core.simulator.engine.creation import clusters, prepared
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.lifecycle.shape import NameTaken
 from core.terminal.kubectl.manifest.resources import requests_for
 
 STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
@@ -133,6 +135,13 @@ def begin(start: Beginning, name: str, seed: int = 1, *, is_prepared: bool = Fal
     )
     install(cluster, start.objects)
     return cluster
+
+
+def begin_with_free_name(start: Beginning, wanted: str, seed: int = 1) -> Cluster:
+    """Like `begin`, but try the next free name if another request takes one first. Raises clusters.BadCluster."""
+    while True:
+        with suppress(NameTaken):
+            return begin(start, free_name(wanted), seed)
 
 
 def install(cluster: Cluster, objects: tuple[Obj, ...]) -> None:

@@ -50,7 +50,7 @@ def begin(request: HttpRequest) -> HttpResponse:
     slug = request.POST.get("start", gallery.BLANK)
     try:
         if "start" in request.POST:
-            cluster = gallery.begin(gallery.start_named(slug), gallery.free_name(slug))
+            cluster = gallery.begin_with_free_name(gallery.start_named(slug), slug)
         else:
             cluster = create_cluster(wish)
     except (gallery.UnknownStart, BadRequest, clusters.BadCluster) as error:
