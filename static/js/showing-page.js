@@ -104,7 +104,8 @@ document.addEventListener('keydown', (event) => {
 
 box.addEventListener('click', (event) => {
   const turn = event.target.closest('[data-turn]')?.dataset.turn;
-  if (turn) press(turn);
+  const isAccidental = turn === 'skip' && event.detail > 1; // Skip takes the place of Next during a double click
+  if (turn && !isAccidental) press(turn);
 });
 
 const inspector = document.getElementById('inspector');

@@ -181,6 +181,17 @@ def test_live_scenes_can_be_read_and_agree_with_the_export(
             assert not scene_problems(page, number, viewport)
 
 
+def test_second_click_of_a_double_click_skips_nothing(live_scenes: list[Responses], browser: Browser) -> None:
+    running = live_scenes[1][f"{LIVE}showing/do/on"].replace(b'data-turn="on"', b'data-turn="skip"')
+    served = live_scenes[0] | {f"{LIVE}showing/do/on": running}
+    with presented(browser, served, f"{LIVE}showing/?big=yes", "laptop") as (page, _):
+        page.locator("[data-turn=on]").click()
+        with page.expect_request("**/showing/do/*") as request:
+            page.locator("[data-turn=skip]").dispatch_event("click", {"detail": 2})
+            page.locator("[data-turn=back]").click()
+        assert request.value.url.endswith("/back")
+
+
 @pytest.mark.parametrize("viewport", ["laptop", "desktop"])
 def test_past_state_and_panels_can_be_read(failed_node: Responses, browser: Browser, viewport: str) -> None:
     with presented(browser, failed_node, f"{CLUSTER}?big=yes&level=overview", viewport) as (page, _):
