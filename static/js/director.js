@@ -170,11 +170,13 @@ export class Director {
   news({ journal = [], at }) {
     const [revision, seq] = this.heard;
     if (at) this.heard = [Math.max(revision, at[0]), Math.max(seq, at[1])];
-    return journal.filter(({ k, of, s }) => s > (BY_REVISION.includes(k === DROPPED ? of : k) ? revision : seq));
+    return journal.filter((entry) => entry.s > (isNumberedByRevision(entry) ? revision : seq));
   }
 }
 
 const goneAt = (dot) => dot.at + 1 + FADE;
+
+export const isNumberedByRevision = ({ k, of }) => BY_REVISION.includes(k === DROPPED ? of : k);
 
 /** What a person does, also while the clock stands. */
 export const isDeed = ({ k, stepped }) => k === WRITE || k === FAULT || (k === CLOCK && stepped);

@@ -1,5 +1,5 @@
 // The play: batches go to the director, what is due comes into the state, and the picture is drawn, in one loop of frames.
-import { Director } from './director.js';
+import { Director, isNumberedByRevision } from './director.js';
 import { isCrowd } from './draw/crowd.js';
 import { virtualNow } from './model/clock.js';
 import { isTicking } from './model/etcd.js';
@@ -27,7 +27,13 @@ export class Play {
     this.pace = new Pace();
     this.flows = [];
     this.ticks = 0;
-    this.seen = 0; // the newest entry of the journal that the picture has told
+  }
+
+  /** The journal entry up to which the picture has shown everything. Entries are not shown in the order of their numbers. */
+  get seen() {
+    const { line, heard } = this.director;
+    const waiting = line.flatMap(({ journal = [] }) => journal).filter((entry) => !isNumberedByRevision(entry));
+    return waiting.reduce((least, { s }) => Math.min(least, s - 1), heard[1]);
   }
 
   begin(snapshot) {
@@ -83,7 +89,6 @@ export class Play {
   follow(wall) {
     const due = this.director.take(wall);
     this.state = reduceAll(this.state, due);
-    this.seen = due.flatMap(({ journal = [] }) => journal).reduce((most, { s }) => Math.max(most, s), this.seen);
     if (due.length) this.told();
   }
 

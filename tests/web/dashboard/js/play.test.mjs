@@ -48,3 +48,15 @@ test('while nobody sees the page its state goes on, and nothing piles up', () =>
   assert.deepEqual([play.director.line.length, play.director.dots.length], [0, 0]);
   assert.ok(play.director.flows.passed.length < 20);
 });
+
+test('the picture has shown a snapshot at once, and an entry only after all earlier ones', () => {
+  const { play } = opened();
+  assert.equal(play.seen, snapshot().at[1]);
+  const batch = write(11);
+  play.hear(batch);
+  play.hear({ at: [11, 2000], now: 1002, journal: [{ k: 'clock', s: 2000, at: 1002, paused: false, speed: 1 }] });
+  showUntil(HOP / 2);
+  assert.ok(play.seen < batch.journal.at(-1).s);
+  showUntil(10 * HOP);
+  assert.equal(play.seen, 2000);
+});
