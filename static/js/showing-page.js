@@ -66,6 +66,7 @@ async function show(text) {
   const isDue = () => isShown || queued || seen >= Number(end);
   document.dispatchEvent(new CustomEvent('scene:held', { detail: clockState === 'held' }));
   if (!isDue()) await new Promise((resolve) => { tell = () => isDue() && resolve(); setTimeout(resolve, LATE); });
+  if (!isDue()) document.dispatchEvent(new CustomEvent('scene:late'));
   const textOf = (root) => root.textContent.trim();
   if (textOf(fresh.content) === textOf(box)) Object.assign(box.querySelector('.told').dataset, fresh.content.querySelector('.told').dataset); // keeps the focus
   else box.replaceChildren(fresh.content);

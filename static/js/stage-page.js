@@ -41,6 +41,7 @@ document.addEventListener('scene:held', ({ detail: isHeld }) => {
   if (isHeld) play.director.allowAll(performance.now());
   play.go();
 });
+document.addEventListener('scene:late', () => play.catchUp()); // the caption waits no longer
 
 let missed = null; // what is told while the picture of the present is on its way
 
