@@ -38,7 +38,7 @@ const button = (classes, ...name) => ({
 export function draw(svg, layout, scale, isSelected = () => false) {
   svg.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
   svg.setAttribute('width', String(Math.floor(layout.width * scale)));
-  svg.setAttribute('height', String(Math.floor(layout.height * scale)));
+  svg.setAttribute('height', String(Math.floor(layout.height * scale * 10) / 10)); // a whole pixel less would shrink the text of a single row
   const lines = layout.lines.toSorted(
     (one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'),
   );
