@@ -76,7 +76,7 @@ export function noteOf(state) {
     return [held, asks, tr('{member}: {yes} of {needed} votes', tally)].filter(Boolean);
   }
   if (!state.leader) return [tr('no heartbeats: the first member to time out starts an election'), tr('no heartbeats: election pending')];
-  if (state.election?.member !== state.leader || state.election.term === 1) return [tr('{member} is leader', { member: state.leader })];
+  if (state.election?.member !== state.leader) return [tr('{member} is leader', { member: state.leader })];
   const { member, voters } = state.election;
   return [state.election.why, ...waitedLeast(state.election), tr('{member} won with {votes} of {total} votes', { member, votes: voters.length, total }), tr('{member} is leader', { member })].filter(Boolean);
 }

@@ -128,7 +128,6 @@ test('why it was this one stays written as long as it leads', () => {
   const won = { k: 'raft.election', member: 'etcd-0', term: 2, voters: ['etcd-0', 'etcd-1'], total: 3, waits: [], why: 'etcd-0 waited 1.0 s' };
   const state = fromSnapshot(snapshot({ journal: [{ ...won, s: 1, at: 950 }] }), 0);
   assert.equal(noteOf(state)[0], 'etcd-0 waited 1.0 s');
-  assert.deepEqual(noteOf({ ...state, election: { ...won, term: 1 } }), ['etcd-0 is leader'], 'nobody has watched the first election');
   const forced = { ...state, election: { ...won, why: undefined } };
   assert.equal(noteOf(forced)[0], 'etcd-0 won with 2 of 3 votes', 'no timeout started this election');
   const narrow = { ...state, election: { ...won, waits: [['etcd-0', 1], ['etcd-2', 1.4], ['etcd-1', 1.9]] } };
