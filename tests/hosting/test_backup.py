@@ -19,6 +19,7 @@ from core.hosting.backup.database import as_default
 from core.hosting.backup.progress import Progress
 from core.lib.instance import restarts
 from core.lib.instance.environment import DATABASE
+from core.lib.releases import CURRENT_RELEASE
 from core.management.commands import up
 from core.models import Cluster, FrozenSubmission
 from core.models.schema import newer_migrations
@@ -142,6 +143,10 @@ def test_invalid_backup_is_refused_and_changes_nothing(data, backup, tmp_path):
         ({archive.MANIFEST: None}, "not a cluster-viz backup"),
         ({archive.MANIFEST: "[]"}, "not a cluster-viz backup"),
         ({archive.MANIFEST: json.dumps({"format": archive.FORMAT, "version": 2})}, "newer cluster-viz"),
+        (
+            {archive.MANIFEST: json.dumps({"format": archive.FORMAT, "version": 1, "release": "9.0.0"})},
+            f"cluster-viz 9.0.0, but you have {CURRENT_RELEASE}",
+        ),
         ({DATABASE: None}, "no database"),
         ({DATABASE: ""}, "not a cluster-viz database"),
         ({DATABASE: "text" * 100}, "not a database"),

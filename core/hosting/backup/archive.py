@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import IO
 
 from core.hosting.backup.progress import Progress
+from core.lib import releases
 from core.lib.instance.environment import DATABASE
 
 MANIFEST, FORMAT, VERSION = "backup.json", "cluster-viz backup", 1
@@ -28,7 +29,8 @@ class BackupError(Exception):
 def write(path: Path, database: Path, data: Path, progress: Progress) -> None:
     """Create the file at `path`, readable only by its owner, from a snapshot and the data folder. Raises OSError."""
     files = {DATABASE: database, **{file.relative_to(data).as_posix(): file for file in _files_in(data)}}
-    manifest = {"format": FORMAT, "version": VERSION, "created": datetime.now(UTC).isoformat(timespec="seconds")}
+    created = datetime.now(UTC).isoformat(timespec="seconds")
+    manifest = {"format": FORMAT, "version": VERSION, "release": releases.CURRENT_RELEASE, "created": created}
     progress.step("compressing", sum(file.stat().st_size for file in files.values()))
     with _create(path) as output:
         with zipfile.ZipFile(output, "w", zipfile.ZIP_DEFLATED, compresslevel=3) as archive:
@@ -84,6 +86,8 @@ def _check_manifest(archive: zipfile.ZipFile) -> None:
         is_backup = is_newer = False
     if not is_backup:
         raise BackupError(f"it is not a cluster-viz backup: it has no valid {MANIFEST}")
+    if releases.is_newer(release := str(manifest.get("release"))):
+        raise BackupError(releases.release_error(release))
     if is_newer:
         raise BackupError("it was written by a newer cluster-viz; restore it with that version")
 

@@ -8,9 +8,9 @@ from collections.abc import Callable, Collection
 from typing import NamedTuple
 
 from core.lib.language import noted
+from core.lib.releases import NUMBERS, is_at_least
 
-RELEASES = ("0.1.0", "0.2.0", "0.3.0")
-FIRST_RELEASE, CURRENT_RELEASE = RELEASES[0], RELEASES[-1]
+FIRST_RELEASE = NUMBERS[0]
 NOTICE = "as in cluster-viz {release}, for which this exercise was written, {description}"
 NEVER = r"(?!)"
 
@@ -38,7 +38,9 @@ class Leniency(NamedTuple):
 
     def is_of(self, release: str) -> bool:
         """Return whether a release had this behavior."""
-        return release == self.release or (self.is_inherited and release in RELEASES[: RELEASES.index(self.release)])
+        return release == self.release or (
+            self.is_inherited and release in NUMBERS and is_at_least(self.release, release)
+        )
 
     @property
     def notice(self) -> str:

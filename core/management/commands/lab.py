@@ -7,7 +7,8 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.lib.kube.leniencies import CURRENT_RELEASE, leniencies_named
+from core.lib.kube.leniencies import leniencies_named
+from core.lib.releases import CURRENT_RELEASE
 from core.management.commands._command import ClusterCommand, command_errors, save
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient

@@ -5,9 +5,11 @@ Start with: `labs/02-why-three/lesson.md`.
 
 from pathlib import Path
 
+from core.lib.releases import COMMITS
+
 CATALOG = Path(__file__).parent
 
-RELEASED = ("6d0b96d3", "aea12f78", "a43662dc", "2f1a4656")
+RELEASED = tuple(COMMITS[name] for name in ("Preview 2", "0.1.0", "0.2.0", "0.3.0"))
 """The commits, oldest first, whose assignments kept no copy of a built-in exercise. Each also names an edition."""
 
 RELEASED_ARCHIVE = CATALOG / "released.tar.xz"

@@ -5,7 +5,7 @@ from difflib import unified_diff
 from pathlib import Path
 from typing import NamedTuple
 
-from core.lib.kube.leniencies import RELEASES
+from core.lib.releases import COMMITS
 from core.models import Assignment, AssignmentWork, LabRun
 from core.teaching.catalog import RELEASED
 from core.teaching.classroom import assignments, pinning
@@ -18,7 +18,6 @@ from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import activities
 from core.teaching.labs.runs.points import maximum_of, points_of
 
-RELEASE_EDITIONS = dict(zip(RELEASES, RELEASED[1:3], strict=False))
 DIFFED_FILES = (LESSON, CARD, "scripts.txt")
 
 
@@ -55,8 +54,8 @@ def preview_of(assignment: Assignment) -> Preview | None:
 
 def changed_by_upgrade(assignment: Assignment) -> list[str]:
     """Return the exercises whose lesson an upgrade changed before the assignment had an edition."""
-    assigned, kept = RELEASE_EDITIONS.get(assignment.release), assignment.edition.rpartition("+")[2]
-    if assigned is None or kept not in RELEASED[RELEASED.index(assigned) + 1 :]:
+    assigned, kept = COMMITS.get(assignment.release), assignment.edition.rpartition("+")[2]
+    if assigned not in RELEASED or kept not in RELEASED[RELEASED.index(assigned) + 1 :]:
         return []
     before, after = pinned_folders(assigned), pinned_folders(kept)
     names = activities()[assignment.kind].exercise_names(assignment, kept).intersection(before, after)

@@ -5,7 +5,7 @@ import json
 import pytest
 from django.urls import reverse
 
-from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.lib.releases import CURRENT_RELEASE
 from core.models import Cluster, LabRun
 from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
 from core.teaching.labs.runs.earlier_runs import select_missing_leniencies

@@ -3,7 +3,7 @@
 import io
 import re
 import shutil
-import tomllib
+import zipfile
 from dataclasses import replace
 
 import pytest
@@ -12,7 +12,8 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from core.lib.instance.paths import ROOT
-from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.lib.kube.leniencies import LENIENCIES
+from core.lib.releases import CURRENT_RELEASE, NUMBERS
 from core.models import Cluster
 from core.teaching.labs.authoring import uploads
 from core.teaching.labs.drills import proofs
@@ -21,7 +22,7 @@ from core.teaching.labs.drills.script import read_scripts
 from core.teaching.labs.drills.setup import set_up_drill
 from core.teaching.labs.drills.verdict import Check
 from core.teaching.labs.loading.loader import read_lab
-from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.labs.loading.registry import DRILLS, lab_named
 from core.teaching.labs.loading.releases import as_assigned
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.virtual_cluster import START
@@ -73,19 +74,49 @@ def upload(client, settings, tmp_path):
     return post
 
 
-def test_the_package_and_its_exercises_are_of_the_current_release():
-    assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"] == CURRENT_RELEASE
+def test_each_built_in_exercise_names_a_release_without_leniencies():
     cards = list((ROOT / "core/teaching/catalog").rglob("lab.yaml"))
-    line = f"release: {CURRENT_RELEASE}"
+    lines = {f"release: {number}" for number in NUMBERS if not any(each.is_of(number) for each in LENIENCIES)}
     assert cards
-    assert [path for path in cards if line not in path.read_text().splitlines()] == [], f"add `{line}`"
+    assert [path for path in cards if lines.isdisjoint(path.read_text().splitlines())] == []
+
+
+@pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0"])
+def test_a_later_release_does_not_give_a_drill_the_leniencies_of_an_earlier_one(tmp_path, release):
+    beginning = read_lab(copy_with_release(WEBHOOK_DRILL, tmp_path, release)).beginning
+    assert (beginning.leniencies, beginning.alternatives) == (frozenset(), ())
+
+
+@pytest.mark.parametrize("release", ["0.10.0", "9.0.0"])
+@pytest.mark.parametrize("feature", ["", "new_field: 1", "ticket: []\nkind: new"])
+def test_a_newer_release_is_the_only_error_and_names_both_numbers(tmp_path, release, feature):
+    with pytest.raises(BadLab) as raised:
+        read_lab(write_lab(tmp_path, release=f"{release}\n{feature}"))
+    message = f"this file is for cluster-viz {release}, but you have {CURRENT_RELEASE}; upgrade cluster-viz"
+    assert str(raised.value) == f"lab.yaml:7: {message}"
+
+
+def test_an_upload_keeps_its_leniencies_until_more_than_prose_changes(upload):
+    def pulls_any_image(files):
+        assert upload(files).status_code == 200
+        return "image-names" in lab_named("own").beginning.leniencies
+
+    assert not pulls_any_image(lab_files("The Pod shows ImagePullBackOff."))
+    assert not pulls_any_image(lab_files("The Pod usually shows ImagePullBackOff."))
+    reworded = {name: text.replace("title: ", "title: New ") for name, text in lab_files("The Pod waits.").items()}
+    assert not pulls_any_image(reworded)
+    with zipfile.ZipFile(io.BytesIO(uploads.export("own"))) as archive:
+        downloaded = {name.removeprefix("own/"): archive.read(name).decode() for name in archive.namelist()}
+    uploads.remove("own")
+    assert not pulls_any_image(downloaded)
+    assert pulls_any_image(downloaded | lab_files("Run `kubectl get pods`."))
 
 
 def test_the_release_is_no_part_of_the_edition(tmp_path):
     assert read_lab(copy_with_release(WEBHOOK_DRILL, tmp_path, "0.1.0")).edition == read_lab(WEBHOOK_DRILL).edition
 
 
-@pytest.mark.parametrize("release", ["9.0.0", "0.1", "[0.1.0]", "''"])
+@pytest.mark.parametrize("release", ["0.2.5", "0.1", "[0.1.0]", "''"])
 def test_an_unknown_release_is_refused(tmp_path, release):
     with pytest.raises(BadLab, match=r"lab\.yaml:7: .*release"):
         read_lab(write_lab(tmp_path, release=release))

@@ -10,6 +10,7 @@ import tempfile
 import unicodedata
 import zipfile
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
@@ -17,10 +18,12 @@ from core.lib.language import phrase
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
-from core.teaching.labs.loading.loader import CARD, PLACE, folder_slug
+from core.teaching.labs.loading.loader import CARD, PLACE, folder_slug, lab_name, read_lab
 from core.teaching.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
+from core.teaching.labs.loading.release_guess import Guess
+from core.teaching.labs.loading.stored_guess import code_digest, store_guess
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.parsing.fields import BYTES_MAX
+from core.teaching.labs.parsing.fields import BYTES_MAX, BadLab
 
 __all__ = [
     "BYTES_MAX",
@@ -60,7 +63,7 @@ def install(file: IO[bytes], name: str, *, may_delete: bool = True) -> list[Lab]
     uploads_folder().mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".new-", dir=uploads_folder()) as folder:
         fresh = Path(folder) / name
-        labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"))
+        labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"), replaces=uploads_folder() / name)
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
         if not may_delete and (lost := before - {lab.name for lab in labs}):
             raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
@@ -109,18 +112,33 @@ def zipped(files: Mapping[str, bytes]) -> bytes:
     return packed.getvalue()
 
 
-def unpack(file: IO[bytes], folder: Path, default_name: str = "") -> list[Lab]:
+def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: Path | None = None) -> list[Lab]:
     """Write the labs of a zip into `folder` and read them. `default_name` names a lab without a folder. Raises BadPack."""
     problems: list[str] = []
     folder.mkdir(parents=True, exist_ok=True)
     for path, content in lab_files(file, default_name or folder.name, problems).items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
+    earlier = {lab_name(path): path for path in replaces.glob("*")} if replaces else {}
+    for path in folder.iterdir():
+        if lab_name(path) in earlier:
+            _keep_leniencies(earlier[lab_name(path)], path)
     checked = {path.name: check_lab(path, is_upload=True) for path in sorted(folder.iterdir())}
     problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
     if problems:
         raise BadPack(*problems)
     return [lab for lab, _ in checked.values() if lab]
+
+
+def _keep_leniencies(earlier: Path, fresh: Path) -> None:
+    """Store the earlier guess if only a rewording has changed it."""
+    with suppress(BadLab):  # the check reports the errors of the new files
+        if code_digest(earlier) != code_digest(fresh):
+            return
+        beginnings = (read_lab(folder, is_strict=False).beginning for folder in (earlier, fresh))
+        before, after = (Guess(each.leniencies, each.alternatives) for each in beginnings)
+        if before != after:
+            store_guess(fresh, before)
 
 
 def try_out(lab: Lab) -> None:

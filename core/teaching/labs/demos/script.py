@@ -3,7 +3,7 @@
     # Leader election
     # A description for the card on the home page.
 
-    > cluster --members 5 --workers 1 --pause-scenes yes
+    > cluster --members 5 --workers 1 --release 0.5.0
     | the initial objects, as a manifest
 
     > kill etcd-0
@@ -18,12 +18,13 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
-from itertools import groupby, takewhile
+from itertools import groupby, pairwise, takewhile
 from math import ceil
 from pathlib import Path
 from typing import Any
 
 from core.lib.language import decimal
+from core.lib.releases import is_at_least, release_error
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.teaching.labs.demos.releases import has_new_term, is_new_command
 from core.teaching.labs.loading.loader import read_objects
@@ -39,7 +40,9 @@ from core.teaching.labs.runner.script import NO_COMMAND
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
 SEED = 1
 PAUSE_OPTION = "--pause-scenes"
-OPTIONS = (*SHAPE, PAUSE_OPTION)
+RELEASE_OPTION = "--release"
+FIRST_WITH_PAUSES = "0.3.0"
+OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION)
 FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
@@ -202,6 +205,8 @@ def _parse_script(path: Path, text: str, is_strict: bool) -> Script:
     scenes = tuple(_act(path.name, number, each, is_strict) for number, each in enumerate(acts, 1))
     if PAUSE_OPTION in options:
         pauses = options[PAUSE_OPTION] == "yes"
+    elif RELEASE_OPTION in options:
+        pauses = is_at_least(options[RELEASE_OPTION], FIRST_WITH_PAUSES)
     else:
         pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
     script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
@@ -224,6 +229,9 @@ def caption(remarks: list[Exchange]) -> str:
 def _options(place: str, header: Exchange) -> dict[str, str]:
     words = header.command.split()[1:]
     options = dict(zip(words[::2], words[1::2], strict=False))
+    for option, value in pairwise(words):  # first, because a newer release can have other options
+        if option == RELEASE_OPTION and (error := release_error(value)):
+            raise BadLab(place, header.line, error)
     if len(words) % 2 or options.keys() - OPTIONS:
         raise BadLab(place, header.line, NO_SHAPE)
     if options.get(PAUSE_OPTION) not in (None, "yes", "no"):

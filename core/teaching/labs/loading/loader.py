@@ -16,6 +16,7 @@ from django.utils.text import slugify
 
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
 from core.lib.kube.objects import Obj
+from core.lib.releases import is_newer
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.teaching.labs import kinds
 from core.teaching.labs.loading.format import Format, formats, kind_of
@@ -82,6 +83,9 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
     with problems.collecting():
         card_text = text_of(folder / CARD)
         card = read_fields(folder / CARD, split_card(card_text)[0], problems=problems)
+    release = read_release(card) if card else ""
+    if is_newer(release):  # its other errors would only be features that this release lacks
+        return None
     format_class, files = _format_of(card, card_text), None
     with problems.collecting():
         files = None if card is None and format_class.marker else format_class(folder, card, seed)
@@ -116,7 +120,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         edition=sha256("".join([without_release(card_text), lesson, *images.values()]).encode()).hexdigest()[:12],
         kind=kind_of(steps),
         pictures=reader.pictures,
-        release=read_release(card),
+        release=release,
         controls=read_controls(card, default=() if kind_of(steps) == kinds.LAB.name else CONTROLS),
         requires=read_requirements(card),
     )

@@ -6,8 +6,8 @@ from core.lib.kube.leniencies import CLOSED_PROBE_PORTS
 from core.models import AssignmentWork, Cluster, LabRun
 from core.models.turns import turn
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
+from core.teaching.labs.loading.release_guess import SECOND_RELEASE
 from core.teaching.labs.loading.releases import (
-    SECOND_RELEASE,
     as_assigned,
     grading_leniencies,
     with_earlier_guard_rails,

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.lib.releases import CURRENT_RELEASE
 from tests.support.teaching.labs.drills.tampering import SPEC, mutate, task, verdict_after
 from tests.support.teaching.labs.drills.verdicts import drill_in
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.lib.releases import CURRENT_RELEASE
 from core.teaching.labs.drills.saving.capture import Capture
 from core.teaching.labs.drills.script import SCRIPTS
 from core.teaching.labs.loading.loader import CARD, LESSON

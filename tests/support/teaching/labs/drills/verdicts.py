@@ -1,6 +1,6 @@
 """Writes a small drill, and grades repairs of it."""
 
-from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.lib.releases import CURRENT_RELEASE
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.setup import set_up
 from core.teaching.labs.drills.verdict import Check
