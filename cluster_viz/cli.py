@@ -7,6 +7,7 @@ import sys
 from contextlib import nullcontext
 
 from core.lib.instance.frame_stack import call_with_reserve
+from core.lib.releases import VERSION_LINE
 
 WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
 PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
@@ -37,6 +38,9 @@ def _execute(arguments: list[str]) -> None:
         paths,  # they need POSIX
     )
 
+    if arguments[1:2] == ["version"] or "--version" in arguments:  # Django would print its own
+        print(VERSION_LINE)
+        return
     if os.path.basename(arguments[0]) == paths.SCRIPT:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
     elif os.path.basename(arguments[0]) == "__main__.py":

@@ -20,6 +20,7 @@ from django.db import connection
 
 from core.lib.instance import instances
 from core.lib.instance.environment import unusable
+from core.lib.releases import CURRENT_RELEASE
 from core.management import checks
 from core.management.checks import Result
 from core.management.commands import up
@@ -144,6 +145,7 @@ def check_trial_job() -> Result:
 
 
 CHECKS: dict[str, Callable[[], Result]] = {
+    "cluster-viz": partial(Result, "ok", CURRENT_RELEASE),
     "Python": check_python,
     "file system": checks.check_file_system,
     "data folder": check_data_folder,

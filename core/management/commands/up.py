@@ -23,6 +23,7 @@ from django.utils.module_loading import import_string
 from core.hosting.logins import unused_logins_warning
 from core.lib.instance import instances, paths, programs, public
 from core.lib.instance.environment import count, port, unusable, without_passwords
+from core.lib.releases import VERSION_LINE
 from core.management import checks
 from core.management.commands.demo import create_if_missing
 from core.models import Cluster
@@ -171,7 +172,7 @@ class Command(BaseCommand):
 
     def become_supervisor(self, redis: list[str], *, demo: bool) -> NoReturn:
         """Prepare the database, then exec the supervisor, which starts each process that was not forked here."""
-        self.say(f"Python {platform.python_version()}; preparing the database")
+        self.say(f"{VERSION_LINE} on Python {platform.python_version()}; preparing the database")
         command = [sys.executable, "-m", "core.simulator.processes.supervisor"]
         if redis:
             command += ["--redis", *redis]

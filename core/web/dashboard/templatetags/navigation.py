@@ -6,6 +6,7 @@ from django import template
 from django.urls import reverse
 
 from core.lib.language import tr, trc
+from core.lib.releases import VERSION_LINE
 from core.models import Cluster, Course
 from core.web.common.access import staff
 from core.web.common.access.rights import Permission
@@ -25,6 +26,12 @@ class Link:
     label: str
     url: str
     is_current: bool
+
+
+@register.simple_tag
+def version_line() -> str:
+    """Return the product's name and release, as `--version` prints them."""
+    return VERSION_LINE
 
 
 @register.simple_tag(takes_context=True)
