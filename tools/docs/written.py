@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from core.kubernetes.apiserver.verbs.effectless import TABLE, shown
 from core.lib.kube.leniencies import LENIENCIES
+from core.lib.releases import NUMBERS, RELEASES
 from core.teaching.labs.loading.registry import lab_catalog
 from core.teaching.labs.variables import VARIABLES
 from core.web.dashboard.api.operations import OPERATIONS
@@ -64,9 +65,16 @@ def labs(text: str) -> str:
 
 
 def leniencies(text: str) -> str:
-    """docs/reference/leniencies.md with each leniency."""
-    rows = (f"| `{each.name}` | `{each.release}` | {each.description} |" for each in LENIENCIES)
-    return section(text, "leniencies", "\n".join(("| Name | Release | Effect |", "|---|---|---|", *rows)))
+    """docs/releases/leniencies.md with each leniency."""
+    rows = (f"| `{each.name}` | {', '.join(filter(each.is_of, NUMBERS))} | {each.description} |" for each in LENIENCIES)
+    return section(text, "leniencies", "\n".join(("| Name | Releases | Effect |", "|---|---|---|", *rows)))
+
+
+def releases(text: str) -> str:
+    """docs/upgrading.md with each release and its formats."""
+    header = "|Release|Commit|Date|Migration|`.cvz`|Backup|Report|"
+    rows = ("| " + " | ".join(str(cell or "–") for cell in release) + " |" for release in RELEASES)
+    return section(text, "releases", "\n".join((header, "|---" * len(RELEASES[0]) + "|", *rows)))
 
 
 def concepts(text: str) -> str:
@@ -106,7 +114,8 @@ WRITTEN: dict[str, Callable[[str], str]] = {
     "docs/reference/differences.md": kubernetes_api,
     "docs/reference/glossary.md": glossary.as_document,
     "docs/reference/labs.md": labs,
-    "docs/reference/leniencies.md": leniencies,
+    "docs/releases/leniencies.md": leniencies,
+    "docs/upgrading.md": releases,
     "docs/reference/resilience.md": resilience,
     "docs/reference/concepts.md": concepts,
     "docs/reference/symptoms.md": symptoms,

@@ -8,6 +8,7 @@ from django.core.management import get_commands, load_command_class
 
 from bench.budgets import BUDGETS, Budget
 from core.lib.instance.paths import SCRIPT_PATH
+from core.lib.releases import CURRENT_RELEASE
 from core.web.dashboard.manual.rendering import anchor_of
 from tests.support.machine import ROOT
 from tests.support.world import World
@@ -16,6 +17,7 @@ from tools.docs.packages import as_table
 README = (ROOT / "README.md").read_text()
 DOCUMENTS = [*sorted(ROOT.glob("*.md")), ROOT / "static/js/README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 GUIDE = sorted((ROOT / "docs").glob("*.md"))
+VERSION_WORDS = (["--version"], [CURRENT_RELEASE])  # the flag, and its output
 MISSED = " **(missed)**"
 
 
@@ -128,7 +130,7 @@ def test_commands_in_documents_are_there(path):
     for words in commands(path):
         if words[:1] == ["make"]:
             assert {word for word in words[1:] if "=" not in word} <= targets, words
-        if len(words) > 1 and words[0].endswith(("manage.py", "cluster-viz")):
+        if len(words) > 1 and words[0].endswith(("manage.py", "cluster-viz")) and words[1:] not in VERSION_WORDS:
             command = load_command_class(get_commands()[words[1]], words[1])
             if len(words) > 2:
                 command.create_parser("manage.py", words[1]).parse_args(words[2:])
