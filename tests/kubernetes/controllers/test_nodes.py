@@ -139,6 +139,14 @@ def test_pods_of_a_silent_node_leave_their_service_at_once_and_are_evicted_after
     assert stage.events_of("Pod", "TaintManagerEviction") == ["Marking for deletion Pod default/lone"]
 
 
+def test_a_no_execute_taint_also_deletes_a_finished_pod(stage, nodes):
+    bound_pod(stage)
+    stage.make_ready(stage.pods(), ready=False, phase="Succeeded")
+    stage.patch("nodes", "", "a", {"spec": {"taints": [{"key": "repair", "effect": "NoExecute"}]}})
+    nodes.run(5)
+    assert stage.pods() == []
+
+
 def test_a_replacement_is_made_while_the_evicted_pod_cannot_be_stopped(stage, nodes):
     bound_pod(stage)
     stage.create("replicasets.apps", replica_set(replicas=1, template=_tolerant_template()))

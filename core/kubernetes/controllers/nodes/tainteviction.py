@@ -18,7 +18,7 @@ from core.kubernetes.controllers.writes import send_ignoring_not_found
 from core.lib.kube.conditions import disruption, with_condition
 from core.lib.kube.errors import NotFound
 from core.lib.kube.objects import Obj, condition, is_deleting
-from core.lib.kube.pods import is_finished, node_of
+from core.lib.kube.pods import node_of
 from core.lib.kube.requests import service_account
 from core.lib.kube.taints import no_execute_taints, taint_name, tolerates
 from core.lib.kube.timerecord import record_of
@@ -65,7 +65,7 @@ class TaintEvictionController(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Delete the Pod if its toleration of the node's taints has expired. Otherwise, requeue it for that time."""
         pod: Obj | None = self.pods.by_key(key)
-        if pod is None or is_deleting(pod) or is_finished(pod):
+        if pod is None or is_deleting(pod):
             return None
         node = self.nodes.get("", node_of(pod)) if node_of(pod) else None
         remaining = seconds_until_eviction(pod, no_execute(node) if node else [], self.now)
