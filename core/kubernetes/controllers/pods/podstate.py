@@ -13,6 +13,11 @@ def is_active(pod: Obj) -> bool:
     return not is_finished(pod) and not is_deleting(pod)
 
 
+def is_terminating(pod: Obj) -> bool:
+    """Return whether the Pod is being deleted and has not finished yet."""
+    return is_deleting(pod) and not is_finished(pod)
+
+
 def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None:
     """Return the seconds until the Pod has been ready for `min_ready_seconds`: 0 if it has, or None if it is not ready."""
     found = condition(pod, "Ready")

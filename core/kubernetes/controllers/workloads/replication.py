@@ -13,7 +13,7 @@ from core.kubernetes.client import Result, again
 from core.kubernetes.controllers.pods.ownership import adopt_and_release
 from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
 from core.kubernetes.controllers.pods.podowner import PodOwner
-from core.kubernetes.controllers.pods.podstate import available_in, is_active
+from core.kubernetes.controllers.pods.podstate import available_in, is_active, is_terminating
 from core.kubernetes.controllers.workloads.ranking import pods_to_delete
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.conditions import new_condition, without_condition
@@ -103,7 +103,7 @@ class Replication(PodOwner):
         counts = {"fullyLabeledReplicas": labeled, "readyReplicas": ready, "availableReplicas": available}
         status |= {name: count for name, count in counts.items() if count}
         if self.counts_terminating:
-            status["terminatingReplicas"] = sum(map(is_deleting, kept))
+            status["terminatingReplicas"] = sum(map(is_terminating, kept))
         status["observedGeneration"] = owner["metadata"].get("generation", 0)
         conditions = self._conditions(owner, failure)
         if conditions:

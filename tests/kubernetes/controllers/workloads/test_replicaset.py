@@ -36,6 +36,19 @@ def test_status_counts_ready_and_available_pods(stage):
     }
 
 
+def test_a_deleted_pod_counts_as_terminating_only_until_it_has_finished(stage):
+    stage.create(SETS, replica_set(replicas=1))
+    stage.run()
+    name = stage.pods()[0]["metadata"]["name"]
+    stage.patch("pods", "default", name, {"metadata": {"finalizers": ["example.com/keep"]}})
+    stage.api("delete", "pods", "default", name)
+    stage.run()
+    assert stage.get(SETS, "default", "web")["status"]["terminatingReplicas"] == 1
+    stage.make_ready([stage.get("pods", "default", name)], ready=False, phase="Succeeded")
+    stage.run()
+    assert stage.get(SETS, "default", "web")["status"]["terminatingReplicas"] == 0
+
+
 def test_a_lost_pod_is_replaced(stage):
     stage.create(SETS, replica_set(replicas=2))
     stage.run()

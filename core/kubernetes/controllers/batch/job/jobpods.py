@@ -14,11 +14,11 @@ from typing import Any
 from core.kubernetes.controllers.batch.job.indexes import INDEX, INDEX_FAILURES, format_indexes, parse_indexes
 from core.kubernetes.controllers.batch.job.policies import Match, match_pod_failure_policy
 from core.kubernetes.controllers.batch.job.tracking import is_tracked
-from core.kubernetes.controllers.pods.podstate import is_active
+from core.kubernetes.controllers.pods.podstate import is_active, is_terminating
 from core.lib.kube.backoff import backoff
 from core.lib.kube.numbers import count
 from core.lib.kube.objects import Obj, annotations_of, is_deleting
-from core.lib.kube.pods import is_finished, lasting_containers, phase_of
+from core.lib.kube.pods import lasting_containers, phase_of
 from core.lib.kube.times import parse_timestamp
 
 BACKOFF = 10.0  # seconds; DefaultJobPodFailureBackOff
@@ -72,7 +72,7 @@ class JobPods:
     @cached_property
     def terminating(self) -> list[Obj]:
         """The Job's Pods that have a deletion timestamp, but have not finished yet."""
-        return [pod for pod in self.pods if is_deleting(pod) and not is_finished(pod)]
+        return [pod for pod in self.pods if is_terminating(pod)]
 
     @cached_property
     def tracked(self) -> list[Obj]:
