@@ -25,7 +25,7 @@ from core.kubernetes.controllers.workloads import history, ordinals, retention
 from core.kubernetes.controllers.workloads.statefulview import StatefulSetView
 from core.lib.kube.errors import AlreadyExists, ApiError, NotFound
 from core.lib.kube.objects import Obj, is_deleting
-from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.pods import is_finished, is_ready, phase_of
 from core.lib.kube.requests import service_account
 from core.lib.kube.storage import CLAIMS
 
@@ -109,12 +109,14 @@ class StatefulSetController(PodOwner):
                     )
 
     async def _update_stateful_set(self, view: StatefulSetView) -> None:
-        """Create missing Pods, and delete finished, excess and outdated ones.
+        """Create missing Pods and the missing claims of Pending ones. Delete finished, excess and outdated Pods.
 
         With OrderedReady, stop at the first Pod that is not available. Its next change triggers another reconciliation.
         """
         for ordinal in view.ordinals:
             pod = view.pods.get(ordinal)
+            if pod is not None and phase_of(pod) == "Pending":
+                await self._create_missing_claims(view.owner, ordinal, pod)
             if pod is not None and is_finished(pod) and not is_deleting(pod):
                 names = {"namespace": view.owner["metadata"]["namespace"], "name": _name(view.owner), "pod": _name(pod)}
                 self.events.warning(view.owner, "RecreatingFailedPod", RECREATING.format(**names))
@@ -143,9 +145,11 @@ class StatefulSetController(PodOwner):
         owner, revision = view.owner, view.revision_for(ordinal)
         pod = ordinals.pod_for(owner, ordinal, history.template_of(revision), _name(revision))
         names = {"pod": _name(pod), "name": _name(owner)}
-        for claim in ordinals.claims_for(owner, ordinal):
-            if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
-                await self._create_claim(owner, claim, names | {"claim": _name(claim)})
+        try:
+            await self._create_missing_claims(owner, ordinal, pod)
+        except ApiError as error:
+            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**names, why=error.message))
+            raise
         try:
             await self.client.create("pods", pod)
         except ApiError as error:
@@ -154,14 +158,18 @@ class StatefulSetController(PodOwner):
             raise
         self.events.normal(owner, "SuccessfulCreate", POD_CREATED.format(**names))
 
+    async def _create_missing_claims(self, owner: Obj, ordinal: int, pod: Obj) -> None:
+        for claim in ordinals.claims_for(owner, ordinal):
+            if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
+                await self._create_claim(owner, claim, {"pod": _name(pod), "name": _name(owner), "claim": _name(claim)})
+
     async def _create_claim(self, owner: Obj, claim: Obj, names: dict[str, str]) -> None:
         try:
             await self.client.create(CLAIMS, claim)
         except ApiError as error:
             if not isinstance(error, AlreadyExists):
                 self.events.warning(owner, "FailedCreate", CLAIM_FAILED.format(**names, why=error.message))
-            why = f"failed to create PVC {_name(claim)}: {error.message}"
-            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**names, why=why))
+            error.message = f"failed to create PVC {_name(claim)}: {error.message}"
             raise
         self.events.normal(owner, "SuccessfulCreate", CLAIM_CREATED.format(**names))
 

@@ -148,6 +148,18 @@ def test_each_pod_gets_claims_that_outlive_it(world):
     assert len(world.all("persistentvolumeclaims")) == 1
 
 
+def test_a_pending_pod_gets_its_deleted_claim_again(world):
+    waiting = stateful_set(1, volumeClaimTemplates=[CLAIM])
+    waiting["spec"]["template"]["spec"]["nodeSelector"] = {"disk": "ssd"}
+    world.create(SETS, waiting)
+    world.run(5)
+    world.api("delete", "persistentvolumeclaims", "default", "data-web-0")
+    world.run(5)
+    world.patch("nodes", "", "worker-1", {"metadata": {"labels": {"disk": "ssd"}}})
+    world.run(40)
+    assert is_true(pods(world)["web-0"], "Ready")
+
+
 def test_claims_may_go_with_the_set(world):
     retention = {"whenDeleted": "Delete", "whenScaled": "Retain"}
     world.create(SETS, stateful_set(1, volumeClaimTemplates=[CLAIM], persistentVolumeClaimRetentionPolicy=retention))
