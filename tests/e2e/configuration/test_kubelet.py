@@ -45,6 +45,11 @@ def test_a_misspelled_field_is_unknown_and_a_real_flag_is_not():
     assert "cluster-viz" not in start("syncFrequency: 0s\nmemorySwap: {}\nlogging: {verbosity: 0}")
 
 
+def test_the_kubelet_logs_that_a_minimum_reclaim_has_no_effect():
+    log = start("evictionMinimumReclaim: {memory.available: 1Gi}")
+    assert "no effect in the simulator: evictionMinimumReclaim" in log
+
+
 @pytest.fixture
 def world(db):
     return World(members=1, workers=1)
