@@ -163,6 +163,14 @@ def test_what_lies_in_an_emptydir_counts_against_its_limits(world, volume, more,
     assert message in messages(world, "filler")
 
 
+def test_a_critical_pod_is_not_evicted_for_its_storage_limit(world):
+    critical = filler(FILLS, {"sizeLimit": "20Mi"})
+    critical["spec"]["priorityClassName"] = "system-node-critical"
+    world.create("pods", critical)
+    world.run(20)
+    assert ready(world, "filler")
+
+
 def test_a_volume_in_memory_is_full_at_its_limit_and_counts_as_memory(world):
     world.create("pods", filler(FILLS, {"medium": "Memory", "sizeLimit": "20Mi"}))
     world.run(60)

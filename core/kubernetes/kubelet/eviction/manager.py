@@ -4,14 +4,13 @@ It records an eviction on the Pod's sandbox, so that it survives a restart of th
 terminates the Pod.
 
 Upstream: `pkg/kubelet/eviction/eviction_manager.go`. After an eviction, upstream checks again as soon as the Pod is
-gone, and ours at the next interval.
+gone, and ours at the next interval. `evictionMinimumReclaim` has no effect: eviction stops as soon as no threshold is met.
 """
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from core.kubernetes.client import Recorder
-from core.kubernetes.kubelet.admission import CRITICAL
 from core.kubernetes.kubelet.eviction import reasons, reclaiming
 from core.kubernetes.kubelet.eviction.oom import victim_of
 from core.kubernetes.kubelet.eviction.ranking import Candidate, ranked
@@ -32,7 +31,6 @@ from core.kubernetes.runtime.records import Eviction, Pressures, Said, State
 from core.kubernetes.runtime.specs import process_of
 from core.lib.kube.leniencies import EVICTED_STATUS
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.pods import is_static
 from core.linux.kernel.processes import OOM_KILLED
 
 IDLE_PERIODS = (3600.0, 600.0, 60.0)  # seconds for which checks are skipped if no threshold can be met
@@ -62,7 +60,7 @@ class EvictionManager:
             return self._oom_kill(candidates, stats, now)
         met = self._record_pressure(thresholds_met(stats, self.disk.settings), now)
         over_limit = [
-            (each.pod, why) for each in candidates if not is_static(each.pod) and (why := reasons.exceeded_limit(each))
+            (each.pod, why) for each in candidates if not each.is_critical and (why := reasons.exceeded_limit(each))
         ]
         for pod, why in over_limit:
             self._evict(pod, Eviction(why), now)
@@ -150,7 +148,7 @@ class EvictionManager:
             return []
         grace = 0 if met.threshold.grace is None else self.disk.settings.eviction_pod_grace
         for each in ranked(candidates, resource):
-            if each.priority < CRITICAL and not is_static(each.pod):
+            if not each.is_critical:
                 self._evict(
                     each.pod, Eviction(reasons.eviction_message(met, each), is_disruption=True, grace=grace), now
                 )

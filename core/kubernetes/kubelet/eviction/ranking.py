@@ -8,11 +8,12 @@ Upstream: `rankMemoryPressure`, `rankDiskPressureFunc` and `rankPIDPressure` in 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from core.kubernetes.kubelet.admission import CRITICAL
 from core.kubernetes.kubelet.eviction.thresholds import MEMORY, PIDS, STORAGE
 from core.kubernetes.runtime.stats import Usage
 from core.kubernetes.runtime.volume_mounts import OWN
 from core.lib.kube.objects import Obj
-from core.lib.kube.pods import requests_of
+from core.lib.kube.pods import is_static, requests_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,6 +34,11 @@ class Candidate:
     def priority(self) -> int:
         """The Pod's `spec.priority`, or 0."""
         return int(self.pod["spec"].get("priority") or 0)
+
+    @property
+    def is_critical(self) -> bool:
+        """Whether the Pod is static or has a system-critical priority. The kubelet never evicts such a Pod."""
+        return self.priority >= CRITICAL or is_static(self.pod)
 
 
 def used_of(usage: Usage, resource: str) -> int:
