@@ -1,10 +1,11 @@
 """CI runs the required files, and fills its budget in the same way each time."""
 
 from fnmatch import filter as matching
+from types import SimpleNamespace
 
 import pytest
 
-from tests.support.tools import durations, selection
+from tests.support.tools import durations, selection, suites
 
 UPGRADE = "tests/e2e/upgrade/test_files.py"
 COSTS = {f"tests/a/test_{number}.py": 10 for number in range(30)} | {UPGRADE: 49, "tests/a/test_cheap.py": 1}
@@ -51,3 +52,12 @@ def test_nearest_files_come_first():
     }
     changes = ["core/kubernetes/etcd/store.py", "static/js/object-view.js", "tests/lib/kube/test_changed.py"]
     assert selection.near_files(sources, changes) == list(sources)[:-1]
+
+
+def test_ci_always_runs_the_cheap_files_that_make_test_leaves_out(monkeypatch):
+    recorded = durations.read()["python"]
+    monkeypatch.setattr(selection, "left_out", recorded.keys)
+    config = SimpleNamespace(rootpath=durations.ROOT, option=SimpleNamespace(selected=True, suite="long"))
+    collected = {file for file in recorded if not suites.pytest_ignore_collect(durations.ROOT / file, config)}
+    cheap = {file for file, cost in recorded.items() if cost <= selection.CHEAP_SECONDS}
+    assert collected == cheap - durations.quick_files(recorded) != set()

@@ -11,7 +11,7 @@ import pytest
 RECORD = Path(__file__).with_name("durations.json")
 ROOT = RECORD.parents[3]
 
-QUICK_SECONDS = 340
+QUICK_SECONDS = 150
 """The total of the files in `make test`. The workers share it, and also collect the tests and run `SAMPLES`."""
 
 FOLDER_SECONDS = 8

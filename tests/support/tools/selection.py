@@ -15,11 +15,11 @@ from pathlib import PurePosixPath
 from tests.support.tools import durations, repository
 from tests.support.tools.durations import ROOT, Durations
 
-BUDGET_SECONDS = 3000
+BUDGET_SECONDS = 3190
 """The total cost of the selected files."""
 
 CHEAP_SECONDS = 2
-"""A file that costs no more always runs."""
+"""A file that costs no more always runs. So do the other tests of a file in which only the system tests cost more."""
 
 UNRECORDED_SECONDS = 10
 """A file without a record always runs, and counts as this much."""
@@ -142,7 +142,7 @@ def left_out() -> frozenset[str]:
 
 def main() -> None:
     costs = costs_after_make_test()
-    print("CI leaves out these files, apart from their tests in `make test`. `make check` runs them.")
+    print("CI leaves out these files, apart from cheap tests that need only Python. `make check` runs them.")
     paths = sorted(file.rpartition("/") for file in left_out())
     for folder, group in groupby(paths, key=lambda path: path[0]):
         print(f"  {folder}/:", *(path[2] for path in group))

@@ -76,7 +76,8 @@ def suite_of(item: pytest.Item) -> str:
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Do not import the files of another suite. `test_suites.py` checks that this omits no test."""
     file = os.path.relpath(collection_path, config.rootpath)
-    if config.option.selected and file in selection.left_out():
+    is_cheap = config.option.suite == "long" and RECORDED["python"].get(file, 0) <= selection.CHEAP_SECONDS
+    if config.option.selected and file in selection.left_out() and not is_cheap:
         return True
     if config.option.suite is None or not collection_path.match("test_*.py"):
         return None
