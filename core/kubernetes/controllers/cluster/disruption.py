@@ -19,7 +19,7 @@ from core.kubernetes.controllers.workloads.replicas import replicas_of, scaled
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.go.selectors import format_selector
 from core.lib.kube.objects import Obj, controller_of, is_deleting, labels_of
-from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.pods import is_ready
 from core.lib.kube.requests import service_account
 from core.lib.kube.resources import find_by_kind
 from core.lib.kube.selectors import matches
@@ -102,7 +102,7 @@ class DisruptionController(Reconciler):
         if not pods:
             self.events.normal(budget, "NoPods", NO_PODS)
         try:
-            expected, desired = self._expected_pod_count(budget, [pod for pod in pods if not is_finished(pod)])
+            expected, desired = self._expected_pod_count(budget, pods)
         except UnknownScale as error:
             self.events.warning(budget, "CalculateExpectedPodCountFailed", NOT_COUNTED.format(why=error))
             await self._update_status(budget, self._fail_safe(budget, str(error)))

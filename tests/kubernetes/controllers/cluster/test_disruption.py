@@ -56,6 +56,14 @@ def test_a_budget_says_how_many_pods_may_go(stage, spec, told):
     )
 
 
+def test_a_finished_pod_is_expected_but_not_healthy(stage):
+    stage.create("deployments.apps", deployment(replicas=2))
+    stage.settle()
+    stage.make_ready(stage.pods()[:1], ready=False, phase="Failed")
+    make_budget(stage, minAvailable=1)
+    assert numbers(stage) == [3, 1, 1, 0]
+
+
 def test_a_budget_follows_its_pods(stage):
     stage.create("deployments.apps", deployment(replicas=3))
     stage.settle(ready=False)
