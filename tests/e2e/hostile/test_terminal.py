@@ -352,7 +352,7 @@ async def test_time_and_the_number_of_programs_are_limited(
 ) -> None:
     monkeypatch.setattr(sandbox, "RUNNING_MAX", 1)
     async with sandbox.open_sandbox(FakeProcess(cluster)):
-        process, _ = await run(cluster, "kubectl get pods")
+        process, _ = await run(cluster, "kubectl get pods --chunk-size=1")
     assert process.stderr.decode() == f"error: {sandbox.TOO_MANY.format(most=1)}\n"
     process = FakeProcess(cluster, ["get", "x" * (3 << 20)])
     await kubectl(process)

@@ -16,9 +16,11 @@ from core.terminal.kubectl.threads import compute, in_thread
 __all__ = ["Sandbox", "run"]
 
 
-async def run(process: Process, command: Command, *, is_delayed: bool = False) -> int:
+async def run(process: Process, command: Command, *, is_delayed: bool = False, keep_free: int = 0) -> int:
     """Return the exit status of kubectl. Raises Refused."""
-    async with open_sandbox(process, command.default_namespace, command.credentials, is_delayed=is_delayed) as sandbox:
+    async with open_sandbox(
+        process, command.default_namespace, command.credentials, is_delayed=is_delayed, keep_free=keep_free
+    ) as sandbox:
         staged = await compute(partial(stage, sandbox, command))
         status = await sandbox.run([settings.KUBECTL, *staged.words], process.write, process.write_error)
     if status:

@@ -9,17 +9,16 @@ from core.terminal.kubectl.cli import binary, builtin, class_apply, class_reads
 from core.terminal.kubectl.cli.allowlist import ALWAYS_BUILT_IN, VERBS
 from core.terminal.kubectl.cli.arguments import Command, Manifest
 from core.terminal.kubectl.cli.contexts import with_context
+from core.terminal.kubectl.cli.fallback import is_watch, real_or_built_in, sandboxes_to_keep_free
 from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.inputs import resolve_inputs, with_manifests
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kustomize import building, loading, real
 from core.terminal.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
-from core.terminal.kubectl.cli.sandbox import TooManyDelayed
 from core.terminal.kubectl.cli.verbs.config import configure
-from core.terminal.kubectl.cli.verbs.table import check_supported, uses_streams, verbs
+from core.terminal.kubectl.cli.verbs.table import uses_streams, verbs
 from core.terminal.kubectl.client import user_of
-from core.terminal.kubectl.errors import Refused
 from core.terminal.kubectl.process import Process
 from core.terminal.kubectl.threads import compute
 
@@ -79,28 +78,17 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     is_built_in = is_built_in or prints_address or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
     is_built_in = is_built_in or (command.verb == "diff" and not settings.DIFF)
     is_built_in = is_built_in or not await binary.can_connect(process, command)
-    if not is_built_in and binary.needs_server(command) and await binary.is_overloaded(process):
-        return await execute_delayed(process, command)
     return await execute(process, command, is_built_in=is_built_in)
-
-
-async def execute_delayed(process: Process, command: Command) -> int:
-    """Run a command against an overloaded API server. If it gets no sandbox, use the built-in kubectl."""
-    try:
-        return await within(WAITING_SECONDS, binary.run(process, command, is_delayed=True))
-    except TooManyDelayed as refusal:
-        try:
-            check_supported(command)
-        except Refused:
-            raise refusal from None
-    return await execute(process, command, is_built_in=True)
 
 
 async def execute(process: Process, command: Command, *, is_built_in: bool) -> int:
     """Run a resolved command within its time limit."""
-    return await within(
-        time_limit(command), builtin.run(process, command) if is_built_in else binary.run(process, command)
-    )
+    if is_built_in:
+        return await within(time_limit(command), builtin.run(process, command))
+    is_delayed = binary.needs_server(command) and await binary.is_overloaded(process)
+    seconds = WAITING_SECONDS if is_delayed else time_limit(command)
+    running = binary.run(process, command, is_delayed=is_delayed, keep_free=sandboxes_to_keep_free(command))
+    return await real_or_built_in(within(seconds, running), partial(execute, process, command, is_built_in=True))
 
 
 async def resolve(process: Process, command: Command, *, is_built_in: bool = True) -> Command:
@@ -123,9 +111,10 @@ async def resolve_files(files: Files, command: Command, *, is_built_in: bool = T
 async def kustomize(files: Files, directory: str, *, is_built_in: bool) -> str:
     """Return the manifests of a kustomization."""
     kustomization = await loading.load(files, directory)
+    build = partial(building.build, kustomization)
     if is_built_in:
-        return await compute(partial(building.build, kustomization))
-    return await within(SECONDS, real.build(files.process, kustomization))
+        return await compute(build)
+    return await real_or_built_in(within(SECONDS, real.build(files.process, kustomization)), lambda: compute(build))
 
 
 async def run_local(files: Files, command: Command, *, is_built_in: bool) -> int:
@@ -157,7 +146,7 @@ def lists_system_pods(command: Command) -> bool:
 
 def time_limit(command: Command) -> float:
     """Return the seconds that a command may take."""
-    waits = command.verb in (*WAITING, "proxy") or any(map(command.has, ("watch", "watch-only", "follow", "wait")))
+    waits = command.verb in (*WAITING, "proxy") or is_watch(command) or command.has("wait")
     return WAITING_SECONDS if waits else SECONDS
 
 

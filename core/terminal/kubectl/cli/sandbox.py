@@ -45,7 +45,7 @@ from core.terminal.kubectl.threads import in_thread
 
 Write = Callable[[bytes], Awaitable[None]]
 
-RUNNING_MAX = 48  # at once, of all terminals of a process: each of a class may have a `get -w` open
+RUNNING_MAX = 48  # in all web processes of a host
 RUNNING_PER_USER_MAX = 8  # in one cluster
 DELAYED_MAX = 12  # of all clusters with an overloaded API server, where every command takes seconds
 CACHES_MAX = 256  # clusters whose discovery documents are kept between commands
@@ -68,8 +68,8 @@ _delayed = SharedCounts("delayed-sandboxes")
 """The same for those that wait for an overloaded API server."""
 
 
-class TooManyDelayed(Refused):
-    """The remaining sandboxes are reserved for clusters whose API server is not overloaded."""
+class NoFreeSandbox(Refused):
+    """The command has not started, because all sandboxes that it may use are taken."""
 
 
 class BaseSandbox:
@@ -204,18 +204,26 @@ def cache_root() -> Path:
 
 @asynccontextmanager
 async def open_sandbox(
-    process: Process, namespace: str = "default", credentials: Credentials | None = None, *, is_delayed: bool = False
+    process: Process,
+    namespace: str = "default",
+    credentials: Credentials | None = None,
+    *,
+    is_delayed: bool = False,
+    keep_free: int = 0,
 ) -> AsyncIterator[Sandbox]:
-    """Create the sandbox of one command, and remove it afterwards. Raises Refused, ApiError."""
+    """Create the sandbox of one command, and remove it afterwards. Raises NoFreeSandbox, Refused, ApiError.
+
+    The command cannot have one of the last `keep_free` sandboxes.
+    """
     acting = None
     if credentials is not None:
         acting = await in_thread(lambda: authenticate(Client.of(process.cluster, process.login), credentials))
     owner = process.cluster.pk, process.login
     if is_delayed and _delayed.total() >= DELAYED_MAX:
-        raise TooManyDelayed(tr(TOO_MANY, most=DELAYED_MAX))
-    for running, most in ((_running.total(), RUNNING_MAX), (_running[owner], RUNNING_PER_USER_MAX)):
+        raise NoFreeSandbox(tr(TOO_MANY, most=DELAYED_MAX))
+    for running, most in ((_running.total(), RUNNING_MAX - keep_free), (_running[owner], RUNNING_PER_USER_MAX)):
         if running >= most:
-            raise Refused(tr(TOO_MANY, most=most))
+            raise NoFreeSandbox(tr(TOO_MANY, most=most))
     _running.add(owner, 1)
     if is_delayed:
         _delayed.add(owner, 1)

@@ -32,6 +32,7 @@ case "$1 $2" in
   "create /"*) mkdir -p "$2/templates" "$2/charts"; echo chart > "$2/Chart.yaml"; echo notes > "$2/templates/NOTES.txt" ;;
   "package "*) echo archive > "${3#--destination=}/demo-0.1.0.tgz" ;;
 esac
+case "$*" in "get namespaces "*--watch*) echo "$$"; exec sleep 3600 ;; esac
 echo "$@" >&2
 """
 

@@ -9,9 +9,7 @@ from core.lib.apimachinery.clienttime import all_to_client_time
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import Resource
-from core.lib.language import marked, tr
 from core.terminal.kubectl.cli.invocation import Failed, Invocation, Notice, Output, raise_all
-from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.cli.output import TABLE_FORMATS, object_printer
 from core.terminal.kubectl.cli.tables import Printer
 from core.terminal.kubectl.cli.verbs.raw import get_raw
@@ -27,9 +25,6 @@ ONE_NAME = (
 NO_LABELS = "error: --show-labels option cannot be used with {form} printer"
 NOT_SORTED = "warning: --watch or --watch-only requested, --sort-by will be ignored\n"
 EVENTS_NEED_WATCH = "error: --output-watch-events option can only be used with --watch or --watch-only"
-NOT_WATCHED = marked(
-    "the built-in kubectl get does not support --watch with --{flag}; to use both, install kubectl on the server's PATH"
-)
 
 Found = list[tuple[Resource, Obj]]
 
@@ -130,9 +125,6 @@ def cells_of(
 def watch(call: Invocation, printer: ObjectPrinter | None) -> Output:
     """Print the current objects, and then each change."""
     command = call.command
-    for flag in ("filename", "subresource"):
-        if flag in command.flags:
-            raise Refused(tr(NOT_WATCHED, flag=flag))
     (row, names), *more = call.rows()
     if more or names[1:]:
         raise Failed(ONE_WATCH if any(other is not row for other, _ in more) else ONE_NAME)

@@ -196,6 +196,9 @@ NOT_BUILT_IN = marked(
 NO_SUCH_FLAG = marked(
     "the built-in kubectl {verb} does not support --{flag}; to use it, install kubectl on the server's PATH"
 )
+NOT_WATCHED = marked(
+    "the built-in kubectl get does not support --watch with --{flag}; to use both, install kubectl on the server's PATH"
+)
 NO_STREAM_FLAG = marked(
     "kubectl {verb} does not support --{flag} in this terminal; use kubectl on your own computer for it"
 )
@@ -220,6 +223,8 @@ def check_supported(command: Command) -> None:
     for flag in command.flags:
         if flag not in (*BUILT_IN[name].flags.split(), *EVERYWHERE):
             raise Refused(tr(NO_STREAM_FLAG if uses_streams(command) else NO_SUCH_FLAG, flag=flag, verb=name))
+        if name == "get" and flag in ("filename", "subresource") and any(map(command.has, ("watch", "watch-only"))):
+            raise Refused(tr(NOT_WATCHED, flag=flag))
 
 
 def find_command(command: Command) -> tuple[str, tuple[str, ...]]:

@@ -1,0 +1,43 @@
+"""Shares the sandboxes between commands, and lets the built-in kubectl run a command that gets none."""
+
+from collections.abc import Awaitable, Callable
+from typing import TypeVar
+
+from core.terminal.kubectl.cli import sandbox
+from core.terminal.kubectl.cli.arguments import Command
+from core.terminal.kubectl.cli.verbs.table import check_supported, find_command
+from core.terminal.kubectl.errors import Refused
+
+T = TypeVar("T")
+
+
+async def real_or_built_in(real: Awaitable[T], built_in: Callable[[], Awaitable[T]]) -> T:
+    """Return the result of `real`, or that of `built_in` if no sandbox is free. Raises NoFreeSandbox if neither runs."""
+    try:
+        return await real
+    except sandbox.NoFreeSandbox as refusal:
+        try:
+            return await built_in()
+        except Refused:  # its advice to install kubectl would be wrong
+            raise refusal from None
+
+
+def sandboxes_to_keep_free(command: Command) -> int:
+    """A watch leaves a third of the sandboxes to other commands. A command that is built in leaves another third."""
+    thirds = is_watch(command) + _is_fully_built_in(command)
+    return thirds * (sandbox.RUNNING_MAX // 3)
+
+
+def is_watch(command: Command) -> bool:
+    """Return whether a command only follows changes, which it may do for an hour."""
+    name, _ = find_command(command)
+    return name in ("wait", "rollout status") or any(map(command.has, ("watch", "watch-only", "follow")))
+
+
+def _is_fully_built_in(command: Command) -> bool:
+    """The built-in kubectl supports only a part of Go templates and of `--raw`."""
+    try:
+        check_supported(command)
+    except Refused:
+        return False
+    return not (command.has("raw") or command.has("template") or "template" in command.value("output"))
