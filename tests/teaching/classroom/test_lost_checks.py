@@ -1,8 +1,11 @@
-"""A student's queued check survives a restart of the server."""
+"""A student's queued check survives a restart of the server, and a job that fails."""
+
+from unittest.mock import DEFAULT, patch
 
 import pytest
 
 from core.models import AssignmentWork, FrozenSubmission, LabRun, SavedCheckpoint
+from core.simulator.jobs.protocol import JobDied, JobStalled
 from core.teaching.classroom import dates
 from core.teaching.classroom.submissions import closing, contents
 from core.teaching.labs.drills import jobs
@@ -48,6 +51,23 @@ def test_the_requested_work_counts_once_even_after_the_closing(work, wall_clock,
     assert names & {"map-before", "map-after"} == {"map-before"}
     assert contents.all_files(submission)[ANSWER].data == "<i>answer-before"
     assert not SavedCheckpoint.objects.filter(why="asked").exists()
+
+
+@pytest.mark.parametrize("errors", [[JobDied], [JobStalled, JobStalled]], ids=["died", "stalled"])
+def test_a_check_whose_job_fails_counts_from_its_request(work, wall_clock, errors):
+    wall_clock.advance(600)
+    with patch.object(jobs, "judge", wraps=jobs.judge, side_effect=[*errors, DEFAULT]):
+        for _ in range(3):
+            closing.freeze_due()
+    assert AssignmentWork.objects.get().point_history == [[work.requested, 3]]
+    assert result_of(LabRun.objects.get()).checks == 1
+
+
+def test_a_check_whose_job_always_dies_ends_and_needs_review(work):
+    with patch.object(jobs, "judge", side_effect=JobDied) as judge:
+        assert "The check could not be evaluated" in column(work)
+    assert judge.call_count == 2
+    assert AssignmentWork.objects.get().needs_review
 
 
 def test_another_attempt_waits_for_the_check(work):

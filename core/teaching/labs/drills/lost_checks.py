@@ -1,4 +1,4 @@
-"""Queues a student's check again after a restart has emptied the queue."""
+"""Queues a student's check again after a restart has emptied the queue, or after its job has stalled."""
 
 from functools import partial
 

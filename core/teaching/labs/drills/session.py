@@ -16,6 +16,7 @@ from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
+from core.simulator.jobs.protocol import JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import Mark
@@ -30,6 +31,7 @@ from core.teaching.labs.drills.verdict import Expectations, Verdict
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.records import Record, gains_of, record_of, share_of
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runner.jobs import with_retry
 from core.teaching.labs.runner.virtual_cluster import state_of
 from core.teaching.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
 from core.teaching.labs.runs.policy import CLOSED, DEBRIEF_HELD, Policy, policy_of_cluster
@@ -260,6 +262,8 @@ class DrillSession:
             verdict = self.evaluate(state)
         except jobs.JobFailed as error:
             logger.warning("cannot check the drill %s: %s", self.run.lab, error)
+            if isinstance(error, JobStalled) and queued_checkpoint(self.run):
+                return NOT_EVALUATED  # `lost_checks` queues the stored request again
             verdict = Verdict(NOT_EVALUATED)
         with turn(), transaction.atomic():
             row = LabRun.objects.select_for_update().only("edition").filter(pk=self.run.pk).first()
@@ -277,6 +281,9 @@ class DrillSession:
 
     def evaluate(self, state: Checkpoint) -> Verdict:
         """Return the verdict on a copy of the cluster, and store nothing. Raises JobFailed."""
+        return with_retry(partial(self._evaluate_once, state))
+
+    def _evaluate_once(self, state: Checkpoint) -> Verdict:
         key = self.signing_key()
         state = replace(state, cluster=state.cluster.with_values(signing_key=key))  # an exam's copy has none
         own, restored = without_instructor(self.run, state, jobs.call)

@@ -21,7 +21,6 @@ logger = logging.getLogger(__name__)
 
 Outcome = ExamTask.Outcome
 UNDECIDED = (Outcome.OPEN, Outcome.WAITING)
-TRIES = 2
 
 
 def grade(task_id: int) -> None:
@@ -88,14 +87,13 @@ def _check(task: ExamTask, session: DrillSession, snapshot: bytes) -> Verdict:
 
 def _evaluate(session: DrillSession, state: Checkpoint) -> Verdict:
     """Raises JobStalled."""
-    for _ in range(TRIES):
-        try:
-            return session.evaluate(state)
-        except JobStalled:
-            raise
-        except JobFailed as error:
-            logger.warning("Cannot check the drill %s: %s", session.run.lab, error)
-    return Verdict(NOT_EVALUATED)
+    try:
+        return session.evaluate(state)
+    except JobStalled:
+        raise
+    except JobFailed as error:
+        logger.warning("Cannot check the drill %s: %s", session.run.lab, error)
+        return Verdict(NOT_EVALUATED)
 
 
 def outcome_of(task: ExamTask, verdict: Verdict) -> str:

@@ -37,6 +37,7 @@ from core.teaching.labs.game_days.measuring import chaos_experiment, faults_of, 
 from core.teaching.labs.game_days.replicas import average_cpu, ready_replicas, versions_of
 from core.teaching.labs.game_days.step import Experiment
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runner.jobs import with_retry
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.teacher_undo import without_instructor
 
@@ -96,14 +97,17 @@ def queue_measurement(
 ) -> None:
     """Measure the checkpoint of a run in the background, and store the result, or `failure` if there is none."""
 
+    def measure_checkpoint() -> Result | ApplicationResult:
+        state = checkpoints.opened(SavedCheckpoint.objects.get(pk=run.checkpoint, cluster=session.run.cluster_id))
+        state, _ = without_instructor(session.run, state, jobs.call)
+        return measure_state(state)
+
     def store_result() -> None:
         unmeasured = ExperimentRun.objects.filter(pk=run.pk, outcome__isnull=True)
         if not unmeasured.exists():
             return
         try:
-            state = checkpoints.opened(SavedCheckpoint.objects.get(pk=run.checkpoint, cluster=session.run.cluster_id))
-            state, _ = without_instructor(session.run, state, jobs.call)
-            result = measure_state(state)
+            result = with_retry(measure_checkpoint)
         except JobStalled:
             return  # `settle` queues the run again
         except (jobs.JobFailed, BadFile, SavedCheckpoint.DoesNotExist) as error:

@@ -1,5 +1,6 @@
 """Runs the set-ups, checks and proofs of exercises as jobs. Each function blocks the calling thread."""
 
+import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from contextvars import ContextVar
@@ -10,8 +11,11 @@ from django.utils.module_loading import import_string
 
 from core.simulator.jobs import client
 from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobCanceled, JobStalled
 from core.simulator.jobs.protocol import JobFailed as JobFailed
 from core.teaching.labs.kinds import paths_of
+
+logger = logging.getLogger(__name__)
 
 T = TypeVar("T")
 
@@ -48,6 +52,20 @@ def call_deferred(function: Callable[..., T], get_arguments: Callable[[], tuple[
     if isinstance(result, Exception):
         raise JobFailed(str(result))
     return result
+
+
+def with_retry(evaluate: Callable[[], T]) -> T:
+    """Call a function that grades work, and call it once more if one of its jobs fails. Raises JobFailed.
+
+    A stalled job is not repeated here: the server is too busy, so the caller leaves the work queued.
+    """
+    try:
+        return evaluate()
+    except (JobStalled, JobCanceled):
+        raise
+    except JobFailed as error:
+        logger.warning("Repeating a job that failed: %s", error)
+    return evaluate()
 
 
 def prepare() -> None:

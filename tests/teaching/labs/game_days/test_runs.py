@@ -4,7 +4,7 @@ import shutil
 from dataclasses import asdict, replace
 from functools import cache
 from math import ceil
-from unittest.mock import patch
+from unittest.mock import DEFAULT, patch
 
 import pytest
 
@@ -13,7 +13,7 @@ from core.models import ChaosExperiment, Component, ExperimentRun, LabRun
 from core.simulator.engine.injection import chaos
 from core.simulator.engine.injection.dispatch import do
 from core.simulator.engine.loop.clock_changes import skip_to
-from core.simulator.jobs.protocol import JobStalled
+from core.simulator.jobs.protocol import JobDied, JobStalled
 from core.teaching.classroom import assignments, courses, dates, gradebook, roster, step_checks
 from core.teaching.classroom.submissions.contents import objects_of
 from core.teaching.labs.course.topics import topics
@@ -244,4 +244,12 @@ def test_a_stalled_measurement_is_repeated(client):
     assert ExperimentRun.objects.get().outcome is None
     learner.column()
     checks.wait(LabRun.objects.get().pk)
+    assert ExperimentRun.objects.get().outcome["problems"] == []
+
+
+def test_a_measurement_whose_job_dies_is_repeated(client):
+    learner = Learner(client, client.post("/labs/short/").url)
+    with patch.object(jobs, "call", wraps=jobs.call, side_effect=[JobDied, DEFAULT]):
+        learner.do("start-experiment")
+        checks.wait(LabRun.objects.get().pk)
     assert ExperimentRun.objects.get().outcome["problems"] == []
