@@ -15,6 +15,7 @@ REQUEST, ENTER, COMPLETE = b"\0", b"\n", b"\t"
 """Between keys, the page's terminal can send REQUEST, a JSON string, and then what to do with that text."""
 WINDOW = 128 << 10  # bytes that may wait at each stage of a stream, in each direction
 CLUSTER_STREAMS_MAX, INSTANCE_STREAMS_MAX = 64, 400
+BUSY_STREAMS_MAX = 4  # of a cluster, while half of the streams of its web process are in use
 NO_HOST = "pod {name} does not have a host assigned"
 
 

@@ -6,12 +6,15 @@ from contextlib import AsyncExitStack, closing
 
 import pytest
 from asgiref.sync import sync_to_async
+from channels.routing import URLRouter
+from channels.testing import WebsocketCommunicator
 
 from core.lib.instance.peers import Peers
 from core.lib.instance.sockets import private_directory
 from core.models import AssignmentWork
 from core.terminal.workstation.workstation import _workstations
 from core.web.dashboard import socket_guard
+from core.web.dashboard.routing import SOCKETS
 from core.web.dashboard.terminal import base, relay
 from tests.support.teaching.classroom.people import gather
 from tests.support.teaching.classroom.rate_limits import nobody_was_here  # noqa: F401
@@ -49,6 +52,17 @@ async def test_a_relayed_terminal_keeps_the_workstation_and_counts_once(monkeypa
             assert len(relay._tasks) == 2
             assert await output(reloaded, "cat /tmp/note") == "kept\n"
             assert await output(reloaded, "wc -c", ("x" * 999 + "\n") * 400) == "400000\n"
+
+
+async def test_a_cluster_gets_two_terminals_when_other_clusters_have_taken_all(monkeypatch):
+    monkeypatch.setattr(base, "OPEN_MAX", 1)
+    await sync_to_async(World)("lab", workers=0)
+    with base._open.counting("other"):
+        async with connected("lab", "terminal"), connected("lab", "terminal"):
+            third = WebsocketCommunicator(URLRouter(SOCKETS), "/ws/clusters/lab/terminal/")
+            await third.connect(30)
+            assert (await third.receive_output(30))["code"] == base.TOO_MANY
+            await third.disconnect()
 
 
 async def test_a_students_silent_job_ends_with_the_permission(settings, monkeypatch):

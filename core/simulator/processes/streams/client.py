@@ -12,7 +12,16 @@ import orjson
 import redis.asyncio
 
 from core.lib.kube.errors import TooManyRequests, Unavailable
-from core.lib.kube.streams import CLUSTER_STREAMS_MAX, INSTANCE_STREAMS_MAX, STDIN, WINDOW, End, Output, Target
+from core.lib.kube.streams import (
+    BUSY_STREAMS_MAX,
+    CLUSTER_STREAMS_MAX,
+    INSTANCE_STREAMS_MAX,
+    STDIN,
+    WINDOW,
+    End,
+    Output,
+    Target,
+)
 from core.simulator.processes.streams.frames import (
     PING_EVERY,
     SILENCE_MAX,
@@ -145,8 +154,10 @@ class Bridge:
         """Open a stream. Raises ApiError."""
         if len(self.streams) >= INSTANCE_STREAMS_MAX:
             raise TooManyRequests(TOO_MANY.format(who="an instance", count=INSTANCE_STREAMS_MAX))
-        if sum(each.cluster_id == cluster_id for each in self.streams.values()) >= CLUSTER_STREAMS_MAX:
-            raise TooManyRequests(TOO_MANY.format(who="a cluster", count=CLUSTER_STREAMS_MAX))
+        is_busy = len(self.streams) >= INSTANCE_STREAMS_MAX // 2
+        most = BUSY_STREAMS_MAX if is_busy else CLUSTER_STREAMS_MAX
+        if sum(each.cluster_id == cluster_id for each in self.streams.values()) >= most:
+            raise TooManyRequests(TOO_MANY.format(who="a cluster", count=most))
         stream = RemoteStream(self, cluster_id, next(self._numbers) % (1 << 32))
         self.streams[stream.number] = stream
         if self._listener is None:

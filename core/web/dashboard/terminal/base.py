@@ -25,10 +25,11 @@ from core.web.dashboard.feed.consumers import UNKNOWN_CLUSTER
 from core.web.dashboard.terminal.relay import DISCONNECT, Message, Relay, claim_or_relay
 
 OPEN_MAX = 500  # terminals of a host: two for each student of the largest class, and some
+GUARANTEED = 2  # terminals that a cluster gets even past that limit: one for a watch, and one for commands
 TOO_MANY = 4429  # close code
 HEARTBEAT_SECONDS = 5.0
 
-_open = SharedCounts("terminals")
+_open = SharedCounts("terminals")  # by cluster name
 
 
 class SessionConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
@@ -52,10 +53,11 @@ class SessionConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         """Start a session, if the host has room for another one."""
         await self.accept()
         if "relayed" not in self.scope:  # otherwise, the process that has the socket counts it
-            if _open.total() >= OPEN_MAX:
+            name = self.scope["url_route"]["kwargs"]["name"]
+            if _open.total() >= OPEN_MAX and _open[name] >= GUARANTEED:
                 await self.close(TOO_MANY)
                 return
-            self.resources.enter_context(_open.counting())
+            self.resources.enter_context(_open.counting(name))
         await self.start_session()
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:

@@ -98,6 +98,16 @@ async def test_output_is_not_sent_if_its_effects_cannot_be_saved(bridge, monkeyp
     assert await stream.read() == End(error=WORKER_LOST)
 
 
+async def test_one_cluster_cannot_take_all_streams(bridge, monkeypatch):
+    monkeypatch.setattr(client, "INSTANCE_STREAMS_MAX", 5)
+    streams = [await bridge.open(1, CAT) for _ in range(4)]
+    with pytest.raises(ApiError, match="a cluster can have 4 open streams"):
+        await bridge.open(1, CAT)
+    streams.append(await bridge.open(2, CAT))
+    for stream in streams:
+        stream.close()
+
+
 async def test_an_instance_has_a_limit_of_streams(bridge, monkeypatch):
     monkeypatch.setattr(client, "INSTANCE_STREAMS_MAX", 1)
     first = await bridge.open(1, CAT)
