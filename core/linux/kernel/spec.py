@@ -62,6 +62,7 @@ class Spec:
     reserve         returns whether the cluster can store that many more bytes of files
     settings        the Pod's `cluster-viz.dev/` annotations
     replaced_builtins  shell builtins in whose place the executable of the same name runs
+    explains_missing_programs  whether a notice of the simulator follows "command not found"
     root            on a node, the file system that takes the place of the writable layer
     blocked_calls   by seccomp, each with its error number;  unreadable, unwritable  path patterns that AppArmor denies
     unprivileged_port_start   returns the first port that needs no CAP_NET_BIND_SERVICE
@@ -94,6 +95,7 @@ class Spec:
     reserve: Callable[[int], bool] = lambda size: True
     settings: Mapping[str, float] = field(default_factory=dict)
     replaced_builtins: frozenset[str] = frozenset()
+    explains_missing_programs: bool = field(default=False, kw_only=True)
     root: Mount | None = None
     blocked_calls: Mapping[str, int] = field(default_factory=dict)
     unreadable: Sequence[str] = ()

@@ -3,6 +3,7 @@
 import re
 import tomllib
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
@@ -137,3 +138,12 @@ def _matches(path: str, patterns: Iterable[str]) -> bool:
 @cache
 def _table() -> dict[str, Any]:
     return tomllib.loads(Path(__file__).with_suffix(".toml").read_text(encoding="utf-8"))
+
+
+def explain_missing_program(system: System, command: str) -> None:
+    """Say that the simulator lacks a command, unless the real system would lack it too, as a container's image does."""
+    if system.spec.explains_missing_programs and command and "/" not in command:
+        with suppress(SystemCallError):
+            system.print(
+                f"cluster-viz: no simulated program named {command} is on the PATH; enter help for an overview", 2
+            )

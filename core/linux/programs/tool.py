@@ -9,7 +9,7 @@ from typing import Any, NoReturn, TypeVar
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.spec import BUSYBOX
-from core.linux.programs.omitted_files import explain_missing_file
+from core.linux.programs.omitted_files import explain_missing_file, explain_missing_program
 
 T = TypeVar("T")
 BUSYBOX_BANNER = "BusyBox v1.37.0 (2024-09-26 21:31:42 UTC) multi-call binary."
@@ -75,7 +75,10 @@ class Tool:
     def cannot_run(self, command: str, error: SystemCallError, gnu: str = FAILED_TO_RUN) -> NoReturn:
         """End because another command did not start."""
         status = NOT_FOUND if error.errno == Errno.ENOENT else CANNOT_EXECUTE
-        self.fail(f"can't execute '{command}': {error}", f"{gnu}'{command}': {error}", status)
+        self.complain(f"can't execute '{command}': {error}", f"{gnu}'{command}': {error}")
+        if status == NOT_FOUND:
+            explain_missing_program(self.system, command)
+        self.system.exit(status)
 
     def loop(self, **initial: Any) -> Iterator[dict[str, Any]]:
         """Like `System.loop`, and carry `kept` along."""

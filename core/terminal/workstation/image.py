@@ -54,6 +54,7 @@ def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str], mounts: I
         groups=(UID,),
         capabilities=frozenset({"CAP_CHOWN", "CAP_DAC_OVERRIDE", "CAP_FOWNER", "CAP_KILL"}),
         replaced_builtins=REPLACED_BUILTINS,
+        explains_missing_programs=True,
     )
 
 

@@ -55,6 +55,15 @@ TRANSCRIPT = [
     (f"echo '{LIMITS}' | kubectl create -f -; kubectl describe limits a", r"\nContainer +cpu +- +2 +2 +2 +-\n", 0),
     ("curl -sk $(kubectl cluster-info | grep -om1 'https.*')/version", "gitVersion", 0),
     ("kubectl get pods -n kube-system", "kubeadm layout.\nNo resources found", 0),
+    *[
+        (name, f"^bash: {name}: command not found\ncluster-viz: .* named {name} ", 127)
+        for name in ("python3", "file", "htop", "k9s", "terraform")
+    ],
+    ("sudo htop", "command not found\ncluster-viz: .* named htop ", 1),
+    ("env python3", "\ncluster-viz: .* named python3 ", 127),
+    ("htop 2>/dev/null || command -v htop || echo absent", "^absent\n$", 0),
+    ("./htop", "No such file or directory\n$", 127),
+    ("kubectl exec web -- sh -c htop 2>&1 | grep -c cluster-viz", "^0\n$", 1),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),

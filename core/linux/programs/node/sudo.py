@@ -5,6 +5,7 @@ from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import EXECUTE
 from core.linux.kernel.processes import DEFAULT_PATH
 from core.linux.programs.accounts import read_accounts
+from core.linux.programs.omitted_files import explain_missing_program
 from core.linux.programs.options import parse
 from core.linux.programs.tool import Tool, program, with_fallback
 
@@ -38,4 +39,5 @@ def main(tool: Tool, system: System) -> None:
     try:
         with_fallback(lambda argv: system.exec(argv, env), command)
     except SystemCallError:
-        tool.fail(f"{command[0]}: command not found")
+        tool.complain(f"{command[0]}: command not found")
+        explain_missing_program(system, command[0])

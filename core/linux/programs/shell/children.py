@@ -6,6 +6,7 @@ from typing import Any
 from core.linux.kernel.calls.processes import Descriptors
 from core.linux.kernel.errors import SIGNALED, Errno, Signal, SystemCallError
 from core.linux.kernel.processes import DEFAULT_PATH
+from core.linux.programs.omitted_files import explain_missing_program
 from core.linux.programs.shell import variables
 from core.linux.programs.shell.flavors import BASH, CANNOT_FORK, DASH, NOT_FOUND, ShellError
 from core.linux.programs.shell.limits import JOBS_MAX
@@ -202,6 +203,8 @@ def report_launch_error(shell: Shell, command: str, error: SystemCallError) -> i
     elif is_missing:
         message = f"{command}: not found" if shell.builtin else NOT_FOUND.of(shell.flavor, command)
     shell.complain(message)
+    if is_missing:
+        explain_missing_program(shell.system, command)
     return MISSING if is_missing else CANNOT_EXECUTE
 
 
