@@ -149,9 +149,11 @@ def rows_then(model: type[M], cluster: Cluster, then: Then) -> list[M]:
     """The rows of a small table, which are noted under the names they go by."""
     rows = {str(row): row for row in model._default_manager.filter(cluster=cluster)}
     for name, was in rows_as_of(cluster.pk, then.seq, model._meta.model_name or "").items():
-        rows.pop(name, None)
+        current = rows.pop(name, None)
         if was is not None:
             rows[name] = model(**was)
+            if current is not None:  # in a copy of a cluster, the journal has the IDs of the original
+                rows[name].pk = current.pk
     return sorted(rows.values(), key=attrgetter("pk"))
 
 
