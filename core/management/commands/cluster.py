@@ -5,12 +5,11 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError
-from django.utils import translation
 
 from core.journal.actors import COMMAND_LINE, author
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
-from core.lib.language import ENGLISH, LANGUAGES, speaking
+from core.lib.language import ENGLISH, LANGUAGES
 from core.management.commands._command import NAME_HELP, ClusterCommand, command_errors, named, outside_drill, save
 from core.models import Cluster
 from core.simulator.engine.clock import SPEEDS, WallClock
@@ -20,6 +19,8 @@ from core.simulator.engine.lifecycle import suspension
 from core.simulator.engine.lifecycle.addresses import web_url
 from core.simulator.engine.lifecycle.kubeconfigs import export_line
 from core.simulator.engine.loop import control
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed
 from core.simulator.processes.wakeups import line
 from core.terminal.kits.attachment import kit_configmaps, missing_kit_notice
 from core.terminal.kits.kit import read_kit
@@ -226,15 +227,19 @@ class Command(ClusterCommand):
         return f"cluster {options['name']} exported to {options['file']} ({len(content):,} bytes)"
 
     def record(self, options: dict[str, Any]) -> str:
-        from core.web.dashboard.recording.page import recording_of  # slow to import, and no other verb needs them
+        from core.web.dashboard.recording import jobs  # slow to import, and no other verb needs them
         from core.web.dashboard.recording.period import period_of
 
         period = period_of(outside_drill(options["name"]), options["start"], options["end"])
         self.stdout.write(f"recording {period.end - period.start:.0f} s of cluster time...")
-        with speaking(options["language"]), translation.override(options["language"]):
-            content = recording_of(period)
+        with command_errors(JobFailed):
+            content = jobs.record(JobClient(jobs.KIND), period, options["language"], self._show_percent)
         save(options["file"], content)
         return f"cluster {options['name']} recorded in {options['file']} ({len(content):,} bytes)"
+
+    def _show_percent(self, percent: int) -> None:
+        if self.stdout.isatty():
+            self.stdout.write(f"{percent}%", ending="\r")
 
     def open(self, options: dict[str, Any]) -> str:
         with options["file"].open("rb") as file:

@@ -17,6 +17,7 @@ from core.simulator.jobs.protocol import (
     TIMEOUT,
     JobCanceled,
     JobDied,
+    JobFailed,
     JobStalled,
     Reply,
     Request,
@@ -74,6 +75,18 @@ class JobClient:
                     positions.publish(0)
         logger.warning("Cannot reach the job server: %s", problem)
         raise JobStalled(NO_PROGRESS)
+
+    def file(self, get_arguments: Callable[[], tuple[Any, ...]], on_progress: Callable[[int], object]) -> bytes:
+        """Run a job that sends its progress as numbers, and then a file or an error. Raises JobFailed."""
+        content = b""
+        for result in self.results(get_arguments):
+            if isinstance(result, JobFailed):
+                raise result
+            if isinstance(result, int):
+                on_progress(result)
+            else:
+                content = result
+        return content
 
     def _replies(self, connection: Connection) -> Iterator[tuple[Reply, Any]]:
         """Yield positions and results. A slow job is waited for as long as it sends heartbeats."""

@@ -34,6 +34,7 @@ _EXERCISE = "core.teaching.labs.runner.jobs.run_job"
 _APPLICATION = "core.teaching.labs.game_days.own_application.measuring.measure"
 _DEMO = "core.teaching.labs.demos.jobs.run_job"
 _FIX = "core.analysis.incidents.fixes.search.search"
+_RECORDING = "core.web.dashboard.recording.jobs.run_job"
 _WARM_EXERCISES = "core.teaching.labs.runner.jobs.warm_up"
 _WARM_SCHEMAS = "core.lib.kube.definitions.definitions"
 _WARM_PAGES = "core.web.dashboard.preloading.preload"
@@ -46,6 +47,7 @@ KINDS = {
     "cause-test": Kind("core.analysis.incidents.undo.try_undo", 2, _WARM_SCHEMAS, can_refuse=True),
     "fix": Kind(_FIX, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
     "replay": Kind("core.web.reports.work.recording", 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True, is_awaited=True),
+    "recording": Kind(_RECORDING, 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True, is_awaited=True),
     "demo": Kind(_DEMO, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
     "proofs": Kind(_EXERCISE, 2, _WARM_EXERCISES, PROOFS_CPU_MAX, is_awaited=True),
     "game-day-report": Kind(_APPLICATION, 3, _WARM_SCHEMAS, REPORT_CPU_MAX),

@@ -9,6 +9,7 @@ from core.simulator.processes.shared_state import shared
 POSITION_SECONDS = 20  # after which other web processes forget a position
 QUEUE, ATTEMPT = "position", "attempt"  # in the queue, and among the attempts of a running search
 SCENE = "scene"  # of a demo that is being exported
+PERCENT = "percent"  # of a recording that is being created
 
 _key: ContextVar[str] = ContextVar("position_key", default="")
 _positions: dict[str, int] = {}

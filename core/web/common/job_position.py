@@ -21,7 +21,7 @@ def browser_key(request: HttpRequest) -> str:
 @never_cache
 def job_position(request: HttpRequest) -> HttpResponse:
     """Return the job's position or progress as a sentence, or an empty response."""
-    kinds = positions.QUEUE, positions.ATTEMPT, positions.SCENE
+    kinds = positions.QUEUE, positions.ATTEMPT, positions.SCENE, positions.PERCENT
     context = {kind: positions.get(browser_key(request), kind) for kind in kinds}
     text = render_to_string("dashboard/job_position.html", context)
     return HttpResponse(text.strip(), "text/plain; charset=utf-8")

@@ -1,5 +1,6 @@
 // @ts-check
-// Downloads a recording. That takes seconds, so the form shows that it is waiting, and then the result.
+// Downloads a recording. That takes seconds, so the form shows the progress, and then the result.
+import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('record'));
@@ -23,7 +24,9 @@ form.addEventListener('submit', async (event) => {
   event.preventDefault();
   if (!progress.hidden) return;
   progress.hidden = false;
-  status.textContent = tr('Creating the recording…');
+  const position = document.createElement('span');
+  status.replaceChildren(tr('Creating the recording…'), ' ', position);
+  showJobPosition(() => position.isConnected, position);
   status.textContent = await download().catch(() =>
     tr('The server did not send the recording. Reload the page and try again.'),
   );

@@ -13,15 +13,7 @@ KIND = "demo"
 
 def play_script(client: JobClient, path: Path, language: str | None, on_scene: Callable[[int], object]) -> bytes:
     """Return the exported page. Without a language, only check that the script plays. Raises JobFailed."""
-    page = b""
-    for result in client.results(lambda: (path.absolute(), language)):
-        if isinstance(result, JobFailed):
-            raise result
-        if isinstance(result, int):
-            on_scene(result)
-        else:
-            page = result
-    return page
+    return client.file(lambda: (path.absolute(), language), on_scene)
 
 
 def run_job(path: Path, language: str | None) -> bytes | JobFailed:

@@ -3,6 +3,7 @@
 import gzip
 import secrets
 from base64 import b64encode
+from collections.abc import Callable
 from typing import Any
 
 import orjson
@@ -18,23 +19,28 @@ from core.web.dashboard.history.document import standalone, translated
 from core.web.dashboard.incident_reports import pane_html
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording import assets
-from core.web.dashboard.recording.explanations import explanations_of
+from core.web.dashboard.recording.explanations import explanations_of, turning_points
 from core.web.dashboard.recording.parts import parts_of
 from core.web.dashboard.recording.redaction import confidential_values, redacted
 
 STEP = 0.01  # seconds in a batch: as fine as the times that History selects
 
 
-def content_of(period: Period) -> Any:
+def content_of(period: Period, on_percent: Callable[[int], object] = lambda _: None) -> Any:
     """Return what the player reads in place of a server (`static/js/recording/content.js`)."""
     cluster, start, end = period
     server, history = server_of(cluster.pk), translated(standalone(period))
+    explanations = []
+    steps = len(turning_points(history)) + 1  # the explanations take most of the time
+    for explanation in explanations_of(period, history):
+        explanations.append(explanation)
+        on_percent(100 * len(explanations) // steps)
     content = {
         "snapshot": snapshot_then(server, start),
         "batches": list(batches_between(server, start, end, STEP)),
         "timeline": timeline_between(cluster_then(cluster, position_at(cluster, end)), start, end),
         "history": history,
-        "explanations": list(explanations_of(period, history)),
+        "explanations": explanations,
         "parts": list(parts_of(period, history)),
     }
     shareable = redacted(content, confidential_values(cluster))
@@ -43,10 +49,12 @@ def content_of(period: Period) -> Any:
     return shareable
 
 
-def recording_of(period: Period) -> bytes:
+def recording_of(period: Period, on_percent: Callable[[int], object] = lambda _: None) -> bytes:
     """Return the HTML file, in the current language."""
     context = {"menu_template": "recording/menu.html", "cluster": {"name": period.cluster.name}}
-    return standalone_page("recording/player.html", context, content_of(period), assets.ENTRY, assets.STYLES)
+    return standalone_page(
+        "recording/player.html", context, content_of(period, on_percent), assets.ENTRY, assets.STYLES
+    )
 
 
 def standalone_page(template: str, context: dict[str, Any], content: Any, entry: str, styles: str) -> bytes:

@@ -1,20 +1,29 @@
 """The form that chooses the period of a recording, and its download."""
 
+from functools import partial
+
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
-from core.lib.language import retold
+from core.lib.language import language, retold
 from core.simulator.engine.history.past import Forgotten
+from core.simulator.jobs import positions
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.protocol import JobFailed
+from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.found import cluster_named
-from core.web.common.pages import in_a_lane
+from core.web.common.pages import is_connected, waits_for_job
 from core.web.dashboard.history.document import history_of
+from core.web.dashboard.recording.jobs import KIND, record
 from core.web.dashboard.recording.period import DEFAULT_SECONDS, SECONDS_MAX, BadPeriod, period_of, stored_period
 
 INCIDENTS_MAX = 20
 
 
 @require_GET
+@ensure_csrf_cookie  # it identifies the browser that asks for the progress
 def form(request: HttpRequest, name: str) -> HttpResponse:
     """Offer the last ten minutes and the newest incidents."""
     stored = stored_period(cluster_named(name))
@@ -29,15 +38,18 @@ def form(request: HttpRequest, name: str) -> HttpResponse:
     return render(request, "recording/form.html", context)
 
 
-@in_a_lane
+@waits_for_job
 @require_GET
 def download(request: HttpRequest, name: str) -> HttpResponse:
     """Return the period between `?from=` and `?to=` as a file."""
-    from core.web.dashboard.recording.page import recording_of  # on first use, like the panels
-
+    client = JobClient(KIND, requester_for(visitor_of(request)), is_connected)
+    publish = partial(positions.publish, kind=positions.PERCENT)
     try:
-        content = recording_of(period_of(cluster_named(name), request.GET.get("from", ""), request.GET.get("to", "")))
-    except (BadPeriod, Forgotten) as error:
+        period = period_of(cluster_named(name), request.GET.get("from", ""), request.GET.get("to", ""))
+        content = record(client, period, language(), publish)
+    except (BadPeriod, Forgotten, JobFailed) as error:
         return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", 400)
+    finally:
+        publish(0)
     headers = {"Content-Disposition": f'attachment; filename="{name}.html"', "Cache-Control": "no-store"}
     return HttpResponse(content, headers=headers)

@@ -9,9 +9,14 @@ import orjson
 import pytest
 from django.core.management import CommandError, call_command
 
+from core.models import Cluster, LabRun
 from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.jobs import positions
+from core.web.common.job_position import browser_key
 from core.web.dashboard.feed import replay
 from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.page import content_of
+from core.web.dashboard.recording.period import period_of
 from core.web.dashboard.recording.redaction import redacted
 from tests.support.web.dashboard.history.incident import HOST_PATH, MARKUP, PASSWORD, TOKEN, incident
 from tests.support.web.dashboard.routes.policies import POLICIES
@@ -44,6 +49,24 @@ def test_redaction_keeps_names_and_drops_text_that_it_cannot_check():
     content = [{"word": "info", "say": "informer at info"}, {"k": "request", "message": "x"}, {"error": "/a/b.py"}]
     expected = [{"word": "info", "say": "informer at •••"}, {"k": "request", "message": ""}, {"error": "•••"}]
     assert redacted(content, {"info"}) == expected
+
+
+def test_job_reports_its_progress_and_records_what_the_cluster_shows(client, monkeypatch):
+    LabRun.objects.create(cluster=incident().cluster, lab="why-three", fog={"scheduler": "later"})
+    shown, publish = [], positions.publish
+
+    def publish_and_poll(*arguments, **options):
+        publish(*arguments, **options)
+        shown.append(client.get("/job-position").text)
+
+    client.get("/clusters/demo/record/")
+    monkeypatch.setattr(positions, "publish", publish_and_poll)
+    with positions.published_as(browser_key(client.get("/job-position").wsgi_request)):
+        page = client.get(URL, {"from": "50", "to": "2:00"}).text
+    assert len({text for text in shown if "percent complete" in text}) > 2
+    assert shown[-1] == ""
+    expected = content_of(period_of(Cluster.objects.get(name="demo"), "50", "2:00"))
+    assert orjson.loads(payload_of(page))["content"] == orjson.loads(orjson.dumps(expected))
 
 
 def test_command_writes_the_period_in_a_language(tmp_path):
