@@ -15,7 +15,7 @@ from core.web.dashboard.manual.files import README, address_of, page_names, path
 from core.web.dashboard.manual.rendering import Page, render_line, render_page
 
 CHAPTER_ROW = re.compile(r"\| \*\*(?P<title>.+)\*\* \| \|")
-PAGE_ROW = re.compile(r"\| \[(?P<title>[^]]+)\]\((?P<name>[\w/-]+\.md)\) \| (?P<topic>.+) \|")
+PAGE_ROW = re.compile(r"\| \[(?P<title>[^]]+)\]\((?P<name>[\w/-]+\.md)(?P<fragment>#[\w-]+)?\) \| (?P<topic>.+) \|")
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +45,8 @@ def contents(source: str = README) -> list[Chapter]:
         elif row := PAGE_ROW.fullmatch(line):
             topic = render_line(row["topic"], source, "")
             name = posixpath.join(posixpath.dirname(source), row["name"])
-            chapters[-1].entries.append(Entry(row["title"], address_of(name), topic))
+            address = address_of(name) + (row["fragment"] or "")
+            chapters[-1].entries.append(Entry(row["title"], address, topic))
     return [chapter for chapter in chapters if chapter.entries]
 
 
