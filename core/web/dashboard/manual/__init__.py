@@ -4,7 +4,7 @@
 - `rendering.py` turns Markdown into HTML, and `links.py` rewrites its links.
 - `pages.py` caches the rendered pages, and reads the table of contents from the README.
 - `redirects.py` has the new addresses of pages and headings that have moved.
-- `search.py` finds sections by their words.
+- `search.py` ranks sections for the terms that `query.py` takes from a question. `fulltext.py` wraps SQLite's FTS5.
 
 Start with: `views.py`.
 """

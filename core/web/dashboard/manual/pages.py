@@ -6,6 +6,7 @@ A row with a bold word starts a chapter, and the rows before the first chapter a
 
 import posixpath
 import re
+import threading
 from dataclasses import dataclass, field
 from functools import cache
 
@@ -13,7 +14,9 @@ from django.utils.safestring import SafeString
 
 from core.web.dashboard.manual.files import README, address_of, page_names, path_of
 from core.web.dashboard.manual.rendering import Page, render_line, render_page
+from core.web.dashboard.manual.search import SearchIndex
 
+_INDEX_LOCK = threading.Lock()
 CHAPTER_ROW = re.compile(r"\| \*\*(?P<title>.+)\*\* \| \|")
 PAGE_ROW = re.compile(r"\| \[(?P<title>[^]]+)\]\((?P<name>[\w/-]+\.md)(?P<fragment>#[\w-]+)?\) \| (?P<topic>.+) \|")
 
@@ -59,11 +62,6 @@ def navigation(address: str) -> list[Chapter]:
     return contents()
 
 
-def addresses_in(name: str) -> set[str]:
-    """Return the addresses of the pages that are directly in the folder `name`."""
-    return {address for address, page in page_names().items() if posixpath.dirname(page) == name}
-
-
 @cache
 def page_at(address: str) -> Page:
     """Return the page. Raises KeyError if there is none."""
@@ -74,6 +72,17 @@ def page_at(address: str) -> Page:
 def all_pages() -> list[Page]:
     """Return every page."""
     return [page_at(address) for address in page_names()]
+
+
+def search_index() -> SearchIndex:
+    """Return the index of every page. The first search builds it, and simultaneous ones wait for that."""
+    with _INDEX_LOCK:
+        return _search_index()
+
+
+@cache
+def _search_index() -> SearchIndex:
+    return SearchIndex(all_pages())
 
 
 def _read(name: str) -> str:

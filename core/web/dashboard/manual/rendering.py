@@ -20,16 +20,22 @@ from core.web.dashboard.manual.files import address_of
 from core.web.dashboard.manual.links import rewrite_links
 
 COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
+PASSAGE_ENDS = ("paragraph_close", "tr_close", "fence", "code_block", "html_block")
 
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """A heading, and the text up to the next one."""
+    """A heading, and the text up to the next one. A passage is a paragraph, a code block or a row of a table."""
 
     level: int
     heading: str
     anchor: str
-    text: str
+    passages: tuple[str, ...]
+
+    @property
+    def text(self) -> str:
+        """All passages on one line."""
+        return " ".join(self.passages)
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,8 +106,16 @@ def _sections(tokens: list[Token]) -> Iterator[Section]:
     starts = [index for index, token in enumerate(tokens) if token.type == "heading_open"]
     for start, end in pairwise([*starts, len(tokens)]):
         opening, heading, *body = tokens[start:end]
-        text = " ".join(map(_plain_text, body))
-        yield Section(int(opening.tag[1]), _plain_text(heading), str(opening.attrs["id"]), " ".join(text.split()))
+        yield Section(int(opening.tag[1]), _plain_text(heading), str(opening.attrs["id"]), tuple(_passages(body)))
+
+
+def _passages(tokens: list[Token]) -> Iterator[str]:
+    words: list[str] = []
+    for token in tokens:
+        words += _plain_text(token).split()
+        if words and token.type in PASSAGE_ENDS:
+            yield " ".join(words)
+            words = []
 
 
 def _plain_text(token: Token) -> str:

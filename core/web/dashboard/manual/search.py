@@ -1,67 +1,107 @@
-"""Finds the sections of the manual that contain every word of a query."""
+"""Ranks the sections of the manual for a question or for keywords. A section needs only one of the words.
 
-import re
-from collections.abc import Collection, Iterable
+A section's score adds its own BM25 score to that of its best passage. Without the second, one row of a long table would
+lose against any short section. `tests/web/dashboard/manual/questions.toml` shows the effect of a change to a weight.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
+from difflib import get_close_matches
 
 from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 
+from core.web.dashboard.manual.fulltext import MARK, FullTextIndex
+from core.web.dashboard.manual.query import SYNONYM_WEIGHT, WORD, Term, terms_of, topics, words_of
 from core.web.dashboard.manual.rendering import Page, Section
 
-QUERY_MAX = 100  # characters
-EXCERPT_LEAD, EXCERPT_LENGTH = 60, 220  # characters
-HEADING_SCORE, TITLE_SCORE, PHRASE_SCORE, OCCURRENCES_MAX = 10, 4, 8, 5
+SECTION_COLUMNS = {"text": 1.0, "heading": 6.0, "title": 2.0, "topic": 4.0}
+PASSAGE_COLUMNS = {"text": 1.0, "heading": 1.0, "title": 0.5}
+PASSAGE_WEIGHT = 0.7
+TERM_EXPONENT = 0.7  # below 1, so that several common words outweigh one rare word
+FOLDER_WEIGHTS = {"reference": 0.85, "internals": 0.65, "examples": 0.65}  # the guide has 1
+LISTED_LAST = ("decisions", "releases", "changelog")
+LINK_LIST = "whats-next"
+LINK_LIST_WEIGHT = 0.6
+CORRECTED_LENGTH_MIN, SIMILARITY_MIN = 5, 0.85
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A section that matches."""
+    """A section that matches, and the text around its matches."""
 
     page: Page
     section: Section
-    words: tuple[str, ...]
-
-    @property
-    def excerpt(self) -> SafeString:
-        """The text around the first match, with the words marked."""
-        text = self.section.text
-        pattern = re.compile(f"({'|'.join(map(re.escape, self.words))})", re.IGNORECASE)
-        first = pattern.search(text)
-        start = text.rfind(" ", 0, max(0, first.start() - EXCERPT_LEAD)) + 1 if first else 0
-        end = text.find(" ", start + EXCERPT_LENGTH)
-        shown = ("… " if start else "") + (text[start:] if end < 0 else f"{text[start:end]} …")
-        pieces = enumerate(pattern.split(shown))  # the odd ones are matches
-        return SafeString(
-            "".join(format_html("<mark>{}</mark>", piece) if index % 2 else escape(piece) for index, piece in pieces)
-        )
+    excerpt: SafeString
 
 
-def search(
-    query: str, pages: Iterable[Page], preferred: Collection[str], secondary: Collection[str] = ()
-) -> list[Result]:
-    """Return the best results first. The addresses in `preferred` lead, and those in `secondary` follow them."""
-    words = tuple(dict.fromkeys(query.lower().split()))
-    scored = [
-        ((page.address in preferred, page.address in secondary, score), Result(page, section, words))
-        for page in pages
-        for section in page.sections
-        if (score := _score(words, page, section))
-    ]
-    scored.sort(key=lambda pair: pair[0], reverse=True)
-    return [result for _, result in scored]
+class SearchIndex:
+    """The sections of some pages. Threads can share it."""
+
+    def __init__(self, pages: Iterable[Page]) -> None:
+        self._places = [(page, section) for page in pages for section in page.sections]
+        self._section_of: list[int] = []  # by passage
+        sections, passages, topic_of = [], [], topics()
+        for row, (page, section) in enumerate(self._places):
+            topic = topic_of.get(f"{page.address}#{section.anchor}", "")
+            sections.append((section.text, section.heading, page.title, topic))
+            for text in filter(None, (*section.passages, topic)):
+                passages.append((text, section.heading, page.title))
+                self._section_of.append(row)
+        self._sections = FullTextIndex(SECTION_COLUMNS, sections)
+        self._passages = FullTextIndex(PASSAGE_COLUMNS, passages)
+        self._vocabulary = sorted({word for row in sections for word in WORD.findall(" ".join(row).lower())})
+
+    def search(self, query: str, limit: int) -> tuple[list[Result], int]:
+        """Return the best results in order, and the number of sections that match."""
+        terms = [self._corrected(term) for term in terms_of(words_of(query))]
+        scores = _scores(self._sections, terms)
+        for row, score in self._best_passages(terms).items():
+            scores[row] += PASSAGE_WEIGHT * score
+        rows = sorted(scores, key=lambda row: _rank(*self._places[row], scores[row]))
+        phrases = [phrase for term in terms for phrase in term]
+        results = [Result(*self._places[row], _marked(self._sections.snippet(row, phrases))) for row in rows[:limit]]
+        return results, len(rows)
+
+    def _best_passages(self, terms: list[Term]) -> dict[int, float]:
+        best: dict[int, float] = {}
+        for passage, score in _scores(self._passages, terms).items():
+            row = self._section_of[passage]
+            best[row] = max(score, best.get(row, 0))
+        return best
+
+    def _corrected(self, term: Term) -> Term:
+        """Replace a word that the manual lacks with the words that it begins, or else with a similar one."""
+        word, *synonyms = term
+        if synonyms or " " in word or len(word) < CORRECTED_LENGTH_MIN or self._sections.scores(word):
+            return term
+        candidates = [each for each in self._vocabulary if each[0] == word[0]]
+        completions = [each for each in candidates if each.startswith(word)]
+        return dict.fromkeys(completions or get_close_matches(word, candidates, 1, SIMILARITY_MIN), SYNONYM_WEIGHT)
 
 
-def _score(words: tuple[str, ...], page: Page, section: Section) -> int:
-    """Return 0 unless each word is in the section or in the page's title, and at least one is in the section."""
-    title, heading, text = page.title.lower(), section.heading.lower(), section.text.lower()
-    score = 0
-    for word in words:
-        in_section = HEADING_SCORE * (word in heading) + min(text.count(word), OCCURRENCES_MAX)
-        if not in_section and word not in title:
-            return 0
-        score += in_section
-    if not score:
-        return 0
-    has_phrase = " ".join(words) in f"{heading} {text}"
-    return score + TITLE_SCORE * sum(word in title for word in words) + PHRASE_SCORE * has_phrase
+def _scores(index: FullTextIndex, terms: list[Term]) -> dict[int, float]:
+    """Add up the scores of the terms. Only the best phrase of a term counts."""
+    totals: dict[int, float] = defaultdict(float)
+    for term in terms:
+        best: dict[int, float] = {}
+        for phrase, weight in term.items():
+            for row, score in index.scores(phrase).items():
+                best[row] = max(weight * score, best.get(row, 0))
+        for row, score in best.items():
+            totals[row] += score**TERM_EXPONENT
+    return totals
+
+
+def _rank(page: Page, section: Section, score: float) -> tuple[bool, float]:
+    folder = page.address.partition("/")[0]
+    weight = LINK_LIST_WEIGHT if section.anchor == LINK_LIST else FOLDER_WEIGHTS.get(folder, 1)
+    return folder in LISTED_LAST, -weight * score
+
+
+def _marked(snippet: str) -> SafeString:
+    pieces = enumerate(snippet.split(MARK))  # the odd ones are matches
+    return SafeString(
+        "".join(format_html("<mark>{}</mark>", piece) if index % 2 else escape(piece) for index, piece in pieces)
+    )

@@ -9,9 +9,9 @@ from django.views.decorators.http import conditional_page, require_safe
 
 from core.lib.instance import paths
 from core.web.dashboard.manual.files import CONTENT_TYPES, attachment_names, page_names, path_of
-from core.web.dashboard.manual.pages import addresses_in, all_pages, contents, navigation, page_at
+from core.web.dashboard.manual.pages import contents, navigation, page_at, search_index
+from core.web.dashboard.manual.query import QUERY_MAX
 from core.web.dashboard.manual.redirects import moved_pages, moved_sections
-from core.web.dashboard.manual.search import QUERY_MAX, search
 
 RESULTS_MAX = 30
 
@@ -19,13 +19,11 @@ RESULTS_MAX = 30
 @require_safe
 def index(request: HttpRequest) -> HttpResponse:
     """List the task pages and then all others, or the search results for `?q=`."""
-    query = request.GET.get("q", "").strip()
+    query = request.GET.get("q", "").strip()[:QUERY_MAX]
     if not query:
         return _render(request, "manual/index.html", {})
-    if len(query) > QUERY_MAX:
-        return _render(request, "manual/search.html", {"query": query[:QUERY_MAX], "is_too_long": True}, status=400)
-    results = search(query, all_pages(), addresses_in("docs"), addresses_in("docs/reference"))
-    context = {"query": query, "results": results[:RESULTS_MAX], "total": len(results)}
+    results, total = search_index().search(query, RESULTS_MAX)
+    context = {"query": query, "results": results, "total": total}
     return _render(request, "manual/search.html", context)
 
 
@@ -50,6 +48,6 @@ def _attachment(request: HttpRequest, address: str) -> HttpResponse:
     return HttpResponse(path.read_bytes(), CONTENT_TYPES[path.suffix], headers={"Cache-Control": "no-cache"})
 
 
-def _render(request: HttpRequest, template: str, context: dict[str, Any], status: int = 200) -> HttpResponse:
+def _render(request: HttpRequest, template: str, context: dict[str, Any]) -> HttpResponse:
     common = {"chapters": contents(), "query_max": QUERY_MAX, "command": "" if paths.IS_CHECKOUT else paths.COMMAND}
-    return render(request, template, common | context, status=status)
+    return render(request, template, common | context)

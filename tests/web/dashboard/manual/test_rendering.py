@@ -1,9 +1,8 @@
-"""Markdown becomes HTML that the Content Security Policy allows, and the search finds its sections."""
+"""Markdown becomes HTML that the Content Security Policy allows."""
 
 import pytest
 
 from core.web.dashboard.manual.rendering import render_page
-from core.web.dashboard.manual.search import search
 
 
 def html(markdown: str, source: str = "docs/page.md") -> str:
@@ -63,37 +62,3 @@ def test_headings_have_the_anchors_of_github() -> None:
 )
 def test_links_and_pictures(markdown: str, expected: str) -> None:
     assert html(markdown) == expected
-
-
-PAGES = [
-    render_page("# History\nThe quorum, the quorum.\n## Quorum\nOld.", "docs/history.md"),
-    render_page("# etcd\n## Members\nA quorum has `<n>` votes.\n## Quorum\nA majority.", "docs/etcd.md"),
-]
-
-
-@pytest.mark.parametrize(
-    ("query", "anchors"),
-    [
-        ("QUORUM", ["etcd/#quorum", "etcd/#members", "history/#quorum", "history/#history"]),
-        ("votes quorum", ["etcd/#members"]),
-        ("etcd majority", ["etcd/#quorum"]),
-        ("etcd", ["etcd/#etcd"]),
-        ("quorum zebra", []),
-        (".*", []),
-    ],
-)
-def test_search_needs_every_word_and_puts_headings_and_listed_pages_first(query: str, anchors: list[str]) -> None:
-    results = search(query, PAGES, {"etcd/"})
-    assert [f"{result.page.address}#{result.section.anchor}" for result in results] == anchors
-
-
-def test_an_excerpt_marks_the_words_and_stays_text() -> None:
-    (result,) = search("<n", PAGES, ())
-    assert result.excerpt == "A quorum has <mark>&lt;n</mark>&gt; votes."
-
-
-def test_an_excerpt_is_the_text_around_the_match() -> None:
-    (result,) = search("needle", [render_page(f"# Hay\n{'hay ' * 200}needle {'hay ' * 200}", "docs/hay.md")], ())
-    assert result.excerpt.startswith("… hay")
-    assert result.excerpt.endswith("hay …")
-    assert "<mark>needle</mark>" in result.excerpt

@@ -87,14 +87,6 @@ def test_every_released_page_and_heading_leads_somewhere(client: Client) -> None
         assert present & moved == set(), address
 
 
-def test_search_lists_the_guide_then_the_reference_then_the_rest(client: Client) -> None:
-    results = client.get("/manual/", {"q": "postgresql"}).context["results"]
-    folders = [Path(page_names()[result.page.address]).parent.name for result in results]
-    ranks = [{"docs": 0, "reference": 1}.get(folder, 2) for folder in folders]
-    assert ranks == sorted(ranks)
-    assert set(ranks) == {0, 1, 2}
-
-
 def test_only_a_page_of_the_reference_lists_its_other_pages(client: Client) -> None:
     link = 'href="/manual/reference/ingress/"'
     assert link in client.get("/manual/reference/cli/").text
@@ -112,11 +104,11 @@ def test_search_leads_to_the_section(client: Client) -> None:
     assert results.split('href="')[1].startswith("grades/#the-gradebook")
 
 
-def test_a_query_stays_text_and_a_long_one_is_refused(client: Client) -> None:
+def test_a_query_stays_text_and_a_long_one_is_shortened(client: Client) -> None:
     assert "<script>" not in client.get("/manual/", {"q": '"><script>'}).text
-    refused = client.get("/manual/", {"q": "a " * 3000})
-    assert refused.status_code == 400
-    assert "at most 100 characters" in refused.text
+    response = client.get("/manual/", {"q": "gradebook " * 3000})
+    assert response.status_code == 200
+    assert 'href="grades/#the-gradebook"' in response.text
 
 
 @pytest.mark.parametrize("address", ["", "reference/labs/", "?q=the", "?q=zzzz"])
