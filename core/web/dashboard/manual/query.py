@@ -11,9 +11,9 @@ from typing import Any
 from core.web.dashboard.manual.fulltext import FullTextIndex
 
 QUERY_MAX, WORDS_MAX = 500, 40  # characters and words; the search ignores the rest
-SYNONYM_WEIGHT, PAIR_WEIGHT = 0.7, 0.3
+SYNONYM_WEIGHT, COMMON_WEIGHT, PAIR_WEIGHT = 0.7, 0.4, 0.3
 WORD = re.compile(r"[^\W_]+")
-PRODUCT = re.compile(r"\bcluster.?viz\b(?![:_.]\S|:)")  # the whole manual is about it
+PRODUCT = re.compile(r"\bcluster.?viz\b(?!:|\.dev)")  # the whole manual is about it
 
 Term = dict[str, float]
 """Phrases that mean the same, each with its weight."""
@@ -27,16 +27,18 @@ def words_of(query: str) -> list[str]:
 
 
 def terms_of(words: list[str]) -> list[Term]:
-    """Return a term for each keyword, and for each pair of adjacent words. Stop words count if there are no others."""
+    """Return a term for each keyword, and for each adjacent pair of them. Stop words count if there are no others."""
     stop_words = set(_table()["stop_words"].split())
     keywords = [word for word in words if word not in stop_words] or words
     terms = {word: {word: 1.0} for word in keywords}
     for phrase, group in _synonyms(keywords, words):
         terms[phrase] = dict.fromkeys(group, SYNONYM_WEIGHT) | terms.get(phrase, {})
-    for pair in pairwise(words):
-        if not stop_words.issuperset(pair):
-            phrase = " ".join(pair)
-            terms.setdefault(phrase, {phrase: PAIR_WEIGHT if stop_words.isdisjoint(pair) else PAIR_WEIGHT / 3})
+    for word in _table()["common_words"].split():
+        if word in terms:
+            terms[word] = {phrase: COMMON_WEIGHT * weight for phrase, weight in terms[word].items()}
+    for pair in filter(stop_words.isdisjoint, pairwise(words)):
+        phrase = " ".join(pair)
+        terms.setdefault(phrase, {phrase: PAIR_WEIGHT})
     return list(terms.values())
 
 

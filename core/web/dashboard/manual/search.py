@@ -1,11 +1,11 @@
 """Ranks the sections of the manual for a question or for keywords. A section needs only one of the words.
 
-A section's score adds its own BM25 score to that of its best passage. Without the second, one row of a long table would
-lose against any short section. `tests/web/dashboard/manual/questions.toml` shows the effect of a change to a weight.
+A section's score adds three BM25 scores: its own, that of its best passage, and that of its page. The passage lets one row
+of a long table compete with a short section. The page supplies the context that a section does not repeat.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
 
@@ -18,9 +18,10 @@ from core.web.dashboard.manual.rendering import Page, Section
 
 SECTION_COLUMNS = {"text": 1.0, "heading": 6.0, "title": 2.0, "topic": 4.0}
 PASSAGE_COLUMNS = {"text": 1.0, "heading": 1.0, "title": 0.5}
-PASSAGE_WEIGHT = 0.7
+PAGE_COLUMNS = {"text": 1.0, "title": 8.0}
+PASSAGE_WEIGHT, PAGE_WEIGHT = 0.5, 0.6
 TERM_EXPONENT = 0.7  # below 1, so that several common words outweigh one rare word
-FOLDER_WEIGHTS = {"reference": 0.85, "internals": 0.65, "examples": 0.65}  # the guide has 1
+FOLDER_WEIGHTS = {"reference": 0.9, "internals": 0.65, "examples": 0.65}  # the guide has 1
 LISTED_LAST = ("decisions", "releases", "changelog")
 LINK_LIST = "whats-next"
 LINK_LIST_WEIGHT = 0.6
@@ -39,8 +40,9 @@ class Result:
 class SearchIndex:
     """The sections of some pages. Threads can share it."""
 
-    def __init__(self, pages: Iterable[Page]) -> None:
+    def __init__(self, pages: Sequence[Page]) -> None:
         self._places = [(page, section) for page in pages for section in page.sections]
+        self._page_of = [number for number, page in enumerate(pages) for _ in page.sections]
         self._section_of: list[int] = []  # by passage
         sections, passages, topic_of = [], [], topics()
         for row, (page, section) in enumerate(self._places):
@@ -51,14 +53,17 @@ class SearchIndex:
                 self._section_of.append(row)
         self._sections = FullTextIndex(SECTION_COLUMNS, sections)
         self._passages = FullTextIndex(PASSAGE_COLUMNS, passages)
+        self._pages = FullTextIndex(PAGE_COLUMNS, [(_text_of(page), page.title) for page in pages])
         self._vocabulary = sorted({word for row in sections for word in WORD.findall(" ".join(row).lower())})
 
     def search(self, query: str, limit: int) -> tuple[list[Result], int]:
         """Return the best results in order, and the number of sections that match."""
         terms = [self._corrected(term) for term in terms_of(words_of(query))]
         scores = _scores(self._sections, terms)
-        for row, score in self._best_passages(terms).items():
-            scores[row] += PASSAGE_WEIGHT * score
+        passages = self._best_passages(terms)
+        pages = _scores(self._pages, terms)
+        for row in scores:
+            scores[row] += PASSAGE_WEIGHT * passages.get(row, 0) + PAGE_WEIGHT * pages.get(self._page_of[row], 0)
         rows = sorted(scores, key=lambda row: _rank(*self._places[row], scores[row]))
         phrases = [phrase for term in terms for phrase in term]
         results = [Result(*self._places[row], _marked(self._sections.snippet(row, phrases))) for row in rows[:limit]]
@@ -79,6 +84,10 @@ class SearchIndex:
         candidates = [each for each in self._vocabulary if each[0] == word[0]]
         completions = [each for each in candidates if each.startswith(word)]
         return dict.fromkeys(completions or get_close_matches(word, candidates, 1, SIMILARITY_MIN), SYNONYM_WEIGHT)
+
+
+def _text_of(page: Page) -> str:
+    return " ".join(f"{section.heading} {section.text}" for section in page.sections)
 
 
 def _scores(index: FullTextIndex, terms: list[Term]) -> dict[int, float]:
