@@ -1,6 +1,6 @@
 """The policy of a route: who may use it, when it is closed, its limits and its help page. `guards/` enforces it.
 
-Declare each route with `route()` in place of Django's `path()`. A route without a policy is closed to everybody.
+Declare each route with `route()` in place of Django's `path()`. Only hosts can use a route without a policy.
 """
 
 from collections.abc import Callable, Mapping
@@ -64,7 +64,7 @@ class RoutePolicy:
     help_page: str = ""
 
 
-CLOSED = RoutePolicy(None)
+CLOSED = RoutePolicy(None)  # to everyone but hosts
 ENTER, MAKE, TEACH = RoutePolicy(Permission.ENTER), RoutePolicy(Permission.MAKE), RoutePolicy(Permission.TEACH)
 LOOK, WORK, KEEP = RoutePolicy(Permission.LOOK), RoutePolicy(Permission.WORK), RoutePolicy(Permission.KEEP)
 LOOK_UNLESS_DRILL = replace(LOOK, closed_in_drill=True)

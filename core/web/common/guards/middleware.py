@@ -48,7 +48,7 @@ def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> b
         return False
     permission, clusters = required(found, method)
     if permission is None:
-        return False
+        return visitor.is_host
     if permission in SITE_WIDE:
         return permission in visitor.rights()
     return (bool(clusters) or visitor.is_host) and all(permission in visitor.rights(name) for name in clusters)

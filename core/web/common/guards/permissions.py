@@ -16,7 +16,7 @@ def moves_clock(found: ResolverMatch) -> bool:
 
 
 def required(found: ResolverMatch, method: str) -> tuple[Permission | None, list[str]]:
-    """Return the permission that the request needs and the clusters that it names. A closed route gives None."""
+    """Return the permission that the request needs and the clusters that it names. None admits only hosts."""
     policy = route_policy(found)
     permission = policy.by_method.get(method, policy.permission)
     return permission, [found.kwargs[each] for each in CLUSTERS if each in found.kwargs]

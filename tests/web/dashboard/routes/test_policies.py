@@ -1,10 +1,13 @@
-"""Every route has a policy, and a route without one is closed."""
+"""Every route has a policy, and only hosts can use a route without one."""
 
 import pytest
+from django.contrib.auth.models import User
 from django.core.exceptions import ImproperlyConfigured
 from django.http import HttpResponse
+from django.test import Client
 from django.urls import get_resolver, path, resolve
 
+from core.teaching.classroom import courses
 from core.web.common.access.rights import Permission
 from core.web.common.policies import ENTER, route
 from core.web.dashboard import socket_guard
@@ -29,16 +32,22 @@ def test_every_path_of_the_control_api_has_a_route():
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("name", [None, "new", "glossary", "admin"])
-def test_a_page_without_a_policy_is_closed_even_to_a_superuser(name, settings, admin_client):
+def test_a_page_without_a_policy_is_open_only_to_hosts(name, settings, client, admin_client):
     settings.ROOT_URLCONF = (path("new/", view, name=name), *get_resolver().url_patterns)
-    assert admin_client.get("/glossary/").status_code == 200
-    assert admin_client.get("/new/").status_code == 403
+    member, student = Client(), Client()
+    member.force_login(User.objects.create_user("member"))
+    student.post("/join/", {"code": courses.create().code, "name": "Student 1"})
+    visitors = (admin_client, client, member, student)
+    assert [each.get("/new/").status_code for each in visitors] == [200, 200, 403, 403]
+    settings.IS_SHARED = True
+    assert [each.get("/new/").status_code for each in visitors] == [200, 302, 403, 403]
 
 
 @pytest.mark.django_db
-def test_a_socket_without_a_policy_is_closed_even_on_a_private_server(monkeypatch):
+def test_a_socket_without_a_policy_is_open_only_to_hosts(monkeypatch, settings):
     monkeypatch.setattr(socket_guard, "SOCKETS", [*SOCKETS, path("ws/new/", view, name="feed")])
-    assert socket_guard.admitted({"path": "/ws/clusters/test/", "cookies": {}})
+    assert socket_guard.admitted({"path": "/ws/new/", "cookies": {}})
+    settings.IS_SHARED = True
     assert socket_guard.admitted({"path": "/ws/new/", "cookies": {}}) is None
 
 
