@@ -50,11 +50,12 @@ def headline(report: Report) -> str:
     if not any(row.is_judged for row in report.rows):
         return tr("No fault could be judged")
     if report.findings is None:
-        return _score(report)
+        return score(report)
     return tr("No avoidable finding in what was tested and judged") if _gaps(report) else tr("No avoidable finding")
 
 
-def _score(report: Report) -> str:
+def score(report: Report) -> str:
+    """Return how many of the judged faults the application survives."""
     judged = sum(row.is_judged for row in report.rows)
     survived = sum(row.verdict == Verdict.SURVIVED for row in report.rows)
     return trn(
@@ -76,9 +77,14 @@ def _subject(report: Report) -> str:
 
 def conditions(report: Report) -> str:
     """Return the sentences below the headline: what was simulated, and what the headline leaves out."""
+    return " ".join([cluster_size(report), *_gaps(report)])
+
+
+def cluster_size(report: Report) -> str:
+    """Return the sentence that counts the simulated nodes and zones."""
     nodes = trn("{count} node", "{count} nodes", report.options.nodes)
     zones = trn("{count} zone", "{count} zones", report.options.zones)
-    return " ".join([tr("Simulated on {nodes} in {zones}.", nodes=nodes, zones=zones), *_gaps(report)])
+    return tr("Simulated on {nodes} in {zones}.", nodes=nodes, zones=zones)
 
 
 def _gaps(report: Report) -> list[str]:

@@ -47,7 +47,8 @@ class Command(BaseCommand):
         objective = report.options.objective
         if objective:
             stream = self.stderr if given["json"] else self.stdout
-            stream.write("\n".join(map(text.escaped, text.objective_result(objective, report))))
+            result = text.objective_result(objective, report, is_piped=not stream.isatty())
+            stream.write("\n".join(map(text.escaped, result)))
         if report.start_incident or (objective and not objective.is_met(report)):
             raise SystemExit(MISSED)
 
@@ -64,9 +65,12 @@ class Command(BaseCommand):
         if given["json"]:
             self.stdout.write(json.dumps(report.to_json(), indent=2))
             if earlier:
-                self.stderr.write("\n".join(map(text.escaped, text.comparison(earlier, report))))
+                lines = text.comparison(earlier, report, is_piped=not self.stderr.isatty())
+                self.stderr.write("\n".join(map(text.escaped, lines)))
         else:
-            lines = text.report_lines(report, earlier, has_timelines=given["verbosity"] > 1)
+            lines = text.report_lines(
+                report, earlier, has_timelines=given["verbosity"] > 1, is_piped=not self.stdout.isatty()
+            )
             self.stdout.write("\n".join(map(text.escaped, lines)))
         try:
             self.write_files(report, earlier, given["html"], given["patches"])

@@ -63,6 +63,9 @@ class Command(ClusterCommand):
             ]
         else:
             parts = [*("\n".join(_story_lines(view, each)) for each in found), *_other_subjects(view, found)]
+            if not self.stdout.isatty():  # scripts for 0.3.0 read the whole explanation of each subject
+                explanations = (as_text(name.rstrip("/"), each) for name, each in problems(view))
+                parts += [text for text in explanations if text not in parts]
         self.stdout.write("\n\n".join(parts) or "nothing is waiting or failing")
         for incident, result in zip(found, results, strict=False):
             self.stdout.write("\n".join(["", *fix_lines(incident, result)]))

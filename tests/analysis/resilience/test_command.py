@@ -1,5 +1,6 @@
 """The `resilience` command, and the tutorial that uses it."""
 
+import json
 import os
 import re
 import shlex
@@ -14,12 +15,14 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from bench.resilience import ROW
+from core.analysis.resilience.cli.files import read_report
 from core.analysis.resilience.cli.text import HEADER, table_row
 from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, StartFix, Verdict
 from core.management.commands import resilience
 from core.management.commands.resilience import Command
 from tests.support.analysis.resilience.advice.examples import WEB
 from tests.support.machine import ROOT
+from tests.support.upgrade.clusters import FIXTURES
 from tests.support.web.reports.samples import DIFF, WITH_FINDINGS
 
 DRAIN = Row("drain", "Drain", Verdict.SURVIVED)
@@ -33,12 +36,13 @@ def run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("web.yaml").write_text(WEB)
 
-    def run(line, **fields):
+    def run(line, *, is_piped=False, **fields):
         def run_faults(self, manifests, options, jobs):
             assert fields
             return Report(options, **fields)
 
         monkeypatch.setattr(Command, "run_faults", run_faults)
+        monkeypatch.setattr(sys.stdout, "isatty", lambda: not is_piped)
         try:
             call_command("resilience", "web.yaml", *line.split())
         except SystemExit as error:
@@ -199,6 +203,31 @@ def test_findings_come_first_and_share_their_patch(run, capsys):
     assert FINDINGS in output
     assert "no objective:\ndrain-all " in output
     assert {path.name: path.read_text() for path in Path("out").iterdir()} == {"1.patch": DIFF}
+
+
+def test_piped_output_adds_the_lines_of_earlier_releases(run, capsys):
+    report = read_report(FIXTURES / "4cfee4b9-report.json")
+    figures = Figures(requests=1000, failed=100, outage_s=295, recovery_s=None, is_ongoing=True)
+    endless = replace(NODE, fault="disk", figures=figures, incident=Incident("web is down"))
+    Path("before.json").write_text(json.dumps(report.to_json()))
+    outputs = []
+    for is_piped in (False, True):
+        rows = (*report.rows, endless)
+        run("--max-outage 0 --compare before.json", is_piped=is_piped, rows=rows, findings=report.findings)
+        outputs.append(capsys.readouterr().out)
+    terminal, piped = outputs
+    remaining = iter(piped.splitlines())
+    assert all(line in remaining for line in terminal.splitlines())
+    for pattern in (
+        r"disk +100 +295 s +none  Node: does not recover",
+        r"Remedy 1: .+\n  4cfee4b9-report.yaml:\d+\n  [a-z-]+: Tried on a copy.+",
+        r"The application survives \d of \d+ faults without a failed request\.",
+        r"Simulated on .+ zones\. Each row shows its worst target\..*",
+        r"  web is down",
+        r"  disk +not run -> 100 failed in 295 s, no recovery",
+        r"  disk: 100 failed in 295 s, no recovery",
+    ):
+        assert [len(re.findall(f"(?m)^{pattern}$", output)) for output in outputs] == [0, 1], pattern
 
 
 def test_a_start_failure_has_its_location_and_its_fix(run, capsys):

@@ -6,6 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
+from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
 from tests.support.world import World, played_once
 
@@ -70,3 +71,12 @@ def test_without_a_subject_all_that_waits_or_fails_is_told(world: World) -> None
     world.api("delete", "pods", "default", "big", options={"gracePeriodSeconds": 0})
     world.run(1)
     assert shell("lab") == "nothing is waiting or failing\n"
+
+
+def test_piped_output_adds_the_explanation_of_each_subject_of_an_incident(world: World) -> None:
+    world.run(120)
+    terminal, piped = why(world), why(world, is_piped=True)
+    explanation = "pod/default/big: Why is it Pending?\n  ✕ It requests 64 CPU"
+    assert terminal.startswith("Incident: ")
+    assert piped.startswith(terminal)
+    assert (terminal.count(explanation), piped.count(explanation)) == (0, 1)
