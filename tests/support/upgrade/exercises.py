@@ -15,9 +15,10 @@ from pathlib import Path
 import django
 from django.core.management import call_command
 
+from core.lib import releases
 from core.lib.instance.paths import ROOT
 
-COMMITS = ("6d0b96d3", "aea12f78", "a43662dc", "2f1a4656")  # c56fe23 has no exercises
+COMMITS = tuple(releases.COMMITS.values())[1:]  # the first preview has no exercises
 UPLOAD = "released"
 SUFFIX = "-x"  # an upload cannot have the name of a built-in exercise
 SEED = 1
