@@ -12,9 +12,12 @@ from core.journal.events import Outcome
 from core.journal.traffic import counts_between
 from core.lib.kube.objects import condition
 from core.simulator.engine.history import forks
+from core.teaching.labs.demos.script_registry import load_script
+from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.runs.grading import OTHER_EDITION, grade
 from core.teaching.labs.runs.report import overview
 from core.teaching.labs.runs.submissions import Origin
+from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
 from tests.support.linux.programs.node.etcd import etcd_world, start_from, succeed
 from tests.support.linux.programs.node.shell import on_node, on_workstation
@@ -241,3 +244,42 @@ def test_a_submission_of_a_network_policy_keeps_its_partial_credit():
     output = output_of("lab", "grade", str(path))
     assert "2 of 3" in output
     assert "2 of 5" in output
+
+
+def test_an_exported_cluster_keeps_its_misspellings_and_gets_fixes():
+    with (FIXTURES / "4cfee4b9-rich.cvz").open("rb") as file:
+        cluster = forks.unpack(file)
+    assert (cluster.name, cluster.paused, cluster.revision, cluster.members.count()) == ("rich", True, 396, 3)
+    assert cluster.clock_base - cluster.started == pytest.approx(149, abs=1)
+    assert cluster.journal.filter(kind="traffic.failures").exists()
+    forks.unpack(io.BytesIO(forks.pack(cluster)), "again")
+    for name in ("rich", "again"):
+        mismatches = [str(each["story"]["mismatches"]) for each in json.loads(output_of("why", name, "--json"))]
+        assert sorted(("callr" in each, "setings" in each) for each in mismatches) == [(False, True), (True, False)]
+    world = resume("rich")
+    pods, before = names(world, "pods"), containers(world)
+    assert sorted(condition(pod, "Ready")["status"] for pod in world.all("pods")) == ["False", *["True"] * 3]
+    assert {restarts for _, restarts in before.values()} == {0}
+    assert log(world, "keeper") == [f"tick {number}" for number in range(27)]
+
+    run(world, 60)
+
+    assert names(world, "pods") == pods
+    assert containers(world) == before
+    assert log(world, "keeper")[:36] == [f"tick {number}" for number in range(36)]
+    assert [bool(each["fix"]["commands"]) for each in json.loads(why(world, "--fix", "--json"))] == [True, True]
+    files = on_workstation(world, "kubectl exec keeper -- cat /data/starts /data/note")
+    assert files.output.split() == ["started", "Grüße"]
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
+    path = FIXTURES / "4cfee4b9-demo.txt"
+    with VirtualDemo(load_script(path)) as demo:
+        scenes = [[output for _, output in demo.playback.said] for has_ended in demo.steps() if has_ended]
+    assert len(scenes) == 4
+    assert "/menu/menu.txt=Schwarzer Tee\n/single.txt=Grüner Tee" in scenes[2]
+    assert "worker-1=Schwarzer Tee" in scenes[3]
+    output_of("demo", "export", str(path), str(tmp_path / "demo.html"))
+    assert "Does a mounted ConfigMap change?" in (tmp_path / "demo.html").read_text()

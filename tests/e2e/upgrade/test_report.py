@@ -35,3 +35,18 @@ def test_a_new_report_is_compared_with_the_released_one_and_has_its_fields():
     assert "different baselines" in done.stderr
     released = json.loads(REPORT.read_text())
     assert set(field_paths(released)) - set(field_paths(json.loads(done.stdout))) == set()
+
+
+@pytest.mark.long
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_a_new_report_has_the_released_findings_and_their_fields():
+    path = FIXTURES / "4cfee4b9-report.json"
+    command = [sys.executable, ROOT / "manage.py", "resilience", path.with_suffix(".yaml"), "--json", "--compare", path]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    assert "(unchanged)" in done.stderr
+    released, new = json.loads(path.read_text()), json.loads(done.stdout)
+    assert set(field_paths(released)) - set(field_paths(new)) == set()
+    before, after = ({(each["weakness"], each["line"]) for each in report["findings"]} for report in (released, new))
+    assert after == before
