@@ -37,6 +37,8 @@ class FaultVerb(NamedTuple):
     undo_argument: str = ""
 
 
+Deed = FaultVerb  # the released name, which rows that an extension has added below can use
+
 FAULT_VERBS = {
     "kill": FaultVerb(
         BREAKS,
@@ -156,3 +158,8 @@ FAULT_VERBS = {
 }
 UNDO = {verb.starts: verb for verb in FAULT_VERBS.values() if verb.undo}
 """The verb that starts each kind of fault that can be undone."""
+
+
+def fault_verb(name: str) -> FaultVerb:
+    """Return a verb's row, or a default for an extension's fault that has only a handler."""
+    return FAULT_VERBS.get(name) or FaultVerb(BREAKS, name, f"{name} {{target}}")

@@ -31,7 +31,7 @@ from core.journal.events import (
     Written,
 )
 from core.journal.events.base import JournalEvent
-from core.journal.fault_verbs import FAULT_VERBS
+from core.journal.fault_verbs import fault_verb
 from core.lib.language import marked, retold, tr, trc, trn
 
 ROLES = {
@@ -146,7 +146,7 @@ def intervened(event: Intervened) -> str:
     """Describe a fault that was injected or undone, with its target and its actor."""
     if event.verb == "kill" and event.target.startswith(POD):
         return tr("the processes of {pod} were killed{by}", pod=event.target.removeprefix(POD), by=_by(event.by))
-    if done := INSTEAD.get((event.verb, bool(event.peer)), FAULT_VERBS[event.verb].done):
+    if done := INSTEAD.get((event.verb, bool(event.peer)), fault_verb(event.verb).done):
         return tr(done, target=event.target, peer=event.peer, by=_by(event.by))
     text = retold(event.message)
     return tr("{what} (started by {who})", what=text, who=actor_name(event.by)) if event.by else text

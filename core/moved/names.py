@@ -134,7 +134,7 @@ RENAMED = {
     "analysis.why.write": {"hanging": "waiting_write"},
     "journal.actors": {"fault_author": "author"},
     "journal.events.base": {"Happening": "JournalEvent"},
-    "journal.fault_verbs": {"DEEDS": "FAULT_VERBS", "Deed": "FaultVerb"},
+    "journal.fault_verbs": {"DEEDS": "FAULT_VERBS"},
     "kubernetes.apiserver.http.application": {"KubernetesApplication.door": "router"},
     "kubernetes.apiserver.http.router": {"Door": "Router"},
     "kubernetes.apiserver.http.serve": {"Door": "Listener", "door": "create_listener"},

@@ -8,7 +8,7 @@ from core.analysis.why.availability import panel_of
 from core.analysis.why.formatting import ago
 from core.analysis.why.view import View
 from core.journal.events import Intervened
-from core.journal.fault_verbs import FAULT_VERBS, HEALS
+from core.journal.fault_verbs import HEALS, fault_verb
 from core.journal.sentences import sentence
 from core.lib.language import trc
 
@@ -23,6 +23,6 @@ def last_fault(view: View, target: str, verdict: Verdict = Verdict.FAILS) -> Ite
     """Yield a clause for the latest fault on `target` or on one of its network links. Yield nothing if the latest
     action undid a fault or the journal no longer has it. `verdict` is the clause's verdict."""
     last = last_action(view, target)
-    if last is not None and FAULT_VERBS[last.event.verb].effect != HEALS:
+    if last is not None and fault_verb(last.event.verb).effect != HEALS:
         done = f"{sentence(last.event)}, {ago(last.age)}"
         yield clause(verdict, done, panel_of(target), trc("a proof", "the event log"), view.now - last.age)

@@ -15,7 +15,7 @@ from core.analysis.incidents.impact.request_periods import Counted, periods
 from core.analysis.incidents.impact.shortfalls import Shortfall, ShortfallTracker
 from core.journal.effects import Decoder, key_of
 from core.journal.events import Intervened, RequestAnswered, RequestCount
-from core.journal.fault_verbs import BREAKS, FAULT_VERBS, HEALS
+from core.journal.fault_verbs import BREAKS, HEALS, fault_verb
 from core.journal.reading import Entry
 from core.journal.traffic import by_service
 from core.lib.kube.objects import Key
@@ -116,7 +116,7 @@ def measure(span: Records) -> Impact:
         requests=requests(span),
         changes=span.changes,
         lost=span.lost,
-        others=tuple(one for one in later if FAULT_VERBS[one.event.verb].effect != HEALS),
+        others=tuple(one for one in later if fault_verb(one.event.verb).effect != HEALS),
     )
 
 
@@ -222,7 +222,7 @@ def healed_at(fault: Intervened, later: Iterable[Entry[Intervened]]) -> float | 
     active = {key_of(effect) for effect in decoder.effects(fault) if effect.is_active}
     for entry in later if active else ():
         ended = {key_of(effect) for effect in decoder.effects(entry.event) if not effect.is_active}
-        if FAULT_VERBS[entry.event.verb].effect != BREAKS:
+        if fault_verb(entry.event.verb).effect != BREAKS:
             active -= ended
         if not active:
             return entry.time

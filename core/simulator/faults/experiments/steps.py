@@ -4,7 +4,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from core.journal.effects import started_by, undo_of
-from core.journal.fault_verbs import FAULT_VERBS
+from core.journal.fault_verbs import fault_verb
 from core.lib.language import tr, trc
 from core.simulator.faults.experiments.parsing import API_VERBS, ChaosStep, Plan, Range
 from core.simulator.faults.experiments.selectors import SELECTORS, Candidates, Selection, describe_target
@@ -34,7 +34,7 @@ class Step(NamedTuple):
             return tr("round {number} starts", number=self.turn + 1)
         if self.verb == CHAOS_MESH:
             return tr("{title} ends", title=self.target) if self.ends else tr("{title} starts", title=self.target)
-        action = tr(API_VERBS.get(self.verb) or FAULT_VERBS[self.verb].to_do, target=describe_target(self.target))
+        action = tr(API_VERBS.get(self.verb) or fault_verb(self.verb).to_do, target=describe_target(self.target))
         return trc("step of a chaos experiment", "{act} {peer}", act=action, peer=self.peer) if self.peer else action
 
 

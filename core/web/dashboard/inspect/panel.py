@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from core.analysis.why.formatting import capitalized
-from core.journal.fault_verbs import CHANGES, FAULT_VERBS, HEALS
+from core.journal.fault_verbs import CHANGES, FAULT_VERBS, HEALS, fault_verb
 from core.lib.impairments import BY_VERB
 from core.lib.language import marked, tr
 from core.models import State
@@ -115,7 +115,7 @@ class Act:
     @property
     def order(self) -> str:
         """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
-        template = ORDERS.get(self.verb) or FAULT_VERBS[self.verb].to_do
+        template = ORDERS.get(self.verb) or fault_verb(self.verb).to_do
         message = capitalized(tr(template))  # unfilled, for a name stays small
         order = message.format(target=self.target, peer=self.peer).strip()
         return f"{order} {self.peer}" if self.verb in WITH_ARGUMENT and self.peer else order

@@ -8,7 +8,7 @@ from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.analysis.incidents.predictions.prediction_requests import PROBLEM
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.journal.events import Intervened
-from core.journal.fault_verbs import FAULT_VERBS, HEALS
+from core.journal.fault_verbs import FAULT_VERBS, HEALS, fault_verb
 from core.lib.impairments import ETCD, NODES
 from core.lib.language import tr
 
@@ -57,7 +57,7 @@ def done(view: ClusterView, subject: str) -> Case:
 def last_on(view: ClusterView, target: str) -> int:
     """The number of the newest fault on `target`. Raises NothingThere."""
     for past in view.journal(Intervened, most=LOOKED_THROUGH, target=target):
-        if FAULT_VERBS[past.event.verb].effect != HEALS:
+        if fault_verb(past.event.verb).effect != HEALS:
             return past.seq
     group = ETCD if target.startswith(f"{ETCD}-") else NODES if target.startswith("node/") else ""
     if group and (splits := view.journal(Intervened, most=1, target=group, verb="split")):

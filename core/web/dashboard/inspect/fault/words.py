@@ -3,7 +3,7 @@
 from core.analysis.incidents.impact.serialization import ImpactReport
 from core.analysis.incidents.impact.summary import caveat
 from core.analysis.incidents.predictions.forecast import AHEAD_MAX, PlannedFault
-from core.journal.fault_verbs import FAULT_VERBS
+from core.journal.fault_verbs import fault_verb
 from core.lib.language import marked, retold, tr
 from core.lib.language.durations import duration
 from core.web.dashboard.inspect.fault.facts import Case
@@ -30,7 +30,7 @@ def title(case: Case) -> str:
     """A question before, a statement after."""
     if case.happened is None:
         return f"{deed(case.wish)}?"
-    return f"{case.wish.target} · {tr(FAULT_VERBS[case.wish.verb].now)}"
+    return f"{case.wish.target} · {tr(fault_verb(case.wish.verb).now)}"
 
 
 def why(case: Case) -> Why:
@@ -76,5 +76,5 @@ def remarks(case: Case) -> tuple[str, ...]:
     report = case.happened or case.foretold
     if report is None:
         return ()
-    others = ", ".join(f"{one['target']} ({tr(FAULT_VERBS[one['verb']].now)})" for one in report["meanwhile"])
+    others = ", ".join(f"{one['target']} ({tr(fault_verb(one['verb']).now)})" for one in report["meanwhile"])
     return *([tr(MEANWHILE, others=others)] if others else ()), tr(SIMULATED)
