@@ -6,6 +6,7 @@ Eight folders hold the code, and each imports only those after it: `teaching`, `
 
 import sys
 
-from core.moved import MovedModuleFinder
+from core.moved import MovedModuleFinder, OldFolderFinder
 
 sys.meta_path.insert(0, MovedModuleFinder())
+sys.meta_path.append(OldFolderFinder())

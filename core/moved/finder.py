@@ -5,9 +5,13 @@ from collections.abc import Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import find_spec
+from pathlib import Path
+from threading import RLock
 from types import CodeType, ModuleType
+from typing import ClassVar
 
 from core.moved.aliases import MODULES_WITH_ALIASES, add_aliases
+from core.moved.folders import locations
 from core.moved.modules import MOVED
 
 
@@ -24,25 +28,48 @@ def new_path(path: str) -> str | None:
 
 
 class AliasingLoader(SourceFileLoader):
-    """Loads a module by its current path."""
+    """Loads a module by its current path. A module gets its old names only after it has run to its end."""
+
+    is_enabled = False
+    _waiting: ClassVar[list[ModuleType]] = []
+    _lock = RLock()
 
     def exec_module(self, module: ModuleType) -> None:
-        """Run the module, and add its old names."""
+        """Run the module, and add its old names if they are enabled."""
         super().exec_module(module)
-        add_aliases(module)
+        self._waiting.append(module)
+        if self.is_enabled:
+            self.enable()
+
+    @classmethod
+    def enable(cls) -> None:
+        """Add the old names to the modules that have loaded, and from now on to each module that finishes."""
+        cls.is_enabled = True
+        with cls._lock:
+            while cls._waiting:
+                add_aliases(cls._waiting.pop(0))
+
+
+class OldFolderFinder:
+    """Finds a user's module in an earlier folder of its package. It comes last, so it never hides a current module."""
+
+    def find_spec(self, path: str, search: Sequence[str] | None, _target: object = None) -> ModuleSpec | None:
+        """Return the spec under the module's current path, or None."""
+        if not path.startswith("core.") or not search:
+            return None
+        spec = PathFinder.find_spec(path, [str(folder) for folder in locations(Path(search[0]))])
+        return spec if spec and spec.origin else None  # a folder that has only `__pycache__` left is no package
 
 
 class MovedModuleFinder:
     """The finder and loader for old paths. It comes first, or Python would load a moved package's modules twice."""
 
-    _adds_aliases = False
-
     def find_spec(self, path: str, _search: Sequence[str] | None, _target: object = None) -> ModuleSpec | None:
-        """Return the spec for an old path or for a module that needs its old names, and otherwise None."""
+        """Return the spec for an old path or for a module that has old names, and otherwise None."""
         target = new_path(path)
         if target and (spec := find_spec(target)):
             return ModuleSpec(path, self, origin=spec.origin, loader_state=target)  # type: ignore[arg-type]
-        if self._adds_aliases and path in MODULES_WITH_ALIASES and (spec := PathFinder.find_spec(path, _search)):
+        if path in MODULES_WITH_ALIASES and (spec := PathFinder.find_spec(path, _search)):
             spec.loader = AliasingLoader(path, str(spec.origin))
             return spec
         return None
@@ -53,10 +80,7 @@ class MovedModuleFinder:
     def exec_module(self, module: ModuleType) -> None:
         """Register the moved module under the old path."""
         assert module.__spec__ is not None
-        if not self._adds_aliases:
-            self._adds_aliases = True
-            for path in sorted(MODULES_WITH_ALIASES.intersection(sys.modules)):
-                add_aliases(import_module(path))
+        AliasingLoader.enable()
         sys.modules[module.__name__] = import_module(module.__spec__.loader_state)
 
     def get_code(self, path: str) -> CodeType | None:

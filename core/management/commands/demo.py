@@ -72,9 +72,9 @@ class Command(ClusterCommand):
 
 def script_path(name: str) -> Path:
     """Return the file of a built-in demo, or else `name` as a path. Raises CommandError."""
-    from core.teaching.labs.demos.script_registry import SHIPPED  # it would delay the start of an instance
+    from core.teaching.labs.demos.script_registry import script_files  # it would delay the start of an instance
 
-    built_in = {path.stem: path for path in sorted(SHIPPED.glob("*.txt"))}
+    built_in = script_files()
     if name not in built_in and not Path(name).is_file():
         raise CommandError(f"{name} is neither a file nor a built-in demo; choose from: {', '.join(built_in)}")
     return built_in.get(name, Path(name))

@@ -10,6 +10,7 @@ from django.core.management.base import CommandError
 from core.lib.kube.leniencies import leniencies_named
 from core.lib.releases import CURRENT_RELEASE
 from core.management.commands._command import ClusterCommand, command_errors, save
+from core.moved.folders import find_files, locations
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, JobStalled
@@ -89,7 +90,7 @@ class Command(ClusterCommand):
             script = load_script(folder)
             found, size, problems = script.translations, f"{len(script.acts)} scenes", []
         else:
-            is_built_in = folder.resolve().parent == CATALOGUE.resolve()
+            is_built_in = folder.resolve().parent in map(Path.resolve, locations(CATALOGUE))
             lab, problems = check_lab(folder, is_trusted=is_built_in)
             problems += concept_problems(lab) if lab and is_built_in else []
             for warning in unread_in_folder(folder):
@@ -174,6 +175,6 @@ def folder_of(name: str) -> Path:
     """Return the folder of a built-in lab, drill or game day, or of the demo scripts, or else `name` as a path."""
     if name == SCRIPTS:
         return SHIPPED
-    built_in = (path for home in (CATALOGUE, DRILLS, GAME_DAYS) for path in home.iterdir())
+    built_in = (path for home in (CATALOGUE, DRILLS, GAME_DAYS) for path in find_files(home, "*").values())
     found = [path for path in built_in if name in (path.name, lab_name(path))]
     return found[0] if found else Path(name)

@@ -5,10 +5,11 @@ from pathlib import Path
 import pytest
 
 from tests.support.scenarios import commands, transcript
+from tests.support.scenarios.files import scenario_files
 
 pytestmark = pytest.mark.long
 
-FILES = sorted(Path(__file__).parent.glob("*.txt"))
+FILES = scenario_files("*.txt")
 
 
 @pytest.mark.django_db(transaction=True)

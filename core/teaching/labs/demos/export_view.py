@@ -14,7 +14,7 @@ from core.simulator.jobs import positions
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.demos.jobs import KIND, play_script
-from core.teaching.labs.demos.script_registry import SHIPPED, script_named
+from core.teaching.labs.demos.script_registry import script_files, script_named
 from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.pages import is_connected, waits_for_job
 
@@ -41,7 +41,7 @@ def export(request: HttpRequest) -> HttpResponse:
 def _script_path(request: HttpRequest, folder: Path) -> Path:
     upload = request.FILES.get("file")
     if upload is None:
-        return SHIPPED / script_named(request.POST.get("script", "")).file
+        return script_files()[script_named(request.POST.get("script", "")).name]
     stem = slugify(Path(upload.name or "").stem)[:STEM_MAX] or "demo"
     path = folder / f"{stem}.txt"
     path.write_bytes(upload.read())

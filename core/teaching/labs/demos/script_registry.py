@@ -9,6 +9,7 @@ from pathlib import Path
 from django.http import Http404
 
 from core.lib.language import tr
+from core.moved.folders import find_files, locations
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
@@ -40,7 +41,8 @@ def by_topic() -> list[tuple[str, list[Script]]]:
 def load_script(path: Path) -> Script:
     """Read a script for a check or an export, with the translations in its folder. Raises BadLab."""
     script = read_script(path, is_strict=True)
-    return replace(script, translations=read_translations(path.parent, captions_of([script])))
+    folder = SHIPPED if path.parent in locations(SHIPPED) else path.parent
+    return replace(script, translations=read_translations(folder, captions_of([script])))
 
 
 def scripts_beside(path: Path) -> list[Script]:
@@ -57,12 +59,18 @@ def _valid_scripts(paths: Iterable[Path]) -> list[Script]:
     return scripts
 
 
+def script_files() -> dict[str, Path]:
+    """Return the file of each built-in script by name."""
+    return {path.stem: path for path in find_files(SHIPPED, "*.txt").values()}
+
+
 @cache
 def demo_scripts() -> tuple[Script, ...]:
     """Return the valid scripts in order. They are part of the program, so each process reads them once."""
-    names = sorted(path.stem for path in SHIPPED.glob("*.txt"))
+    files = script_files()
+    names = sorted(files)
     names.sort(key=lambda name: ORDER.index(name) if name in ORDER else len(ORDER))
-    scripts = _valid_scripts(SHIPPED / f"{name}.txt" for name in names)
+    scripts = _valid_scripts(files[name] for name in names)
     translations = read_translations(SHIPPED, captions_of(scripts))
     return tuple(replace(script, translations=translations) for script in scripts)
 
@@ -70,7 +78,7 @@ def demo_scripts() -> tuple[Script, ...]:
 def checked_scripts() -> tuple[Script, ...]:
     """Return `demo_scripts`. Raises BadLab for a file that it has left out."""
     valid = {script.file for script in demo_scripts()}
-    for path in sorted(SHIPPED.glob("*.txt")):
+    for path in script_files().values():
         if path.name not in valid:
             read_script(path)
     return demo_scripts()

@@ -19,6 +19,7 @@ from django.http import Http404
 
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase, tr
+from core.moved.folders import locate, locations
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.kinds import LAB
 from core.teaching.labs.loading.curriculum import ORDER
@@ -193,7 +194,7 @@ def is_unchanged_built_in(folder: Path) -> bool:
 def _source_of(folder: Path) -> tuple[Path, tuple[int, ...]]:
     """Return the arguments of `_read`. An unchanged copy of a built-in exercise shares the cache entry of its original."""
     for home in (DRILLS, CATALOGUE, GAME_DAYS) if folder.parent.parent == editions_folder() else ():
-        original = home / folder.name
+        original = locate(home / folder.name)
         if original.is_dir() and _is_copy(folder, original, written := _written(original)):
             return original, written
     return folder, _written(folder)
@@ -225,6 +226,15 @@ def builtin_folders(ending: str = "") -> list[Path]:
 
 
 def _folders_in(home: Path, ending: str) -> list[Path]:
+    """Return the exercises in a folder, followed by the others in its earlier locations."""
+    found: dict[str, Path] = {}
+    for location in locations(home):
+        for folder in _list_exercises(location, ending):
+            found.setdefault(folder.name, folder)
+    return list(found.values())
+
+
+def _list_exercises(home: Path, ending: str) -> list[Path]:
     try:
         names = os.listdir(home)
     except OSError:

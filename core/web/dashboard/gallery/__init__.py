@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
-from importlib.resources import files
+from pathlib import Path
 from typing import Protocol
 
 import yaml
@@ -22,6 +22,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
 from core.models import Cluster, SavedCheckpoint
+from core.moved.folders import locate
 from core.simulator.engine.creation import clusters, prepared
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.servers import server_of
@@ -70,8 +71,9 @@ def start_named(slug: str) -> Start:
         raise UnknownStart(
             tr("unknown starting point {name!r}; choose from: {names}", name=slug, names=", ".join(STARTS))
         )
-    text = (files("core.web.dashboard.gallery") / "starts" / f"{slug}.yaml").read_text()
+    text = locate(Path(__file__).with_name("starts") / f"{slug}.yaml").read_text()
     card, *objects = yaml.load_all(text, LOADER)
+    card.pop("recording", None)  # files for 0.3.0 and earlier have the script of a preview
     for entry in card["tries"]:
         entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
     tries = tuple(Try(**entry) for entry in card.pop("tries"))

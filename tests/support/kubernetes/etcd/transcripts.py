@@ -19,9 +19,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from core.kubernetes.etcd.raft import Configuration, HardState, Log, Message, Raft, Role, Type
-from tests.support.machine import ROOT
+from tests.support.scenarios.files import scenario_files
 
-FOLDER = ROOT / "tests/e2e/scenarios/raft"
 LINE = "----"
 SEED = "lesson 0"  # decides the election timeouts
 
@@ -295,4 +294,4 @@ def replay(text: str) -> str:
 
 
 def lessons() -> list[Path]:
-    return sorted(FOLDER.glob("*.txt"))
+    return scenario_files("raft/*.txt")
