@@ -1,0 +1,92 @@
+"""A class in mid-term keeps its grades, and a demo in progress continues. `record_term.py` describes them."""
+
+import csv
+import io
+import json
+import re
+
+import pytest
+from django.test import Client
+
+from core.models import AssignmentWork, Course, DemoRun, Enrollment, Exam, LabRun
+from core.teaching.classroom import runs, scores
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.demos.virtual import DemoCluster
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.labs.runs.result import lab_of
+from tests.support.upgrade.clusters import FIXTURES
+from tests.support.wall_clock import stop_wall_clock
+
+TERM = json.loads((FIXTURES / "4cfee4b9-term.json").read_text())
+pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["4cfee4b9"])]
+
+
+@pytest.fixture(autouse=True)
+def started(database, settings, tmp_path):
+    settings.DATA_DIR = tmp_path / "data"
+    stop_wall_clock().time = TERM["grades"][0]["time"]
+    select_missing_leniencies()
+
+
+def rows_of(text, query):
+    return list(csv.reader(io.StringIO(text), delimiter=";" if "semicolon" in query else ","))
+
+
+def browser_of(student):
+    browser = Client()
+    browser.post("/join/", {"code": student.course.code, "name": student.name, "word": student.word})
+    return browser
+
+
+def check_gradebook(released):
+    """An export can have more columns, but only after the released ones."""
+    url = f"/class/{Course.objects.get().code}/gradebook"
+    assert re.findall(r"<strong>([\d.]+)%", Client().get(f"{url}/").text) == released["totals"]
+    for query, text in released["exports"].items():
+        expected, exported = rows_of(text, query), rows_of(Client().get(f"{url}.csv?{query}").text, query)
+        assert [row[: len(expected[0])] for row in exported] == expected, query
+
+
+@pytest.mark.parametrize("released", TERM["grades"], ids=["mid-term", "after-the-term"])
+@pytest.mark.parametrize("scores_again", [False, True])
+def test_the_totals_and_the_exports_keep_their_figures(released, scores_again):
+    if scores_again:
+        for work in AssignmentWork.objects.all():
+            scores.record(work)
+    stop_wall_clock().time = released["time"]
+    check_gradebook(released)
+    for number in (1, 3, 4):  # Student 2 is in the exam
+        page = browser_of(Enrollment.objects.get(name=f"Student {number}")).get("/me/labs/").text
+        assert f"Total: {released['totals'][number - 1]}%" in page
+
+
+def test_a_student_continues_the_exam_with_the_same_tasks():
+    work = Exam.objects.get(ended=None).student
+    url = runs.url_of(runs.open_run(work.classroom, work.enrollment))
+    assert browser_of(work.enrollment).get(url).status_code == 200
+    draws = [[task.drill for task in exam.tasks.order_by("pk")] for exam in Exam.objects.order_by("pk")]
+    assert draws == TERM["draws"]
+
+
+def test_a_drill_that_was_solved_before_the_upgrade_passes_its_check():
+    run = LabRun.objects.get(cluster__student__classroom__lab="release-never-arrives")
+    with VirtualCluster.restore(state_of(run.cluster)) as copy:
+        assert Check(copy, DrillSession(run, lab_of(run)).expectations()).run().problems == ()
+
+
+def test_the_demo_goes_back_and_plays_to_its_end():
+    assert "second ReplicaSet" in Client().get("/clusters/rollout/showing/").text
+    assert "Can this typo" in Client().post("/clusters/rollout/showing/do/back", {"act": 2}).text
+    row, script = DemoRun.objects.get(), script_named("rollout")
+    with DemoCluster(row.cluster, row.cluster.clock_base) as driver:
+        play = Playback(row, script, driver, can_go_back=False)
+        for scene in range(2, len(script.acts)):
+            play.go_on(scene - 1)
+            while play.is_waiting or play.is_about_to_hold:
+                driver.run(1)
+                play.follow()
+            assert (row.act, row.problem) == (scene, "")
