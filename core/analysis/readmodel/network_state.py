@@ -11,9 +11,9 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules, Sandbox
 from core.lib.impairments import Links
 from core.lib.kube.failed_calls import Cause
+from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of, is_finished, node_of
-from core.lib.kube.secret_values import MASK
 from core.linux.kernel.interfaces import TCP
 from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 from core.simulator.engine.nodes.topology import ClusterTopology, Sources, listeners_of

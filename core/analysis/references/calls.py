@@ -17,9 +17,9 @@ from core.journal.events import FailuresCounted
 from core.journal.traffic import WINDOW, failed_percent, is_failing
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Obj, annotations_of, key_of, labels_of
 from core.lib.kube.pods import is_finished, workload_of
-from core.lib.kube.secret_values import MASK
 from core.lib.kube.users import users_of
 from core.lib.language import Phrase, phrase
 from core.linux.network.objects import POLICIES

@@ -14,9 +14,9 @@ from core.analysis.resilience.redaction import HIDDEN
 from core.analysis.resilience.results import Assumption, Incident
 from core.analysis.why.mismatches import path_text
 from core.journal.traffic import counted_between
+from core.lib.kube.masking import MASK
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.resources import REGISTRY
-from core.lib.kube.secret_values import MASK
 from core.lib.language import ENGLISH, LANGUAGES, noted, retold, speaking
 from core.models import Cluster
 from core.simulator.jobs.runner import Runner

@@ -1,26 +1,18 @@
 """Keeps the values of Secrets out of reports and error messages. Pure."""
 
-import json
 import re
-from base64 import b64decode, b64encode
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from os.path import commonprefix
 from typing import Self
-from urllib.parse import quote
 
 from core.analysis.resilience.results import Assumption, Incident
+from core.lib.kube.masking import forms_of, masked, values_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN
 from core.terminal.kubectl.cli.kustomize.items import all_maps, maps_at
 
 HIDDEN = "[redacted]"
 LENGTH_MIN = 3  # a shorter value cannot be told from the figures and words of a report
-WORD_MAX = 8  # a shorter value is replaced only where it is a whole word
-PASSWORD = re.compile(
-    r"""://[^\s:/@]*+:([^\s@/]++)@|(?i:pass|password|secret|token|key)["']?[ :=]++["']?([^\s"',;&]++)"""
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,22 +34,18 @@ class Redactor:
         public = {ADMIN.name}
         for obj in objects:
             if obj.get("kind") == "Secret":
-                values.update(form for value in _values(obj) for form in _forms(value))
+                values.update(form for value in values_of(obj) for form in forms_of(value))
             else:
                 name = str(obj["metadata"].get("name"))
                 names.update((name, *name.split("-"), str(obj["metadata"].get("namespace", "default"))))
                 names.update(map(str, _identifiers(obj)))
                 public.update(_image_names(obj))
         hidden = (value for value in values - names if len(value) >= LENGTH_MIN)
-        return cls(tuple(sorted(hidden, key=lambda value: (-len(value), value))), tuple(sorted(public, reverse=True)))
+        return cls(tuple(sorted(hidden)), tuple(sorted(public, reverse=True)))
 
     def __call__(self, text: str) -> str:
         """Return the text without the values."""
-        for value in self.values:
-            names = "|".join(re.escape(name) for name in self.public if value in name and value != name)
-            parts = re.split(f"({names})", text) if names else [text]
-            text = "".join(part if index % 2 else _without(part, value) for index, part in enumerate(parts))
-        return text
+        return masked(text, self.values, HIDDEN, self.public)
 
     def notes(self, notes: Iterable[Assumption]) -> tuple[Assumption, ...]:
         """Return each distinct message without the values."""
@@ -79,12 +67,6 @@ class Redactor:
         )
 
 
-def _without(text: str, value: str) -> str:
-    if len(value) >= WORD_MAX:
-        return _without_beginning(text.replace(value, HIDDEN), value)
-    return re.sub(rf"(?<![^\W_]){re.escape(value)}(?![^\W_])", HIDDEN, text) if value in text else text
-
-
 def _image_names(obj: Obj) -> Iterator[str]:
     for image in (str(each["image"]) for each in all_maps(obj) if "image" in each):
         name = image.removeprefix("docker.io/").removeprefix("library/")
@@ -98,30 +80,3 @@ def _identifiers(obj: Obj) -> Iterator[object]:
     for path in ("spec.ports", "spec.template.spec.containers", "spec.template.spec.containers.ports"):
         for item in maps_at(obj, path):
             yield from (item[key] for key in ("name", "port", "targetPort", "containerPort") if key in item)
-
-
-def _without_beginning(text: str, value: str) -> str:
-    """An explanation shortens a long log line, which can then end inside a value."""
-    start = text.rfind(value[:WORD_MAX])
-    if start < 0:
-        return text
-    rest = text[start + len(commonprefix([text[start:], value])) :]  # noqa: RUF071 (these are not paths)
-    return text[:start] + HIDDEN + rest if rest.startswith(("…", "...", "”")) else text
-
-
-def _values(secret: Obj) -> Iterator[str]:
-    for name in ("data", "stringData"):
-        content = secret.get(name) or {}
-        for value in map(str, content.values() if isinstance(content, dict) else [content]):
-            yield value
-            if name == "data":
-                with suppress(ValueError):
-                    yield b64decode(value).decode()
-
-
-def _forms(value: str) -> Iterator[str]:
-    """A message can quote a value, encode it, or show only one line or the password in it."""
-    encoded = value.encode(errors="replace")
-    yield from (value.strip(), json.dumps(value)[1:-1], quote(encoded, safe=""), b64encode(encoded).decode())
-    yield from (line for line in map(str.strip, value.splitlines()) if len(line) >= WORD_MAX)
-    yield from map("".join, PASSWORD.findall(value))

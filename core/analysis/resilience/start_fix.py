@@ -15,7 +15,7 @@ from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.measuring.copies import temporary_copy
 from core.analysis.resilience.redaction import HIDDEN
 from core.analysis.resilience.results import FIRST_BASELINE, Assumption, Options, StartFix
-from core.lib.kube.secret_values import MASK
+from core.lib.kube.masking import MASK
 from core.lib.language import noted
 
 NAMED_ITEM = re.compile(r"\[(?!\d+\])")

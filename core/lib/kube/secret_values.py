@@ -1,16 +1,29 @@
-"""Hides the host names, ports and paths that a Pod's processes can have taken from its Secrets."""
+"""Finds the Secrets that a Pod uses, and keeps their values out of what an explanation quotes."""
 
 import re
-from base64 import b64decode
 from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property
 from typing import Any
 
+from core.lib.kube.masking import DISTINCTIVE_MIN, LENGTH_MIN, forms_of, masked, values_of
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of
 
-MASK = "•••"
-EMBEDDED_MIN = 6  # characters of a word that is also masked within other words
 WORD = re.compile(r"[\w-]+(?:\.[\w-]+)*")
+
+
+class _Secret:
+    def __init__(self, values: set[str]) -> None:
+        self._values = values
+        self._words = set(WORD.findall(" ".join(values).lower()))
+
+    def has(self, word: str) -> bool:
+        return not self._words.isdisjoint((word.lower(), *word.lower().split(".")))
+
+    @cached_property
+    def forms(self) -> set[str]:
+        words = {word for value in self._values for word in WORD.findall(value) if len(word) >= DISTINCTIVE_MIN}
+        return words | {form for value in self._values for form in forms_of(value) if len(form) >= LENGTH_MIN}
 
 
 class SecretValues:
@@ -18,40 +31,35 @@ class SecretValues:
 
     def __init__(self, versions: Callable[[str, str, str], Sequence[Any]]) -> None:
         self._versions = versions
-        self._words: dict[tuple[str, str], set[str]] = {}
+        self._secrets: dict[tuple[str, str], _Secret] = {}
 
     def masked(self, pod: Obj, value: object) -> str:
-        """Return a value as text, with a mask for each word that a Secret of the Pod has."""
-        secrets = self._words_by_secret(pod)
-
-        def shown(word: re.Match[str]) -> str:
-            parts = {word[0].lower(), *word[0].lower().split(".")}
-            return word[0] if all(map(parts.isdisjoint, secrets)) else MASK
-
-        return WORD.sub(shown, str(value))
+        """Return a host name, port or path as text, with a mask for each word that a Secret of the Pod has."""
+        text = str(value)
+        secrets = self._secrets_of(pod)
+        return masked(text, {word for word in WORD.findall(text) if any(each.has(word) for each in secrets)})
 
     def masked_output(self, pod: Obj, text: str) -> str:
-        """Mask a program's output, in which a value can also be part of a longer word, as in `-pPASSWORD`."""
-        words = {word for words in self._words_by_secret(pod) for word in words if len(word) >= EMBEDDED_MIN}
-        for word in sorted(words, key=lambda word: (-len(word), word)):
-            if word in text.lower():
-                text = re.sub(re.escape(word), MASK, text, flags=re.IGNORECASE)
-        return self.masked(pod, text)
+        """Mask a program's output, in which a value can also be encoded, or be part of a longer word."""
+        return self.masked(pod, masked(text, (form for each in self._secrets_of(pod) for form in each.forms)))
 
-    def _words_by_secret(self, pod: Obj) -> list[set[str]]:
-        entries = (
-            each.get(key) for each in config_sources(pod["spec"]) for key in ("secret", "secretRef", "secretKeyRef")
-        )
-        names = {entry.get("name") or entry.get("secretName", "") for entry in entries if entry}
-        return [self._words_of(key_of(pod).namespace, name) for name in names]
+    def _secrets_of(self, pod: Obj) -> list[_Secret]:
+        keys = [(key_of(pod).namespace, name) for name in secret_names(pod)]
+        for key in set(keys) - self._secrets.keys():
+            versions = self._versions("secrets", *key)
+            self._secrets[key] = _Secret({value for each in versions for value in values_of(each.obj or {})})
+        return [self._secrets[key] for key in keys]
 
-    def _words_of(self, namespace: str, name: str) -> set[str]:
-        if (namespace, name) not in self._words:
-            secrets = (version.obj or {} for version in self._versions("secrets", namespace, name))
-            values = {value for secret in secrets for value in (secret.get("data") or {}).values()}
-            text = b" ".join(map(b64decode, filter(None, values))).decode(errors="replace")
-            self._words[namespace, name] = set(WORD.findall(text.lower()))
-        return self._words[namespace, name]
+
+def secret_names(pod: Obj) -> set[str]:
+    """Return the Secrets that a Pod's volumes and variables name. Its containers cannot read a pull Secret."""
+    entries = (each.get(key) for each in config_sources(pod["spec"]) for key in ("secret", "secretRef", "secretKeyRef"))
+    return {entry.get("name") or entry.get("secretName", "") for entry in entries if entry}
+
+
+def all_containers(spec: Obj) -> list[Obj]:
+    """Return a Pod's init, regular and ephemeral containers."""
+    return [*containers_of(spec), *(spec.get("ephemeralContainers") or ())]
 
 
 def config_sources(spec: Obj) -> Iterator[Obj]:
@@ -59,6 +67,6 @@ def config_sources(spec: Obj) -> Iterator[Obj]:
     for volume in spec.get("volumes") or ():
         yield volume
         yield from (volume.get("projected") or {}).get("sources") or ()
-    for container in containers_of(spec):
+    for container in all_containers(spec):
         yield from container.get("envFrom") or ()
         yield from (variable.get("valueFrom") or {} for variable in container.get("env") or ())

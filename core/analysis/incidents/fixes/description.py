@@ -10,8 +10,8 @@ from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation
 from core.analysis.incidents.fixes.verification import Outcome, Result
 from core.analysis.why.formatting import short_list
 from core.lib.kube.manifests import configuration_of
+from core.lib.kube.masking import MASK
 from core.lib.kube.objects import Key
-from core.lib.kube.secret_values import MASK
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 

@@ -5,7 +5,6 @@ A recording holds no whole objects, and its diffs hide such values. Quoted messa
 """
 
 import re
-from base64 import b64decode
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
@@ -16,6 +15,7 @@ from django.conf import settings
 from django.db.models import Q
 
 from core.journal import events
+from core.lib.kube.masking import LENGTH_MIN, forms_of, masked, values_of
 from core.models import Cluster, Revision
 from core.models.paging import paged
 from core.web.dashboard.feed.gists import gist
@@ -23,7 +23,7 @@ from core.web.dashboard.history.diffs import HIDDEN
 from core.web.dashboard.inspect.veil import SECRETS
 from core.web.dashboard.recording.messages import shareable
 
-LENGTH_MIN, LENGTH_MAX = 4, 4096  # a shorter value, such as `1` or `on`, occurs in any text
+LENGTH_MAX = 4096
 TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "text"})
 """Text even without a space. Any other string without one is a name or a keyword, which the player needs."""
 USER_INFO = re.compile(r"[^\s/:@\"]{1,100}:[^\s/@\"]{1,500}@(?!sha\d+:)")  # of a URL that was mistaken for a name
@@ -34,10 +34,10 @@ def confidential_values(cluster: Cluster) -> set[str]:
     rows = Revision.objects.filter(cluster=cluster, value__isnull=False)
     values = {str(settings.DATA_DIR), str(settings.BASE_DIR), str(Path.home())}
     for resource, value in paged(rows.filter(resource__in=(SECRETS, "configmaps")), "pk", ["resource", "value"], 20):
-        for text in (orjson.loads(value or "").get("data") or {}).values():
-            values.add(text)
-            if resource == SECRETS:
-                values.update(b64decode(text).decode(errors="replace").splitlines())
+        obj = orjson.loads(value or "")
+        values.update((obj.get("data") or {}).values())
+        for text in values_of(obj) if resource == SECRETS else ():
+            values.update(text.splitlines(), forms_of(text[:LENGTH_MAX]))
     templates = rows.filter(Q(value__contains='"env"') | Q(value__contains='"hostPath"'))
     for (value,) in paged(templates, "pk", ["value"]):
         values.update(_in_spec(orjson.loads(value or "").get("spec")))
@@ -59,17 +59,7 @@ def _in_spec(value: Any, parent: str = "") -> Iterator[str]:
 
 def redacted(content: Any, values: set[str]) -> Any:
     """Return JSON `content` without `values` in its text."""
-    longest_first = sorted(values, key=lambda value: (-len(value), value))
-
-    @cache
-    def redact(text: str) -> str:
-        for value in longest_first:
-            if value in text:
-                is_word = value.isalnum() and len(value) < 2 * LENGTH_MIN  # `info` must not damage "informer"
-                text = re.sub(rf"\b{value}\b", HIDDEN, text) if is_word else text.replace(value, HIDDEN)
-        return text
-
-    return _walk(content, "", redact)
+    return _walk(content, "", cache(lambda text: masked(text, values)))
 
 
 def _walk(value: Any, field: str, redact: Callable[[str], str]) -> Any:

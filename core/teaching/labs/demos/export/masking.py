@@ -9,25 +9,23 @@ widely a value is masked depends on its form:
 """
 
 import re
-from base64 import b64encode
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from functools import cache
 from html import escape, unescape
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote
 
-import orjson
 from django.conf import settings
 
+from core.lib.kube import masking
+from core.lib.kube.masking import LENGTH_MIN, LONG_MIN, forms_of, is_distinctive
 from core.models import Cluster, DemoRun, Revision
 from core.teaching.labs.demos.export.secret_values import CREDENTIALS, entries_of
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.parsing.text import html
 from core.web.dashboard.history.diffs import HIDDEN
-from core.web.dashboard.recording.redaction import LENGTH_MIN, TEXT_FIELDS
+from core.web.dashboard.recording.redaction import TEXT_FIELDS
 
-DISTINCTIVE_MIN = 8  # characters
 HTML_FIELDS = ("caption", "panel", "part")
 TAG_AND_TEXT = re.compile(r"(<nav.*?</nav>|<[^>]*>)([^<]*)", re.DOTALL)
 ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
@@ -48,19 +46,19 @@ class Masker:
         records = DemoRun.objects.get(cluster=cluster).acts.values()
         commands = [each for record in records for each in record.get("said", ())]
         entries = set(entries_of(cluster, script, commands))
-        values = {form for _, value in entries for form in _forms(value) if form.strip("|>-")}
+        values = {form for _, value in entries for form in forms_of(value) if form.strip("|>-")}
         object_keys = Revision.objects.filter(cluster=cluster).values_list("key", flat=True)
         names = {name for key in object_keys for name in key.split("/")}
         self.words = {value for value in values - names if len(value) >= LENGTH_MIN}
-        distinctive = {word for word in self.words if len(word) >= DISTINCTIVE_MIN and not word.isalpha()}
+        distinctive = {word for word in self.words if len(word) >= LONG_MIN and is_distinctive(word)}
         paths = [settings.DATA_DIR, settings.BASE_DIR, Path.home()]
         distinctive |= {str(path) for path in paths if len(path.parts) > 2}  # nodes and containers have /root and /app
+        self.distinctive = distinctive
+        self.words |= distinctive
         stored = values & {output.strip() for line, output in commands if line.startswith("let ")}
         keys = _any_of(key for key, _ in entries)
-        self.in_names = [re.compile(f"({_any_of(distinctive)})"), *CREDENTIALS]
         self.in_text = [
-            *self.in_names,
-            re.compile(rf"{START}({_any_of(self.words)})(?![\w-])"),
+            *CREDENTIALS,
             re.compile(rf"""{START}(?:{keys})[\\"']*[=:] *[\\"']*({_any_of(values)}){END}"""),
             re.compile(rf"""\b(?:echo|printf) (?:-n |["']?%s["']? )?["']?({_any_of(values)})["']? *[|>]"""),
         ]
@@ -84,7 +82,7 @@ class Masker:
             result = TAG_AND_TEXT.sub(lambda found: self._element(found, field), self.as_markdown.sub(HIDDEN, plain))
             return text if result == plain else result
         is_text = field in (*TEXT_FIELDS, "value", "title") or (field != "class" and (" " in text or "=" in text))
-        return self._mask(text, self.in_text if is_text else self.in_names)
+        return _mask(text, self.words, self.in_text) if is_text else _mask(text, self.distinctive, CREDENTIALS)
 
     def _element(self, found: re.Match[str], field: str) -> str:
         def attribute(pair: re.Match[str]) -> str:
@@ -94,26 +92,15 @@ class Masker:
         patterns = [*self.in_text, self.in_captions] if field == "caption" else [*self.in_text]
         if tag.startswith(("<samp", "<pre")):
             patterns.append(self.in_output)
-        return ATTRIBUTE.sub(attribute, tag) + _escaped(self._mask(unescape(text), patterns), text)
-
-    def _mask(self, text: str, patterns: list[re.Pattern[str]]) -> str:
-        for pattern in patterns:
-            text = pattern.sub(_hide_group, text)
-        for word in self.words if "…" in text else ():
-            for size in range(min(len(word), len(text)), LENGTH_MIN - 1, -1):
-                text = text.replace(f"{word[:size]}…", f"{HIDDEN}…").replace(f"…{word[-size:]}", f"…{HIDDEN}")
-        return text
+        return ATTRIBUTE.sub(attribute, tag) + _escaped(_mask(unescape(text), self.words, patterns), text)
 
 
-def _forms(value: str) -> Iterator[str]:
-    """Yield a value as commands and output can spell it."""
-    if plain := value.strip():
-        yield from (plain, quote(plain, safe=""), orjson.dumps(plain).decode()[1:-1], " ".join(plain.split()))
-        yield plain.replace("'", "''")  # in YAML's single quotes
-        yield from (line.strip() for line in plain.splitlines() if len(line.strip()) >= DISTINCTIVE_MIN)
-        for text in (plain, f"{plain}\n"):
-            encoded = b64encode(text.encode()).decode()
-            yield from (encoded, *re.findall(".{1,76}", encoded))  # `base64` wraps its lines
+def _mask(text: str, values: Iterable[str], patterns: Iterable[re.Pattern[str]]) -> str:
+    """Mask the values, and what the patterns recognize by its context."""
+    text = masking.masked(text, values)
+    for pattern in patterns:
+        text = pattern.sub(_hide_group, text)
+    return text
 
 
 def _any_of(values: Iterable[str]) -> str:
