@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
 from math import inf
-from typing import Any, Generic, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar, cast
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
 from core.analysis.readmodel.fault_records import FaultRecords
@@ -46,6 +46,9 @@ from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
 from core.simulator.engine.nodes.image_store import ImageStore
 from core.simulator.engine.nodes.volume_contents import volumes_beside
+
+if TYPE_CHECKING:
+    from core.analysis.readmodel.secret_filter import SecretFilter
 
 NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
 
@@ -145,6 +148,7 @@ class ClusterView:
     It also gives access to node disks, watches, fault records, volume contents, object history, and the request counts
     and resource usage since a given time (`traffic`, `usage`). A view of the past has no disks and no watches.
     `hidden` is what an exercise hides. `is_shared` means that the reader may not change the cluster.
+    The view of such a visitor reads the view `unfiltered` through a `secret_filter`.
     """
 
     cluster: Cluster
@@ -167,6 +171,8 @@ class ClusterView:
     is_shared: bool = False
     failed_at: Callable[[], float] = lambda: inf  # no call has failed since
     pushed_tags: Callable[[], Mapping[str, str]] = dict
+    secret_filter: "SecretFilter | None" = None
+    unfiltered: "ClusterView | None" = None
 
     @property
     def shows_commands(self) -> bool:
@@ -252,7 +258,7 @@ class ClusterView:
     @cached_property
     def secrets(self) -> SecretValues:
         """Masks what Pods have taken from Secrets."""
-        return SecretValues(self.versions)
+        return SecretValues((self.unfiltered or self).versions, is_filtered=bool(self.secret_filter))
 
     @cached_property
     def parts(self) -> Mapping[str, Part]:

@@ -96,10 +96,13 @@ def references_of(
     Without `reads_nodes`, whatever only a node knows is unknown.
     """
     kinds = kinds or tuple(Kind)
-    inputs = Inputs(view, sources, reads_nodes=reads_nodes)
-    results, stored = _cache_of(view) if sources is None else ({}, None)
+    original = view.unfiltered or view  # a masked value would always look stale
+    inputs = Inputs(original, sources, reads_nodes=reads_nodes)
+    results, stored = _cache_of(original) if sources is None else ({}, None)
     rows = dict.fromkeys(TABLE[kind] for kind in kinds if kind in TABLE)
-    volatile = (stored, reads_nodes, _node_version(view)) if stored and any(row.is_volatile for row in rows) else None
+    volatile = (
+        (stored, reads_nodes, _node_version(original)) if stored and any(row.is_volatile for row in rows) else None
+    )
     found: list[Reference] = []
     for row in rows:
         version, result = volatile if row.is_volatile else stored, results.get(row)
@@ -107,6 +110,8 @@ def references_of(
             references = tuple(_optional_if_ended(inputs, each) for each in row.find(inputs))
             result = results[row] = Result(references, version, view.now + _lifetime(row, references))
         found += result.references
+    if view.secret_filter:
+        found = view.secret_filter.masked(found)
     for kind in OBSERVED.keys() & kinds:
         found += (each for each in OBSERVED[kind](view) if sources is None or each.source.address in sources)
     selected = frozenset(kinds)

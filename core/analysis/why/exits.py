@@ -21,6 +21,7 @@ from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.tasks import observe
 from core.lib.kube.pods import node_of
 from core.lib.kube.quantities import parse
+from core.lib.kube.secret_values import secret_names
 from core.lib.language import marked, tr
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import FileSystem
@@ -36,6 +37,8 @@ def causes(
     view: View, pod: Subject, container: ContainerReport, record: Container | None, log: str
 ) -> Iterator[Clause]:
     """Yield the settings that can explain the quoted lines in `log`, the most specific first."""
+    if log and view.secret_filter and secret_names(pod.obj):  # the hidden lines can name any cause
+        return
     paths = FILE.findall(log)
     if record and paths and "read-only file system" in log.lower():
         yield from _read_only(view, pod, container, record, paths[-1])

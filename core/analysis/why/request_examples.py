@@ -11,7 +11,6 @@ from core.analysis.why.view import View
 from core.journal.events import Example, Outcome, RequestSampled, Span
 from core.journal.traffic import SLOW_MILLIS
 from core.journal.traffic_text import latency_text, result_text
-from core.lib.kube.secret_values import SecretValues
 from core.lib.language import tr, trc
 from core.linux.programs.servers import logins
 
@@ -56,12 +55,13 @@ def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[
 
 def masked_spans(view: View, request: RequestSampled, spans: tuple[Span, ...]) -> tuple[Span, ...]:
     """Hide what any Pod on the request's path has taken from a Secret, even if that Pod no longer exists."""
-    secrets = SecretValues(view.versions)
+    if view.secret_filter:  # it has replaced them with a notice
+        return spans
     for key in {request.client, *(span.pod for span in request.spans)} - {""}:
         namespace, _, name = key.rpartition("/")
         versions = view.versions("pods", namespace or request.service.partition("/")[0], name)
         if pod := next(filter(None, (each.obj for each in versions)), None):
-            spans = tuple(span._replace(request=secrets.masked(pod, span.request)) for span in spans)
+            spans = tuple(span._replace(request=view.secrets.masked(pod, span.request)) for span in spans)
     return spans
 
 

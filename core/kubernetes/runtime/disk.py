@@ -162,6 +162,7 @@ class Disk:
     read_component_log   returns the lines that a control plane container's work has logged since a time, with their times
     registry  has the cluster's built images, and the files of their layers
     allows    returns whether the cluster has a leniency
+    filter_log   returns what the reader of this disk may see of a log's text
     """
 
     node: str
@@ -174,6 +175,7 @@ class Disk:
     read_component_log: Callable[[Container, float], list[tuple[float, str]]] = lambda container, since: []
     registry: Registry = EMPTY_REGISTRY
     allows: Allows = allows_nothing
+    filter_log: Callable[[Container, str], str] = lambda container, text: text
     sandboxes: PodShelf[Sandbox] = field(init=False)
     containers: PodShelf[Container] = field(init=False)
     images: Shelf[StoredImage] = field(init=False)

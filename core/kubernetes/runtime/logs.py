@@ -34,7 +34,8 @@ def logs(
     `clock_offset` is added to the timestamps.
     """
     options = LogOptions(timestamps=timestamps, tail=tail, since=since, clock_offset=clock_offset)
-    return to_text(read(disk, volumes or volumes_of(disk), container_id, options, now)[0])
+    text = to_text(read(disk, volumes or volumes_of(disk), container_id, options, now)[0])
+    return disk.filter_log(disk.containers.records[container_id], text)
 
 
 def last_lines(disk: Disk, container: Container, now: float, count: int) -> tuple[str, ...]:

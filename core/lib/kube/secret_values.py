@@ -29,7 +29,8 @@ class _Secret:
 class SecretValues:
     """`versions` is that of a cluster's view. Earlier versions count, because a container keeps the values that it read."""
 
-    def __init__(self, versions: Callable[[str, str, str], Sequence[Any]]) -> None:
+    def __init__(self, versions: Callable[[str, str, str], Sequence[Any]], *, is_filtered: bool = False) -> None:
+        self._is_filtered = is_filtered
         self._versions = versions
         self._secrets: dict[tuple[str, str], _Secret] = {}
 
@@ -41,6 +42,8 @@ class SecretValues:
 
     def masked_output(self, pod: Obj, text: str) -> str:
         """Mask a program's output, in which a value can also be encoded, or be part of a longer word."""
+        if self._is_filtered:  # the text is a notice, and a mask in it would reveal a word of the Secret
+            return text
         return self.masked(pod, masked(text, (form for each in self._secrets_of(pod) for form in each.forms)))
 
     def _secrets_of(self, pod: Obj) -> list[_Secret]:

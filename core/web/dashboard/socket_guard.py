@@ -29,6 +29,7 @@ from core.models import changes
 from core.models.exam_pause import is_in_locked_exam
 from core.models.running_exams import RunningExam
 from core.web.common.access.links import COOKIE, embedded_link_at, link_at
+from core.web.common.access.rights import Permission
 from core.web.common.access.student_sessions import exams_of
 from core.web.common.access.visitor import Visitor
 from core.web.common.guards import exam_access
@@ -71,11 +72,18 @@ def guarded(application: Application) -> Any:
             return
         socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
         guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
+        guarded_scope["is_read_only"] = socket.is_read_only = await in_thread(
+            partial(_is_read_only, scope, visitor), _threads
+        )
         guarded_scope["current_visitor"] = lambda: socket.rechecked_visitor or visitor
         with changes.listening(_subjects(scope, visitor), socket.expire_check):
             await application(guarded_scope, socket.receive, socket.send)
 
     return CookieMiddleware(guard)
+
+
+def _is_read_only(scope: Scope, visitor: Visitor) -> bool:
+    return Permission.WORK not in visitor.rights(cluster_in(_route_of(scope)))
 
 
 def _subjects(scope: Scope, visitor: Visitor) -> list[str]:
@@ -114,6 +122,7 @@ class GuardedSocket:
         self.ends = PausedInput(receive, self._must_wait).receive, send
         self.checked_at = time.monotonic()
         self.rechecked_visitor: Visitor | None = None
+        self.is_read_only = True
         self.is_shut = False
         self.is_waiting = False
 
@@ -139,7 +148,7 @@ class GuardedSocket:
         now = time.monotonic()
         if not self.is_shut and now - self.checked_at > RECHECK_SECONDS:
             self.checked_at = now
-            visitor, exam = await in_thread(lambda: _access(self.scope), _threads)
+            visitor, exam = await in_thread(self._recheck, _threads)
             self.rechecked_visitor = visitor
             self.is_waiting = exam is not None and route_policy(_route_of(self.scope)).is_terminal
             if visitor is None and not self.is_waiting:
@@ -147,6 +156,12 @@ class GuardedSocket:
                 await self.ends[1](_shut_during(exam) if exam else SHUT)
                 await self.ends[1](CLOSE)
         return not self.is_shut
+
+    def _recheck(self) -> tuple[Visitor | None, RunningExam | None]:
+        """A socket that gets the unfiltered feed closes when its visitor can no longer change the cluster."""
+        visitor, exam = _access(self.scope)
+        is_demoted = visitor is not None and not self.is_read_only and _is_read_only(self.scope, visitor)
+        return (None if is_demoted else visitor), exam
 
     async def _must_wait(self) -> bool:
         return await self.is_still_allowed() and self.is_waiting

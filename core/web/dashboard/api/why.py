@@ -1,6 +1,5 @@
 """Why something waits or fails, for tools: the chain that the panels show, with the addresses of its proofs."""
 
-from dataclasses import replace
 from typing import Any
 
 from django.http import HttpRequest, JsonResponse
@@ -8,15 +7,15 @@ from django.urls import reverse
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.subjects import named
-from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
+from core.web.dashboard.inspect.panel_access import as_seen
 
 
 def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
     """`subject` as to kubectl, or by the address of a panel. Of what neither waits nor fails the question is null."""
     view, address = ClusterView.of(cluster_named(name)), named(subject)
-    view = replace(view, is_shared=Permission.WORK not in visitor_of(request).rights(name))
+    view = as_seen(view, visitor_of(request).rights(name))
     fields = {"subject": address, **told(view, address, reverse("stage", args=[name]))}
     found = _incidents(view, address)
     return JsonResponse(fields | {"incidents": found} if found else fields)

@@ -14,7 +14,6 @@ from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.registry import REGISTRY
 from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.inspect.disclosure import disclosed_references
-from core.web.dashboard.inspect.veil import Veiled
 
 DOCUMENTS_MAX = 8  # of one cluster
 
@@ -27,7 +26,7 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
     def build() -> bytes:
         return orjson.dumps(traffic_map(view, query.focus) if is_traffic_map else document_of(view, query))
 
-    objects = view.objects.objects if isinstance(view.objects, Veiled) else view.objects
+    objects = (view.unfiltered or view).objects
     if not isinstance(objects, WatchCache) or any(each.startswith(("packet/", REGISTRY)) for each in query.focus):
         return build()
     key = repr((query, is_traffic_map, language(), view.hidden, objects is view.objects))

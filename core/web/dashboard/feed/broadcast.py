@@ -1,4 +1,4 @@
-"""Sends the batches of a cluster to its open dashboards. Each is read once for each process and language.
+"""Sends the batches of a cluster to its open dashboards. Each is read once for each process, language and access level.
 
 One task serves all broadcasts of an event loop. When commits are announced, it reads their clusters in one round on a
 thread, and puts each serialized batch into the queues of that cluster's sockets. `pacing.py` decides when the next round
@@ -79,7 +79,8 @@ class Subscriber:
 class Broadcast:
     """The sockets of one event loop that show one cluster in one language. It ends with the last of them."""
 
-    def __init__(self, server: ApiServer, dispatcher: "Dispatcher") -> None:
+    def __init__(self, server: ApiServer, dispatcher: "Dispatcher", is_read_only: bool = False) -> None:
+        self.is_read_only = is_read_only
         self.server = server
         self.language = language()
         self.subscribers: set[Subscriber] = set()
@@ -98,7 +99,8 @@ class Broadcast:
         subscriber = Subscriber()
         self.subscribers.add(subscriber)
         try:
-            subscriber.begin(_serialize(await in_thread(partial(self._reader.catch_up, since)), self._number))
+            past = await in_thread(lambda: self._shown(self._reader.catch_up(since)))
+            subscriber.begin(_serialize(past, self._number))
         except (TooOld, Expired):
             subscriber.begin(RESET)
         except Cluster.DoesNotExist:
@@ -124,6 +126,7 @@ class Broadcast:
         try:
             with speaking(self.language):
                 made = self._reader.read(slowdown, detail)
+                made = made and self._shown(made)
             if made is None:
                 return None
             text = _serialize(made, self._number + 1)
@@ -141,6 +144,13 @@ class Broadcast:
         self._number += 1
         self.changed_at = time.monotonic()
         return text
+
+    def _shown(self, made: Batch) -> Batch:
+        if not self.is_read_only:
+            return made
+        from core.analysis.readmodel.secret_filter import SecretFilter  # on first use, like the panels
+
+        return SecretFilter(self.server.cluster_id).feed_message(made)
 
     def send(self, text: str) -> None:
         """Put a message into the queue of every socket."""
@@ -173,7 +183,7 @@ class Dispatcher:
 
     def remove(self, broadcast: Broadcast) -> None:
         """End a broadcast, and stop after the last one."""
-        broadcasts.pop((self.loop, broadcast.server.cluster_id, broadcast.language), None)
+        broadcasts.pop((self.loop, broadcast.server.cluster_id, broadcast.language, broadcast.is_read_only), None)
         if not self.broadcasts:
             _dispatchers.pop(self.loop, None)
             for task in self._tasks:
@@ -244,18 +254,18 @@ class Dispatcher:
                 await asyncio.sleep(POLL)
 
 
-broadcasts: dict[tuple[asyncio.AbstractEventLoop, int, str], Broadcast] = {}
+broadcasts: dict[tuple[asyncio.AbstractEventLoop, int, str, bool], Broadcast] = {}
 _dispatchers: dict[asyncio.AbstractEventLoop, Dispatcher] = {}
 
 
-def broadcast_of(server: ApiServer) -> Broadcast:
+def broadcast_of(server: ApiServer, *, is_read_only: bool = False) -> Broadcast:
     """Return this event loop's broadcast of the server's cluster, in the current language."""
     loop = asyncio.get_running_loop()
-    key = (loop, server.cluster_id, language())
+    key = (loop, server.cluster_id, language(), is_read_only)
     if loop not in _dispatchers:
         _dispatchers[loop] = Dispatcher()
     if key not in broadcasts:
-        broadcasts[key] = Broadcast(server, _dispatchers[loop])
+        broadcasts[key] = Broadcast(server, _dispatchers[loop], is_read_only)
     return broadcasts[key]
 
 

@@ -42,7 +42,7 @@ class ClusterConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
             await self.send(text_data=RESET)
             await self.close()
             return
-        self.broadcast = broadcast_of(server)
+        self.broadcast = broadcast_of(server, is_read_only=self.scope.get("is_read_only", True))
         self.subscriber = await self.broadcast.subscribe(since)
         self.pump = asyncio.create_task(self._pump(self.subscriber))
 

@@ -1,13 +1,15 @@
 """The fields that a revision changed."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 from typing import Any
 
 import orjson
 
 from core.lib.apimachinery.clienttime import to_client_time
+from core.lib.kube.masking import MASK
+from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.timerecord import without_record
 from core.lib.kube.wellknown import LAST_APPLIED
@@ -19,7 +21,7 @@ from core.web.dashboard.inspect.veil import SECRETS
 from core.web.dashboard.inspect.versions.blame import parts_of
 
 FIELDS_MAX, VALUE_MAX = 60, 200
-HIDDEN = "•••"
+HIDDEN = MASK
 SKIPPED = frozenset({*UNTOLD, *HEARTBEATS, LAST_APPLIED, "lastTransitionTime", "lastUpdateTime"})
 SHAREABLE = re.compile(
     r"status\.(?!.*(message|Path)$)|endpoints|ports|metadata\.(labels|generation|deletion|finalizers|ownerReferences)"
@@ -32,10 +34,18 @@ Diff = list[tuple[str, str | None, str | None]]
 """A field's path and its old and new value. A value is None if the field is absent."""
 
 
-def diffs_of(cluster: Cluster, revisions: Sequence[int], *, is_shared: bool, offset: int = 0) -> dict[str, Diff]:
+def diffs_of(
+    cluster: Cluster,
+    revisions: Sequence[int],
+    *,
+    is_shared: bool,
+    offset: int = 0,
+    shown: Callable[[Obj], Obj] | None = None,
+) -> dict[str, Diff]:
     """Return the diff of each revision that updated an object. `offset` converts timestamps to client time.
 
     The values of a Secret are always hidden. With `is_shared`, so are those of all fields but `SHAREABLE`.
+    `shown` filters each version of any other object.
     """
     rows = Revision.objects.filter(cluster=cluster, value__isnull=False)
     updates = list(rows_with(rows, "revision", revisions, ("revision", "prev_revision", "resource", "value")))
@@ -46,6 +56,8 @@ def diffs_of(cluster: Cluster, revisions: Sequence[int], *, is_shared: bool, off
             old, new = (
                 without_record(to_client_time(orjson.loads(each), offset)) for each in (previous[replaced], value)
             )
+            if shown and resource != SECRETS:
+                old, new = shown(old), shown(new)
             diffs[str(revision)] = diff_of(resource, old, new, is_shared)
     return diffs
 

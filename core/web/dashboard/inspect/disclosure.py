@@ -1,13 +1,11 @@
 """Decides what a page or a recording may show of the table of references."""
 
 from collections.abc import Collection
-from dataclasses import replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.analysis.references.model import Address, Field, Kind, Reference, State
 from core.analysis.references.table import references_of
-from core.web.dashboard.inspect.veil import Veiled
 
 BY_NAME = frozenset({Kind.OWNER, Kind.SCALE_TARGET, Kind.BACKEND, Kind.VARIABLE, Kind.MOUNT, Kind.CLAIM, Kind.VOLUME})
 """The kinds that a drill shows, because their source spells out the name of their target."""
@@ -24,9 +22,6 @@ def disclosed_references(
     - A recording has no value of a ConfigMap, and no assumed call, which would reveal a value.
     - A read-only visitor does not get the contents of a container's files.
     """
-    objects = view.objects
-    if isinstance(objects, Veiled):
-        view = replace(view, objects=objects.objects)  # a masked Secret would always look stale
     if EXPLANATIONS in view.hidden:
         named = references_of(view, *sorted(BY_NAME.intersection(kinds or Kind)), sources=sources, reads_nodes=False)
         return tuple(link for link in map(_link, named) if link.found and link.kind in BY_NAME)
@@ -40,7 +35,7 @@ def disclosed_references(
         return tuple(
             _without_values(each) if each.is_confidential else each for each in references if each.kind != Kind.HOST
         )
-    if isinstance(objects, Veiled):
+    if view.secret_filter:
         return tuple(each._replace(actual=None) if each.kind == Kind.MOUNT else each for each in references)
     return references
 

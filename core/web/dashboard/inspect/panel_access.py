@@ -1,13 +1,15 @@
 """Decides who may open each panel, and what read-only visitors see of the cluster."""
 
 from collections.abc import Mapping
-from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, tr
 from core.web.common.access.rights import LOOKS_ON, Permission
 from core.web.dashboard.inspect.registry import COMMANDS, FILES
-from core.web.dashboard.inspect.veil import Veiled
+
+if TYPE_CHECKING:
+    from core.analysis.readmodel.secret_filter import SecretFilter
 
 NOT_FOR_ALL: Mapping[str, tuple[Permission, str]] = {
     **dict.fromkeys(COMMANDS, (Permission.WORK, LOOKS_ON)),
@@ -33,4 +35,17 @@ def why_not(kind: str, rights: frozenset[Permission]) -> str:
 
 def as_seen(view: ClusterView, rights: frozenset[Permission]) -> ClusterView:
     """Return the view without the data that the visitor may not read."""
-    return view if Permission.WORK in rights else replace(view, objects=Veiled(view.objects), is_shared=True)
+    if Permission.WORK in rights:
+        return view
+    from core.web.dashboard.inspect.read_only_view import read_only_view  # on first use, like the panels
+
+    return read_only_view(view)
+
+
+def filter_for(cluster_id: int, rights: frozenset[Permission]) -> "SecretFilter | None":
+    """Return the filter for data that does not come from a view, or None if the visitor needs none."""
+    if Permission.WORK in rights:
+        return None
+    from core.analysis.readmodel.secret_filter import SecretFilter
+
+    return SecretFilter(cluster_id)

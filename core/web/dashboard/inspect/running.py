@@ -10,9 +10,9 @@ from core.lib.language import retold, tr
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import FileSystem
+from core.linux.kernel.state import Process
 from core.linux.kernel.task import Task
 from core.linux.programs.accounts import Accounts, parse_accounts
-from core.web.dashboard.inspect.veil import Veiled
 
 PROCESSES_SHOWN = 50
 COMMAND_MAX = 200  # characters
@@ -65,27 +65,30 @@ def observed(view: ClusterView, namespace: str, pod_name: str, name: str) -> Obs
 
 
 def activity(view: ClusterView, namespace: str, pod_name: str, name: str) -> dict[str, object]:
-    """Return the rows of a container's processes and listening ports, or nothing if they cannot be shown.
-
-    A reader who may not see Secrets gets only the names of the programs, because arguments can contain them.
-    """
+    """Return the rows of a container's processes and listening ports, or nothing if they cannot be shown."""
     try:
         found = observed(view, namespace, pod_name, name)
     except NothingThere:
         return {}
-    state, words = found.task.state, 1 if isinstance(view.objects, Veiled) else None
+    state, rule = found.task.state, view.secret_filter
     processes = [each for each in state.processes if not each.hidden and each.status is None]
     return {
-        "processes": [
-            ProcessRow(each.pid, shown(found.accounts.user_name(each.uid)), _command(each.argv[:words]))
-            for each in processes[:PROCESSES_SHOWN]
-        ],
+        "processes": [_process_row(view, found, each) for each in processes[:PROCESSES_SHOWN]],
         "more_processes": max(0, len(processes) - PROCESSES_SHOWN),
         "ports": [
-            PortRow(each.protocol, view.secrets.masked(found.pod, each.local) if words else each.local, each.pid)
+            PortRow(each.protocol, view.secrets.masked(found.pod, each.local) if rule else each.local, each.pid)
             for each in state.listeners
         ],
     }
+
+
+def _process_row(view: ClusterView, found: Observed, process: Process) -> ProcessRow:
+    """A read-only visitor gets no arguments, because those of `kubectl exec` can hold any password."""
+    user, rule = shown(found.accounts.user_name(process.uid)), view.secret_filter
+    if rule is None:
+        return ProcessRow(process.pid, user, _command(process.argv))
+    user = user if rule.output(found.pod, user) == user else str(process.uid)
+    return ProcessRow(process.pid, user, rule.output(found.pod, _command(process.argv[:1])))
 
 
 def shown(data: str) -> str:

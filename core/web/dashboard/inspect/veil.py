@@ -4,7 +4,6 @@ them, wherever they would come out."""
 from base64 import b64decode, b64encode
 from typing import Any
 
-from core.analysis.readmodel.cluster_view import Objects
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.lib.language import marked, tr
@@ -17,7 +16,7 @@ STAR = b"*"
 
 def veiled(obj: Obj) -> Obj:
     """The object without its secrets; any other kind as it is."""
-    if not _is_secret(obj):
+    if not is_secret(obj):
         return obj
     return with_data(obj, {name: tr(HIDDEN, size=size) for name, size in sizes(obj).items()})
 
@@ -42,26 +41,9 @@ def with_data(secret: Obj, data: dict[str, Any]) -> Obj:
 
 def is_veiled(obj: Obj) -> bool:
     """Whether something of it was left out."""
-    return bool(_is_secret(obj) and obj.get("data"))
+    return bool(is_secret(obj) and obj.get("data"))
 
 
-def _is_secret(obj: Obj) -> bool:
-    """A custom resource can have the same kind."""
+def is_secret(obj: Obj) -> bool:
+    """Return whether an object is a Secret. A custom resource can have the same kind."""
     return obj.get("kind") == KIND and "/" not in obj.get("apiVersion", "")
-
-
-class Veiled:
-    """A cluster's objects for who only looks on."""
-
-    def __init__(self, objects: Objects) -> None:
-        self.objects = objects
-
-    def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        """One object, if it is there."""
-        found = self.objects.get(resource, namespace, name)
-        return starred(found) if found is not None and resource == SECRETS else found
-
-    def all(self, resource: str, namespace: str = "") -> list[Obj]:
-        """Every object of `resource`, of one namespace if given, ordered by key."""
-        found = self.objects.all(resource, namespace)
-        return list(map(starred, found)) if resource == SECRETS else found

@@ -1,4 +1,4 @@
-"""Reads what an open dashboard would receive now, for an exported demo (decision 90). It redacts nothing."""
+"""Reads what a read-only dashboard would receive now, for an exported demo (decision 90)."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -8,6 +8,7 @@ import orjson
 from django.template.loader import render_to_string
 
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.kube.errors import Expired
 from core.models import Cluster
 from core.simulator.engine.lifecycle.servers import server_of
@@ -48,17 +49,17 @@ class FeedCursor:
                 message |= {"status": changed, "status_at": list(status_at(cluster))}
         message = message or snapshot(server)
         self._position, self._status = Position(*message["at"]), status
-        return message
+        return SecretFilter(cluster.pk).feed_message(message)
 
 
 def diagram_of(view: ClusterView, level: str, parts: Sequence[str], focus: Sequence[str]) -> dict[str, Any]:
     """Return the incident report, and the part, matrix or document that the scene shows, as JSON."""
-    report = report_of(view, may_work=False)
+    report = report_of(as_seen(view, READ_ONLY), may_work=False)
     diagram: dict[str, Any] = {"report": {name: report[name] for name in DRAWN_FIELDS if name in report}}
     if level in MATRICES:
         diagram["matrix"] = orjson.loads(orjson.dumps(matrix_of(view, level, Filters())))
     elif part := next(filter(DETAIL.fullmatch, parts), ""):
-        diagram["part"] = with_inline_icons(html_of(detail_of(view, part)))
+        diagram["part"] = with_inline_icons(html_of(detail_of(as_seen(view, READ_ONLY), part)))
     elif level in ("application", "objects", "traffic"):
         document = document_json(view, Query(focus), is_traffic_map=level == "traffic")
         diagram["application"] = orjson.loads(document)

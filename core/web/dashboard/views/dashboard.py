@@ -26,6 +26,7 @@ from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.feed.snapshot import snapshot as picture_of
 from core.web.dashboard.feed.snapshot import snapshot_then
 from core.web.dashboard.feed.timeline import timeline as timeline_of
+from core.web.dashboard.inspect.panel_access import filter_for
 from core.web.dashboard.time_links import number_in, seconds_on_clock, time_asked
 
 
@@ -70,11 +71,12 @@ def snapshot(request: HttpRequest, name: str) -> HttpResponse:
     """The whole picture as it is now, or with `?at=` as it was. `?compact` leaves out what the page does not draw."""
     cluster = cluster_named(name)
     time, server = time_asked(request, cluster), server_of(cluster.pk)
+    shown = _feed_filter(request, cluster)
     if time is not None:
-        return told(lambda: snapshot_then(server, time), cluster)
+        return told(lambda: shown(snapshot_then(server, time)), cluster)
     if "compact" in request.GET:
-        return told(lambda: picture_of(server), cluster)
-    return told(lambda: with_details(picture_of(server), server), cluster)
+        return told(lambda: shown(picture_of(server)), cluster)
+    return told(lambda: shown(with_details(picture_of(server), server)), cluster)
 
 
 @require_GET
@@ -84,7 +86,17 @@ def replay(request: HttpRequest, name: str) -> HttpResponse:
     least, most = STEPS
     step = min(most, max(least, number_in(request, "step") or least))
     time = time_asked(request, cluster) or cluster.started
-    return told(lambda: replay_of(server_of(cluster.pk), time, step), cluster)
+
+    def read() -> dict[str, Any]:
+        found = replay_of(server_of(cluster.pk), time, step)
+        return found | {"batches": list(map(_feed_filter(request, cluster), found["batches"]))}
+
+    return told(read, cluster)
+
+
+def _feed_filter(request: HttpRequest, cluster: Cluster) -> Callable[[dict[str, Any]], dict[str, Any]]:
+    rule = filter_for(cluster.pk, visitor_of(request).rights(cluster.name))
+    return rule.feed_message if rule else lambda message: message
 
 
 @require_GET

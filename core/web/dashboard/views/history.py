@@ -6,10 +6,12 @@ from django.views.decorators.http import require_GET
 
 from core.lib.language import tr
 from core.simulator.engine.clock import WallClock
+from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.pages import in_a_lane
 from core.web.dashboard.history.diffs import diffs_of
 from core.web.dashboard.history.document import history_of, translated
+from core.web.dashboard.inspect.panel_access import filter_for
 from core.web.dashboard.time_links import number_in
 from core.web.dashboard.views.dashboard import told
 
@@ -33,6 +35,8 @@ def data(request: HttpRequest, name: str) -> HttpResponse:
             return JsonResponse({"error": tr("`{name}` must be a number", name=parameter)}, status=400)
     if (revision := numbers.get("revision")) is not None:
         revisions = [int(revision)] if 0 < revision <= cluster.revision else []
-        return told(lambda: diffs_of(cluster, revisions, is_shared=False, offset=clock.offset(cluster)), cluster)
+        rule, offset = filter_for(cluster.pk, visitor_of(request).rights(name)), clock.offset(cluster)
+        shown = rule.api_object if rule else None
+        return told(lambda: diffs_of(cluster, revisions, is_shared=False, offset=offset, shown=shown), cluster)
     start, end = numbers.get("from"), numbers.get("to")
     return told(lambda: translated(history_of(cluster, clock.now(cluster), start, end)), cluster)

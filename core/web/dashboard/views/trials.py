@@ -8,12 +8,14 @@ from core.analysis.incidents.predictions import prediction_requests
 from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.analysis.incidents.predictions.storage import expect
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.web.common.access.visitor import visitor_of
 from core.web.common.forms import PredictionForm
 from core.web.common.found import cluster_named
 from core.web.common.notifications import said
 from core.web.common.security import HtmxHttpRequest
 from core.web.dashboard.actions import control_experiment, fault_in, person
 from core.web.dashboard.inspect.fault.panel import fault
+from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.views.commands import changed, command
 
 
@@ -48,7 +50,7 @@ def page(request: HttpRequest, name: str, seq: int) -> HttpResponse:
     """Show the impact report of a fault as a printable page."""
     cluster = cluster_named(name)
     try:
-        panel = fault(ClusterView.of(cluster), str(seq))
+        panel = fault(as_seen(ClusterView.of(cluster), visitor_of(request).rights(name)), str(seq))
     except NothingThere as error:
         return render(request, "dashboard/impact_report.html", {"cluster": cluster, "problem": str(error)}, status=404)
     return render(

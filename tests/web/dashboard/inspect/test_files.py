@@ -6,6 +6,7 @@ import pytest
 from django.test import Client
 
 from core.analysis.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.secret_filter import NOTICE
 from core.web.common.access.rights import Permission
 from core.web.dashboard.inspect.files.addresses import decoded, encoded
 from core.web.dashboard.inspect.files.panel import files
@@ -151,7 +152,7 @@ def test_processes_and_ports_are_listed_and_a_viewer_gets_no_arguments(world: Wo
     assert activity(moment, "default", "shop", "app")["processes"] == [(1, "root", "sleep 7654321")]
     assert ("tcp", "0.0.0.0:80", 1) in activity(moment, "default", "shop", "web")["ports"]
     viewer = as_seen(moment, frozenset({Permission.LOOK}))
-    assert activity(viewer, "default", "shop", "app")["processes"] == [(1, "root", "sleep")]
+    assert activity(viewer, "default", "shop", "app")["processes"] == [(1, "0", NOTICE)]
 
 
 @pytest.mark.parametrize("path", ["/", "/a b/~41%41", "/new\nline/\xff\xfe", "/#?/..data"])

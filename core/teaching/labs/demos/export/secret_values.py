@@ -11,9 +11,9 @@ from contextlib import suppress
 
 import orjson
 
-from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
-from core.lib.kube import bootstraptokens
-from core.models import Cluster, Revision
+from core.analysis.readmodel.known_secrets import stored_secrets
+from core.lib.kube.masking import ENCODED_CREDENTIAL
+from core.models import Cluster
 from core.teaching.labs.demos.script import Script
 
 Entry = tuple[str, str]  # a key, which can be empty, and its value
@@ -24,7 +24,7 @@ CREDENTIALS = tuple(
     for pattern in (
         r"-----BEGIN [A-Z ]*PRIVATE KEY-----\s+([A-Za-z0-9+/=\s]*[A-Za-z0-9+/=])",
         r"^((?=.*[A-Z])[A-Za-z0-9+/]{64})$",  # a line of PEM
-        r"\b((?:LS0tLS1CRUdJTi|eyJhbGci)[\w+/=.…-]*)",  # PEM in Base64, or a JWT
+        ENCODED_CREDENTIAL.pattern,
         r"(?<![\w.-])((?=[a-z.]*\d)[a-z0-9]{6}\.[a-z0-9]{16})(?![\w-])",  # a bootstrap token
         r"""^ *"?(?:token|client-key-data)"?: "?([^\s"]{16,})""",
         r"Authorization: (?:Bearer|Basic) ([\w+/=.~-]+)",
@@ -37,8 +37,6 @@ CREDENTIALS = tuple(
     )
 )
 """In each pattern, group 1 is the credential."""
-PUBLIC_KEYS = re.compile(r"namespace|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
-GENERATED_TYPES = (TOKEN_TYPE, bootstraptokens.TYPE)
 
 SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]* secrets?[ /]")
 SECRET_MANIFEST = re.compile(r"""kind["']?: *["']?Secret\b|secretGenerator:""")
@@ -53,11 +51,9 @@ ASSIGNMENT = re.compile(r"""[\s-]*["']?([\w.-]+)["']?[:=] *(.*)""")
 
 def entries_of(cluster: Cluster, script: Script, commands: list[list[str]]) -> Iterator[Entry]:
     """Yield the values, also those of deleted Secrets. `commands` has each command line with its output."""
-    revisions = Revision.objects.filter(cluster=cluster, resource="secrets").values_list("value", flat=True)
-    for secret in map(orjson.loads, filter(None, revisions)):
-        for key, value in (secret.get("data") or {}).items():
-            if not (secret.get("type") in GENERATED_TYPES and PUBLIC_KEYS.fullmatch(key)):
-                yield from _decoded(key, value)
+    for secret in stored_secrets(cluster.pk):
+        for key, value in secret["data"].items():
+            yield from _decoded(key, value)
     actions = [action for scene in script.acts for action in scene.actions]
     texts = [f"{action.typed}\n{action.given}" for action in actions] + ["\n".join(each) for each in commands]
     for document in (part for text in texts for part in text.split("\n---")):

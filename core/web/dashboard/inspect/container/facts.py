@@ -10,7 +10,6 @@ from core.kubernetes.runtime.logs import last_lines
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
 from core.web.dashboard.inspect.silence import FailurePoint, Unavailability, unavailability_of
-from core.web.dashboard.inspect.veil import Veiled
 
 LINES_SHOWN = 12  # of the log
 
@@ -73,7 +72,7 @@ def read(view: ClusterView, namespace: str, pod_name: str, name: str) -> Contain
     def find(kind: str, wanted: str) -> Obj | None:
         return view.objects.get(kind, namespace, wanted)
 
-    hides_secrets = isinstance(view.objects, Veiled)
+    hides_secrets = view.secret_filter is not None
     found = inspect(pod, name, disk, view.volumes(disk), view.now, find, hides_secrets=hides_secrets)
     if found is None:
         raise NothingThere(
@@ -85,6 +84,8 @@ def read(view: ClusterView, namespace: str, pod_name: str, name: str) -> Contain
                 node=node,
             )
         )
+    if view.secret_filter:
+        found = view.secret_filter.inspection(pod, found)
     made = found.made
     age, ended = past(made, view.now)
     silence = unavailability_of(view, f"kubelet/{node}")

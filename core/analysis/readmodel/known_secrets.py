@@ -1,0 +1,104 @@
+"""Collects the Secret values of a whole cluster. Each process caches them, from the first read-only visitor on."""
+
+import re
+from collections.abc import Iterator
+from threading import Lock
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
+
+import orjson
+
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.kubernetes.kubelet.redaction import secret_variables
+from core.lib.apimachinery.validation.configuration import TOKEN_TYPE
+from core.lib.kube import bootstraptokens
+from core.lib.kube.masking import LENGTH_MIN, LONG_MIN, forms_of, is_distinctive, values_of
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import node_of
+from core.lib.kube.resources import CHATTER
+from core.lib.kube.secret_values import WORD, all_containers, secret_names
+from core.models import Revision
+from core.models.paging import paged
+from core.simulator.engine.nodes.disks import Disks
+
+PUBLIC_KEYS = re.compile(r"namespace|token-id|expiration|description|auth-extra-groups|usage-bootstrap-\w+")
+GENERATED_TYPES = (TOKEN_TYPE, bootstraptokens.TYPE)
+SPLIT_MAX = 16_384  # characters; a longer value, such as a Helm release, is masked only as a whole or by line
+
+
+class Values(NamedTuple):
+    """What to mask. A manifest keeps plain words, because a mask there would give the value away."""
+
+    in_text: frozenset[str] = frozenset()
+    in_manifests: frozenset[str] = frozenset()
+
+
+class _Known:
+    def __init__(self) -> None:
+        self.lock = Lock()
+        self.secrets_version: object = object()
+        self.revision = 0  # up to which the names of objects were removed from the values
+        self.values = Values()
+
+
+_known: WeakKeyDictionary[WatchCache, _Known] = WeakKeyDictionary()
+
+
+def known_values(cluster_id: int, cache: WatchCache) -> Values:
+    """Return the values in stored Secrets and in the variables of containers, except the names of objects."""
+    known = _known.setdefault(cache, _Known())
+    with known.lock:
+        with cache.lock:
+            version, revision = cache.versions.get("secrets"), cache.revision
+        if version != known.secrets_version:
+            known.values = _collect(cluster_id, cache)
+            known.secrets_version, known.revision = version, 0
+        if known.values.in_text and revision > known.revision:
+            names = set(_names_after(cluster_id, known.revision))
+            known.values = Values(known.values.in_text - names, known.values.in_manifests - names)
+            known.revision = revision
+        return known.values
+
+
+def stored_secrets(cluster_id: int) -> Iterator[Obj]:
+    """Yield each stored version of each Secret, without the keys that only describe a generated token."""
+    rows = Revision.objects.filter(cluster_id=cluster_id, resource="secrets", value__isnull=False)
+    for (value,) in paged(rows, "pk", ["value"], 20):
+        secret = orjson.loads(value)
+        data = secret.get("data") or {}
+        if secret.get("type") in GENERATED_TYPES:
+            data = {key: each for key, each in data.items() if not PUBLIC_KEYS.fullmatch(key)}
+        yield secret | {"data": data}
+
+
+def _collect(cluster_id: int, cache: WatchCache) -> Values:
+    values = {value for secret in stored_secrets(cluster_id) for value in values_of(secret)}
+    disks = Disks(cluster_id)
+    for pod in cache.all("pods"):
+        if node_of(pod) and secret_names(pod):
+            values.update(_variables(pod, disks, cache))
+    forms: set[str] = set()
+    parts: set[str] = set()  # a request can have one word of a configuration file
+    for value in values:
+        if len(value) > SPLIT_MAX:
+            forms.update(line for line in map(str.strip, value.splitlines()) if len(line) >= LONG_MIN)
+        else:
+            forms.update(form for form in forms_of(value) if len(form) >= LENGTH_MIN)
+            parts.update(WORD.findall(value))
+    return Values(frozenset(forms.union(filter(is_distinctive, parts))), frozenset(filter(is_distinctive, forms)))
+
+
+def _variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[str]:
+    """A container can outlive every stored version of the Secret that it has read."""
+    key, specs = key_of(pod), {each["name"]: each for each in all_containers(pod["spec"])}
+    for record in disks[node_of(pod)].containers.of_pod(str(key)):
+        spec = specs.get(record.name, {})
+        names = secret_variables(record.config, spec, lambda kind, name: cache.get(kind, key.namespace, name))
+        yield from (record.config.env.get(name, "") for name in names)
+
+
+def _names_after(cluster_id: int, revision: int) -> Iterator[str]:
+    rows = Revision.objects.filter(cluster_id=cluster_id, revision__gt=revision).exclude(resource__in=CHATTER)
+    for key in rows.order_by().values_list("key", flat=True).distinct():
+        name = key.rpartition("/")[2]
+        yield from (name, *name.split("-"))

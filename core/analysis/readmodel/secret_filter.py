@@ -1,0 +1,237 @@
+"""The rule for someone who cannot change a cluster (decision 92).
+
+A notice replaces the text that a container wrote, if its Pod uses a Secret. Secret values are masked in all other text.
+"""
+
+import re
+from collections.abc import Callable
+from dataclasses import fields, is_dataclass, replace
+from functools import cached_property, partial
+from math import inf
+from typing import Any, TypeVar, cast
+
+import orjson
+from django.db.models import Max
+
+from core.analysis.readmodel.history import ROOT, path_of
+from core.analysis.readmodel.known_secrets import Values, known_values
+from core.journal.events import FailuresCounted, Reported, RequestAnswered, RequestSampled
+from core.kubernetes.kubelet.inspection import Inspection
+from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.records import Container
+from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
+from core.lib.kube.events import about, happened_at
+from core.lib.kube.failed_calls import Cause, FailedCall
+from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import runtime_uid
+from core.lib.kube.secret_values import secret_names
+from core.lib.kube.times import parse_timestamp
+from core.lib.language import Phrase, marked, tr
+from core.linux.kernel.encoding import from_text, to_text
+from core.models import Revision
+from core.simulator.engine.lifecycle.servers import server_of
+
+T = TypeVar("T")
+
+NOTICE = marked("[hidden in a read-only view, because the Pod uses a Secret]")
+TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "error", "request"})
+MANIFEST_FIELDS = frozenset(
+    {"annotations", "data", "binaryData", "command", "args", "value", "desired", "actual", "reason"}
+)
+"""The fields of objects and references that hold any text. Other fields hold the names and keywords that code reads."""
+PROBE = re.compile(r".*? probe (?:failed|warning|errored[^:]*): ?|")
+BEFORE_OUTPUT = {
+    "Unhealthy": PROBE,
+    "ProbeWarning": PROBE,
+    "Failed": re.compile(r".*?failed to create containerd task: "),
+    "NotSimulated": re.compile(""),
+}
+"""The reasons of the Events that can quote a container, and the kubelet's own text before the quotation."""
+PROBE_RESULT = re.compile(
+    r"HTTP probe failed with statuscode: \d{3}$|connection refused$|i/o timeout$|context deadline exceeded"
+)
+
+
+class SecretFilter:
+    """Filters the data of one response or feed message. It never changes its input, which other readers share."""
+
+    def __init__(self, cluster_id: int) -> None:
+        self._cluster_id = cluster_id
+        self._cache = server_of(cluster_id).cache
+        self._pods: dict[str, list[Obj]] = {}
+        self._masked: dict[tuple[str, bool], str] = {}
+
+    def output(self, pod: Obj, text: str) -> str:
+        """Filter text that a container of the Pod wrote."""
+        return self._output(bool(secret_names(pod)), text)
+
+    def masked(self, value: T) -> T:
+        """Mask the text in JSON, a named tuple or a dataclass."""
+        return cast("T", self._walk(value, None))
+
+    def api_object(self, obj: Obj) -> Obj:
+        """Filter any version of an object other than a Secret."""
+        kind = obj.get("kind") if "/" not in obj.get("apiVersion", "") else None
+        if kind == "Pod" and "status" in obj and secret_names(obj):
+            obj = obj | {"status": _without_output(obj["status"])}
+        elif kind == "Event" and about(obj).get("kind") == "Pod" and obj.get("message"):
+            message = self._event_message(about(obj), happened_at(obj), obj.get("reason", ""), obj["message"])
+            obj = obj | {"message": message}
+        return self.masked(obj)
+
+    def journal_event(self, event: Any) -> Any:
+        """Filter a journal event."""
+        if isinstance(event, RequestSampled) and any(map(self._uses_secret, _pods_on_path(event))):
+            spans = tuple(span._replace(request=span.request and tr(NOTICE)) for span in event.spans)
+            return replace(event, spans=spans)
+        if isinstance(event, FailuresCounted):
+            return replace(event, failures=tuple(map(self._failed_call, event.failures)))
+        if isinstance(event, RequestAnswered):
+            event = replace(event, **self._request_fields(event.to_wire()))
+        return self.masked(event)
+
+    def feed_message(self, message: dict[str, Any]) -> dict[str, Any]:
+        """Filter a snapshot or a batch. Its compact objects have no text of a container."""
+        return message | {"journal": [self._feed_entry(entry) for entry in message["journal"]]}
+
+    def disk(self, disk: Disk) -> Disk:
+        """Filter the logs, termination messages, and the output of probes and hooks on a node's disk."""
+        shown = replace(disk, filter_log=lambda record, text: self._output(self._has_secret(record), text))
+        shown.sandboxes, shown.images, shown.notes = disk.sandboxes, disk.images, disk.notes
+        shown.containers.fill(map(self._container, disk.containers))
+        return shown
+
+    def inspection(self, pod: Obj, found: Inspection) -> Inspection:
+        """Filter the names of the files that a container can have written, its configuration and its system calls."""
+        kinds = {mount.name: mount.kind for mount in found.made.config.volume_mounts}
+        mounts = []
+        for mount in found.mounts:
+            if mount.files and kinds[mount.name] not in (*PROJECTIONS, SERVICE_ACCOUNT):
+                files: dict[str, int | None] = {}
+                for name, size in mount.files.items():
+                    shown = self.output(pod, name)
+                    files[shown] = (files.get(shown) or 0) + (size or 0)
+                mounts.append(mount._replace(files=files))
+            else:
+                mounts.append(mount)
+        config, calls = self._walk((found.config, found.calls), partial(self._text, is_manifest=True))
+        return replace(found, mounts=tuple(mounts), config=config, calls=calls)
+
+    @cached_property
+    def _values(self) -> Values:
+        return known_values(self._cluster_id, self._cache)
+
+    def _text(self, text: str, is_manifest: bool = False) -> str:
+        if (text, is_manifest) not in self._masked:
+            values = self._values.in_manifests if is_manifest else self._values.in_text
+            self._masked[text, is_manifest] = masked(ENCODED_CREDENTIAL.sub(MASK, text), values, public=[tr(NOTICE)])
+        return self._masked[text, is_manifest]
+
+    def _output(self, has_secret: bool, text: str) -> str:
+        return tr(NOTICE) if text and has_secret else self._text(text)
+
+    def _walk(self, value: Any, mask: Callable[[str], str] | None, field: str = "") -> Any:
+        if mask is None and (field in TEXT_FIELDS or field in MANIFEST_FIELDS):
+            mask = partial(self._text, is_manifest=field in MANIFEST_FIELDS)
+        if isinstance(value, str):
+            if mask is None or mask(value) == value:
+                return value
+            return value.format(**self._walk(value.values, mask)) if isinstance(value, Phrase) else mask(value)
+        if field == "managedFields":
+            return value
+        if isinstance(value, dict):
+            return {name: self._walk(part, mask, name) for name, part in value.items()}
+        if hasattr(value, "_asdict"):
+            return value._replace(**self._walk(value._asdict(), mask))
+        if isinstance(value, list | tuple):
+            return type(value)(self._walk(item, mask) for item in value)
+        if is_dataclass(value) and not isinstance(value, type):
+            return replace(value, **self._walk({each.name: getattr(value, each.name) for each in fields(value)}, mask))
+        return value
+
+    def _event_message(self, pod: Obj, time: float, reason: str, message: str) -> str:
+        start = BEFORE_OUTPUT[reason].match(message) if reason in BEFORE_OUTPUT else None
+        if start and self._uses_secret(f"{pod.get('namespace', '')}/{pod.get('name', '')}", time):
+            return start[0] + _probe_result(message[start.end() :])
+        return message
+
+    def _feed_entry(self, entry: dict[str, Any]) -> dict[str, Any]:
+        if entry["k"] == Reported.kind and entry.get("resource") == "pods":
+            subject, _, message = entry["say"].partition(": ")
+            shown = self._event_message(entry, entry["at"], entry.get("reason", ""), message)
+            if shown != message:
+                entry = entry | {"say": f"{subject}: {shown}", "gist": entry.get("gist") and shown}
+        elif entry["k"] == RequestAnswered.kind:
+            entry = entry | self._request_fields(entry)
+        return self.masked(entry)
+
+    def _request_fields(self, request: dict[str, Any]) -> dict[str, Any]:
+        """A container can put any text into these parts of an API request."""
+        names = (name for name in ("resource", "subresource", "namespace", "name", "client") if request.get(name))
+        return {name: self._text(request[name], is_manifest=name.endswith("resource")) for name in names}
+
+    def _failed_call(self, call: FailedCall) -> FailedCall:
+        if call.cause in (Cause.REFUSED, Cause.DROPPED):  # the target is a Service
+            return call
+        if call.cause == Cause.NO_RULE and call.client and self._uses_secret(call.client):
+            return call._replace(target=MASK)
+        return call._replace(target=self._text(call.target), namespace=self._text(call.namespace))
+
+    def _container(self, record: Container) -> Container:
+        has_secret, task = self._has_secret(record), record.task
+
+        def shown(data: str) -> str:
+            return from_text(_probe_result(data) if has_secret else self._text(to_text(data)))
+
+        if task is not None:
+            reports = {
+                kind: report | {name: shown(report[name]) for name in ("message", "error") if report.get(name)}
+                for kind, report in task.reports.items()
+            }
+            task = replace(task, reports=reports, notices=list(map(shown, task.notices)))
+        return replace(record, message=self._output(has_secret, record.message), task=task)
+
+    def _has_secret(self, record: Container) -> bool:
+        namespace, _, name = record.pod.partition("/")
+        pod = self._cache.get("pods", namespace, name)
+        if pod and runtime_uid(pod) == record.pod_uid:
+            return bool(secret_names(pod))
+        return self._uses_secret(record.pod, record.created_at)
+
+    def _uses_secret(self, key: str, time: float = inf) -> bool:
+        """Judge all Pods that had this name up to a time. A Pod that is no longer stored can have used a Secret."""
+        if key not in self._pods:
+            namespace, _, name = key.partition("/")
+            path = ROOT + path_of("pods", namespace, name)
+            rows = Revision.objects.filter(cluster_id=self._cluster_id, key=path, value__isnull=False)
+            newest = rows.order_by().values("create_revision").annotate(last=Max("revision")).values("last")
+            values = rows.filter(revision__in=newest).values_list("value", flat=True)
+            self._pods[key] = [orjson.loads(value) for value in values if value]
+        pods = [pod for pod in self._pods[key] if parse_timestamp(pod["metadata"]["creationTimestamp"]) <= time]
+        return not pods or any(map(secret_names, pods))
+
+
+def _pods_on_path(request: RequestSampled) -> set[str]:
+    namespace = request.service.partition("/")[0]
+    keys = {request.client, *(span.pod for span in request.spans)} - {""}
+    return {key if "/" in key else f"{namespace}/{key}" for key in keys}
+
+
+def _probe_result(message: str) -> str:
+    """Return the notice, and the kubelet's fixed words for how a network probe has failed."""
+    result = PROBE_RESULT.search(message)
+    if not message or (result and result[0] == message):
+        return message
+    return f"{tr(NOTICE)}: {result[0]}" if result else tr(NOTICE)
+
+
+def _without_output(status: Any, field: str = "") -> Any:
+    if isinstance(status, list):
+        return [_without_output(item) for item in status]
+    if not isinstance(status, dict):
+        return status
+    if status.get("message") and (field == "terminated" or status.get("reason") in (RUN_ERROR, HOOK_ERROR)):
+        return status | {"message": tr(NOTICE)}
+    return {name: _without_output(part, name) for name, part in status.items()}
