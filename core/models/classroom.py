@@ -22,6 +22,9 @@ class Course(Staffed):
     time_zone = models.CharField(max_length=64, default="UTC", help_text="IANA name; dates are entered and shown in it")
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
     is_weighted = models.BooleanField(default=True, help_text="it is graded by week; otherwise its total sums points")
+    has_earlier_grading = models.BooleanField(
+        default=False, help_text="as in 0.4.0, work counts once it opens, a week sums points, and no 0 is sent"
+    )
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     holds_scores = models.BooleanField(default=False, help_text="after a restore, no score goes to a platform")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
@@ -54,6 +57,11 @@ class Course(Staffed):
     def __str__(self) -> str:
         return self.name or self.code
 
+    @property
+    def shows_percent(self) -> bool:
+        """Whether pages show a student's total as a percentage."""
+        return self.is_weighted or not self.has_earlier_grading
+
     @staticmethod
     def normalize_code(typed: str) -> str:
         """Return a code as it is stored, whatever its case and punctuation."""
@@ -81,6 +89,13 @@ class Week(models.Model):
 class Assignment(models.Model):
     """An assignment of a class, with the state of its console."""
 
+    class Draw(models.TextChoices):
+        """How an exam without chosen tasks gets them."""
+
+        TAUGHT = "taught", marked("Once for the class, from the weeks already taught")
+        ALL = "all", marked("Once for the class, from all topics")
+        STUDENT = "student", marked("For each student, from all topics")
+
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="assignments")
     week = models.ForeignKey(Week, null=True, blank=True, on_delete=models.SET_NULL, related_name="assignments")
     weight = models.FloatField(null=True, help_text="applies outside a week; null for the default of its kind")
@@ -102,6 +117,9 @@ class Assignment(models.Model):
     answer_attempts = models.PositiveSmallIntegerField(null=True, help_text="for each question; null for no limit")
     extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to every student's exam")
     exam_tasks = JSONField(default=list, blank=True, help_text="the names of an exam's chosen tasks; empty for a draw")
+    draw = models.CharField(max_length=8, choices=Draw, default=Draw.STUDENT)
+    drawn_tasks = JSONField(default=list, blank=True, help_text="name, domain and points of each task of the class")
+    drawn_topics = JSONField(default=list, blank=True, help_text="the names of the topics that the class's draw used")
     dropped_tasks = JSONField(default=list, blank=True, help_text="the names of the exam tasks that earn all points")
     exam_minutes = models.PositiveSmallIntegerField(null=True, help_text="an exam's time limit; null for the default")
     has_earlier_exam_rules = models.BooleanField(

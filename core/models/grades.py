@@ -42,6 +42,7 @@ class GradeChange(models.Model):
         CLOSED_BOOK = "closed", marked("Closed-book exam")
         BY_WEEK = "by-week", marked("Grade by week")
         BY_POINTS = "by-points", marked("Grade by points")
+        RULES = "rules", marked("Switched to the current grading rules")
         WAIT = "wait", marked("Waited for a busy server")
 
     assignment = models.ForeignKey(Assignment, null=True, on_delete=models.CASCADE, related_name="changes")
