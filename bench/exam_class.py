@@ -39,6 +39,8 @@ _early_checks: dict[tuple[str, int], dict[str, Any]] = {}
 def fill(students: int, unchecked: int) -> None:
     """Print the class's code, and each student's login and idle results."""
     assignment = assignments.add(courses.create("Benchmark"), "exam", "cka", assignments.Schedule())
+    assignment.draw = "student"  # the seeds select the tasks, so every run measures the same work
+    assignment.save()
     add_past_term(assignment.course)
     people = (roster.admit(assignment.course, f"Student {number}") for number in range(students))
     seats = [_seat(runs.student_in(assignment, person), number, unchecked) for number, person in enumerate(people)]

@@ -1,6 +1,6 @@
 """Adds, changes and deletes the assignments of a class, and grants extensions."""
 
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass, fields, replace
 from typing import Any
 
 from django.db.models import F, QuerySet
@@ -49,7 +49,7 @@ def in_order(course: Course) -> QuerySet[Assignment]:
 def choice_of(assignment: Assignment) -> Choice:
     """Return the title and the maximum points, also if the activity no longer exists."""
     choice = activities()[assignment.kind].assigned_choice(assignment) or Choice(assignment.lab, assignment.lab, 0)
-    return Choice(choice.name, assignment.title or choice.title, assignment.pinned_maximum or choice.maximum)
+    return replace(choice, title=assignment.title or choice.title, maximum=assignment.pinned_maximum or choice.maximum)
 
 
 def lab_of(assignment: Assignment) -> Lab | None:
@@ -69,7 +69,8 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Assignment:
             return same
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
-        assignment = row.assignments.create(**values, edition=edition, holds_debriefs=kind == "exam")
+        draw = Assignment.Draw.TAUGHT if kind == "exam" and not row.has_earlier_grading else Assignment.Draw.STUDENT
+        assignment = row.assignments.create(**values, edition=edition, draw=draw, holds_debriefs=kind == "exam")
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

@@ -33,6 +33,7 @@ from core.teaching.classroom import (
 from core.teaching.classroom.lookup import course_to_edit
 from core.teaching.classroom.retention import forget_the_old, kept_until
 from core.teaching.labs.course.topics import topics
+from core.teaching.labs.exams import class_draws
 from core.teaching.labs.loading.private_uploads import check_visible, hidden_from, visible
 from core.teaching.labs.loading.registry import lab_catalog, lab_named
 from core.teaching.labs.runs.activities import Activity, Choice, activities
@@ -178,6 +179,9 @@ def _assignments_page(request: HtmxHttpRequest, course: Course, **problems: str)
     rows = rows_of(book, units)
     for row, unit, share in zip(rows, units, week_grades.shares_of(units), strict=True):
         row.update(share=share, weight=request.POST.get(unit.weight_field, decimal(f"{unit.weight:g}")))
+        if not unit.week:
+            class_draws.refresh(unit.column.assignment)
+            row["shortage"] = class_draws.shortage(unit.column.assignment)
     context = {
         "course": course,
         "rows": rows,

@@ -9,7 +9,7 @@ from core.models import Assignment, GradeChange
 from core.models.turns import turn
 from core.teaching.classroom import pinning
 from core.teaching.classroom.grade_history import Reason, locked, log_change
-from core.teaching.labs.exams import plans
+from core.teaching.labs.exams import class_draws, plans
 from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.loading.registry import drill_catalog
 from core.teaching.labs.model.lab import Lab
@@ -29,13 +29,22 @@ def offered(assignment: Assignment, hidden: Collection[str]) -> dict[str, Lab]:
     """Return the drills that are not hidden, and those that are already chosen, in their pinned edition."""
     current = {name: lab for name, lab in drill_catalog().labs.items() if name not in hidden}
     pinned = drill_catalog(assignment.edition).labs
-    return current | {name: pinned[name] for name in assignment.exam_tasks if name in pinned}
+    return current | {name: pinned[name] for name in class_draws.names_of(assignment) if name in pinned}
 
 
-def configure(assignment: Assignment, names: list[str], minutes: int | None, labs: Mapping[str, Lab]) -> None:
-    """Store and pin a choice from `labs`. Without names, each student gets a draw. Raises BadRequest."""
+def configure(
+    assignment: Assignment, names: list[str], minutes: int | None, labs: Mapping[str, Lab], draw: str = ""
+) -> None:
+    """Store and pin a choice from `labs`. Raises BadRequest.
+
+    Without names, the exam gets a new `draw`, by default of the same kind. The names of the class's draw keep it.
+    """
+    _check_draw(assignment, draw, names)
     names = list(dict.fromkeys(names))
     _check_tasks(names, labs)
+    keeps_draw = bool(names) and not assignment.exam_tasks and set(names) == set(class_draws.names_of(assignment))
+    if keeps_draw:
+        names = []
     if minutes is None and names:
         minutes = sum(labs[name].minutes for name in names)
     if minutes is not None and not 1 <= minutes <= MINUTES_MAX:
@@ -46,11 +55,17 @@ def configure(assignment: Assignment, names: list[str], minutes: int | None, lab
             raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
         before = row.exam_tasks
         row.exam_tasks, row.exam_minutes = names, minutes
+        row.draw = draw or row.draw
+        if not keeps_draw:
+            row.drawn_tasks, row.drawn_topics = [], []
         if names != before:
             pinning.update(row, kept=set(before).intersection(names))
+        row.save(update_fields=["exam_tasks", "exam_minutes", "draw", "drawn_tasks", "drawn_topics"])
+        class_draws.refresh(row)
+        if plans.is_drawn_for_class(row) and not row.drawn_topics:
+            raise BadRequest(tr("no week opens before this exam; draw from all topics, or select the tasks"))
         if not plans.size_of(FORMATS[row.lab], row):
             raise BadRequest(tr("no task fits this time limit"))
-        row.save(update_fields=["exam_tasks", "exam_minutes"])
 
 
 def set_open_book(assignment: Assignment, reason: Reason, *, is_open_book: bool) -> None:
@@ -62,6 +77,13 @@ def set_open_book(assignment: Assignment, reason: Reason, *, is_open_book: bool)
         if assignment.is_open_book != is_open_book:
             Assignment.objects.filter(pk=assignment.pk).update(is_open_book=is_open_book)
             log_change(assignment, action, reason)
+
+
+def _check_draw(assignment: Assignment, draw: str, names: list[str]) -> None:
+    if draw and (names or draw not in Assignment.Draw.values):
+        raise BadRequest(tr("choose either a kind of draw from the list, or tasks"))
+    if draw and assignment.has_earlier_exam_rules:
+        raise BadRequest(tr("this exam keeps the draw of an earlier release; assign a new exam"))
 
 
 def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:

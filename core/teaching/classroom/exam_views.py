@@ -11,12 +11,14 @@ from django.views.decorators.http import require_GET, require_http_methods
 from django_htmx.http import HttpResponseClientRefresh
 
 from core.lib.language import marked, tr
+from core.models import Assignment
 from core.teaching.classroom import assignments, exam_results, exam_settings
 from core.teaching.classroom.forms import ExamForm
 from core.teaching.classroom.lookup import course_to_edit, course_with
+from core.teaching.labs.course.topics import topics
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.exams import plans
+from core.teaching.labs.exams import class_draws, plans
 from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.loading.private_uploads import hidden_from
 from core.teaching.labs.loading.registry import added_labs
@@ -32,12 +34,13 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Show or change the tasks and the time limit."""
     course = course_to_edit(request, code)
     assignment = get_object_or_404(course.assignments, pk=number, kind="exam")
+    class_draws.refresh(assignment)
     labs = exam_settings.offered(assignment, hidden_from(request))
     problem = ""
     if request.method == "POST":
         try:
-            minutes = ExamForm.read(request.POST)["minutes"]
-            exam_settings.configure(assignment, request.POST.getlist("task"), minutes, labs)
+            fields = ExamForm.read(request.POST)
+            exam_settings.configure(assignment, request.POST.getlist("task"), fields["minutes"], labs, fields["draw"])
         except BadRequest as error:
             problem = str(error)
         else:
@@ -46,9 +49,10 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
                 if not DrillLab(labs[name]).card.scripts.repairs:
                     messages.warning(request, tr(NO_REPAIR, name=name))
             return redirect(request.path)
-    chosen = [labs[name] for name in assignment.exam_tasks if name in labs]
+    names = class_draws.names_of(assignment)
+    chosen = [labs[name] for name in names if name in labs]
     estimate = sum(lab.minutes for lab in chosen)
-    own_minutes = None if assignment.exam_minutes == estimate else assignment.exam_minutes
+    own_minutes = None if assignment.exam_tasks and assignment.exam_minutes == estimate else assignment.exam_minutes
     context = {
         "course": course,
         "choice": assignments.choice_of(assignment),
@@ -56,12 +60,17 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
         "minutes": plans.minutes_of(FORMATS[assignment.lab], assignment),
         "chosen": chosen,
         "is_weighted": plans.is_weighted(assignment),
+        "assignment": assignment,
+        "draws": Assignment.Draw.choices,
+        "is_drawn_for_class": plans.is_drawn_for_class(assignment),
+        "topics": [tr(topic.title) for topic in topics() if topic.name in assignment.drawn_topics],
+        "shortage": class_draws.shortage(assignment),
         "unavailable": plans.unavailable(FORMATS[assignment.lab]),
         "estimate": estimate,
         "is_fixed": exam_settings.is_fixed(assignment),
         "groups": _groups(labs.values()),
         "homework": set(course.assignments.exclude(kind="exam").values_list("lab", flat=True)),
-        "checked": request.POST.getlist("task") if problem else assignment.exam_tasks,
+        "checked": request.POST.getlist("task") if problem else names,
         "typed_minutes": request.POST.get("minutes", "") if problem else own_minutes,
         "minutes_max": exam_settings.MINUTES_MAX,
         "problem": problem,

@@ -186,8 +186,9 @@ class AssignmentActionForm(CommandForm):
 
 
 class ExamForm(CommandForm):
-    """The time limit of an exam. `exam_settings.py` checks its tasks."""
+    """The time limit of an exam, and its kind of draw. `exam_settings.py` checks that and the tasks."""
 
+    draw = ShortText()
     minutes = Count()
 
 

@@ -2,6 +2,7 @@
 
     formats, weighted       the kinds of exam, and drawing their tasks by competency
     drawing                 the draw that assignments of 0.2.0 keep
+    class_draws             one draw for a class, from the topics that it was taught
     plans                   the tasks, the minutes and the rules of one student's exam
     running                 starting an exam, and opening a task
     review                  the list of tasks while the exam runs

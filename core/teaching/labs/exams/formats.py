@@ -22,6 +22,7 @@ class Format:
     name: str
     curriculum: str
     size: int
+    fills_gaps: bool = False  # in a weighted draw, other domains replace one that has too few exercises
 
     @property
     def is_full(self) -> bool:

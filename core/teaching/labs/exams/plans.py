@@ -7,6 +7,7 @@ first exam of the assignment fixes their number and the rules.
 import random
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from typing import Any
 
 from core.lib.language import noted
 from core.models import Assignment, Exam
@@ -21,6 +22,9 @@ from core.teaching.labs.loading.registry import EMPTY_EDITION, drill_catalog, dr
 from core.teaching.labs.model.lab import Lab
 
 NEEDS_BUTTON = noted("its repair needs a fault button, which an exam does not have")
+
+Entry = list[Any]
+"""The name, the domain and the points of a drawn task, as `Assignment.drawn_tasks` stores them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +69,11 @@ def is_weighted(assignment: Assignment | None) -> bool:
     return assignment is None or not (assignment.exam_tasks or assignment.has_earlier_exam_rules)
 
 
+def is_drawn_for_class(assignment: Assignment) -> bool:
+    """Return whether `class_draws` selects the tasks."""
+    return assignment.draw != Assignment.Draw.STUDENT and is_weighted(assignment)
+
+
 def minutes_of(kind: Format, assignment: Assignment | None = None) -> int:
     """Return the time limit without extra time."""
     return (assignment.exam_minutes if assignment else None) or MINUTES_PER_TASK * kind.size
@@ -73,7 +82,7 @@ def minutes_of(kind: Format, assignment: Assignment | None = None) -> int:
 def blueprint_of(kind: Format, assignment: Assignment | None = None) -> list[Candidate]:
     """Return the exam that every draw resembles."""
     if is_weighted(assignment):
-        available = candidates(_chosen_elsewhere(assignment), assignment)
+        available = candidates(chosen_elsewhere(assignment), assignment)
         return [task for _, task in weighted.shortest(kind, available, minutes_of(kind, assignment))]
     pool = drawing.pool_of(kind.curriculum, candidates(_homework(assignment), assignment))
     return drawing.blueprint(kind, pool, minutes_of(kind, assignment))
@@ -81,8 +90,10 @@ def blueprint_of(kind: Format, assignment: Assignment | None = None) -> list[Can
 
 def size_of(kind: Format, assignment: Assignment) -> int:
     """Return the number of tasks that every student of the assignment gets."""
-    if first := _first_exam(assignment):
+    if first := first_exam(assignment):
         return first.tasks.count()
+    if is_drawn_for_class(assignment):
+        return len(assignment.drawn_tasks)
     return len(assignment.exam_tasks or blueprint_of(kind, assignment))
 
 
@@ -91,8 +102,26 @@ def maximum_of(kind: Format, assignment: Assignment) -> int:
     return weighted.TOTAL_POINTS if is_weighted(assignment) else POINTS_PER_TASK * size_of(kind, assignment)
 
 
-def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen: Collection[str] = ()) -> Plan:
-    """Return the exam of a seed. A weighted one avoids what was `seen`. Raises UnknownLab if a chosen task is gone."""
+def settings_of(assignment: Assignment) -> tuple[object, ...]:
+    """Return what decides the tasks and the minutes, to detect a concurrent change."""
+    return assignment.exam_tasks, assignment.exam_minutes, assignment.draw, assignment.drawn_tasks
+
+
+def plan_of(
+    kind: Format,
+    seed: int,
+    assignment: Assignment | None = None,
+    seen: Collection[str] = (),
+    drawn: list[Entry] | None = None,
+) -> Plan:
+    """Return the exam of a seed. A weighted one avoids what was `seen`. Raises UnknownLab if a chosen task is gone.
+
+    If the tasks are already `drawn`, the seed selects only their variants.
+    """
+    if drawn is not None:
+        points = {name: maximum for name, _, maximum in drawn}
+        variants = _variants({name: domain for name, domain, _ in drawn}, seed)
+        return Plan([task._replace(maximum=points[task.drill]) for task in variants], minutes_of(kind, assignment))
     if is_weighted(assignment):
         return _weighted_plan(kind, seed, assignment, seen)
     minutes = minutes_of(kind, assignment)
@@ -100,7 +129,7 @@ def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen:
         chosen = [candidate_of(lab_named(name, edition=assignment.edition)) for name in assignment.exam_tasks]
         return Plan(_variants({each.name: each.domain for each in chosen}, seed), minutes)
     available = candidates(_homework(assignment), assignment)
-    first = _first_exam(assignment) if assignment else None
+    first = first_exam(assignment) if assignment else None
     if first is None:
         return Plan(_draw(kind, available, minutes, seed), minutes)
     kind = replace(kind, size=first.tasks.count())
@@ -115,7 +144,7 @@ def plan_of(kind: Format, seed: int, assignment: Assignment | None = None, seen:
 
 def _weighted_plan(kind: Format, seed: int, assignment: Assignment | None, seen: Collection[str]) -> Plan:
     """Homework only counts as seen, because a whole course would leave too few tasks."""
-    minutes, available = minutes_of(kind, assignment), candidates(_chosen_elsewhere(assignment), assignment)
+    minutes, available = minutes_of(kind, assignment), candidates(chosen_elsewhere(assignment), assignment)
     drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment)})
     points = weighted.points_of(kind.curriculum, drawn)
     tasks = _variants({each.name: each.domain for each in drawn}, seed)
@@ -132,20 +161,23 @@ def _variants(domains: dict[str, str], seed: int) -> list[DrawnTask]:
     return [DrawnTask(name, domain, chance.randint(1, TASK_SEED_MAX)) for name, domain in domains.items()]
 
 
-def _first_exam(assignment: Assignment) -> Exam | None:
+def first_exam(assignment: Assignment) -> Exam | None:
+    """Return the exam of the student who started first, or None."""
     return Exam.objects.filter(student__classroom=assignment).order_by("pk").first()
 
 
 def _homework(assignment: Assignment | None) -> set[str]:
     """Return the drills that the class has as assignments, or as the chosen tasks of its other exams."""
-    return {name for other in _other_assignments(assignment) for name in (other.lab, *other.exam_tasks)}
+    return {name for other in other_assignments(assignment) for name in (other.lab, *other.exam_tasks)}
 
 
-def _chosen_elsewhere(assignment: Assignment | None) -> set[str]:
-    return {name for other in _other_assignments(assignment) for name in other.exam_tasks}
+def chosen_elsewhere(assignment: Assignment | None) -> set[str]:
+    """Return the tasks that the instructor chose for the other exams of the class."""
+    return {name for other in other_assignments(assignment) for name in other.exam_tasks}
 
 
-def _other_assignments(assignment: Assignment | None) -> list[Assignment]:
+def other_assignments(assignment: Assignment | None) -> list[Assignment]:
+    """Return the other assignments of the class."""
     if assignment is None:
         return []
     return list(Assignment.objects.filter(course=assignment.course_id).exclude(pk=assignment.pk))

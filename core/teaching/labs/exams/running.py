@@ -18,7 +18,7 @@ from core.simulator.engine.creation.clusters import BadCluster
 from core.simulator.engine.lifecycle import suspension
 from core.teaching.labs.drills.jobs import JobFailed
 from core.teaching.labs.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, FilesInUse, start_drill
-from core.teaching.labs.exams import ending, plans, timing
+from core.teaching.labs.exams import class_draws, ending, plans, timing
 from core.teaching.labs.exams.formats import Format
 from core.teaching.labs.loading.registry import UnknownLab
 from core.teaching.labs.runs.activities import assign_cluster
@@ -59,7 +59,8 @@ def start_exam(
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    plan = plans.plan_of(kind, seed, student.classroom if student else None, seen)
+    drawn = class_draws.tasks_for(student, seed, seen) if student else None
+    plan = plans.plan_of(kind, seed, student.classroom if student else None, seen, drawn)
     if not plan.tasks:
         raise BadCluster(NO_DRILLS)
     own, now = Exam.objects.filter(owner=owner, student=student), WallClock().wall()
@@ -98,7 +99,7 @@ def start_exam(
 def _has_changed(assignment: Assignment) -> bool:
     """Lock the assignment, and return whether its tasks or minutes have changed since it was read."""
     row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
-    return (row.exam_tasks, row.exam_minutes) != (assignment.exam_tasks, assignment.exam_minutes)
+    return plans.settings_of(row) != plans.settings_of(assignment)
 
 
 def open_task(task: ExamTask) -> LabRun:

@@ -45,6 +45,9 @@ def shortest(exam: Format, candidates: Sequence[Candidate], minutes: int) -> lis
     """Return the slots with their shortest exercises. There are fewer than the format has if no more fit the time."""
     for size in range(exam.weighted_size, 0, -1):
         filled = _fill(_slots(exam, size), candidates)
+        if exam.fills_gaps and len(filled) < size:
+            spare = list(dict.fromkeys(_slots(exam, TOTAL_POINTS)))  # enough for a slot of every kind
+            filled = _fill([*(slot for slot, _ in filled), *spare * size], candidates)[:size]
         if duration(task for _, task in filled) <= minutes:
             return filled
     return []

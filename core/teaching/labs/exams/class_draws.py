@@ -1,0 +1,113 @@
+"""Draws an assigned exam once for its class, and again for each retake or later sitting.
+
+The draw is stored. Until a student starts, it is replaced if the taught topics change or a task becomes unusable.
+"""
+
+import secrets
+from collections.abc import Collection
+from dataclasses import replace
+
+from django.db import transaction
+
+from core.lib.language import tr
+from core.models import Assignment, AssignmentWork, GradeChange
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.labs.course.topics import topic_of, topics
+from core.teaching.labs.exams import plans, weighted
+from core.teaching.labs.exams.formats import FORMATS, TASK_SEED_MAX
+from core.teaching.labs.loading.registry import drill_pool, lab_named
+from core.teaching.labs.runs.policy import MINUTE
+
+
+def refresh(assignment: Assignment) -> None:
+    """Store a draw if the assignment has no valid one, and update the instance."""
+    if not plans.is_drawn_for_class(assignment) or _is_started(assignment):
+        return
+    taught = _taught_topics(assignment)
+    if taught == assignment.drawn_topics and _is_usable(assignment):
+        return
+    tasks = _draw(assignment, taught, secrets.randbelow(TASK_SEED_MAX))
+    with turn(), transaction.atomic():
+        row = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
+        if plans.settings_of(row) == plans.settings_of(assignment) and not _is_started(row):
+            row.drawn_tasks, row.drawn_topics = tasks, taught
+            row.save(update_fields=["drawn_tasks", "drawn_topics"])
+    assignment.drawn_tasks, assignment.drawn_topics = row.drawn_tasks, row.drawn_topics
+
+
+def names_of(assignment: Assignment) -> list[str]:
+    """Return the tasks that the whole class gets, whether they were chosen or drawn."""
+    return assignment.exam_tasks or [name for name, _, _ in assignment.drawn_tasks]
+
+
+def shortage(assignment: Assignment) -> str:
+    """Return a warning if the stored draw has fewer tasks than its format, or an empty string."""
+    if not plans.is_drawn_for_class(assignment):
+        return ""
+    count, size = len(assignment.drawn_tasks), FORMATS[assignment.lab].weighted_size
+    return tr("Too few tasks: the draw has {count} of {size}.", count=count, size=size) if count < size else ""
+
+
+def tasks_for(work: AssignmentWork, seed: int, seen: Collection[str]) -> list[plans.Entry] | None:
+    """Return the tasks of the attempt that a student is starting, or None if the exam is not drawn for the class."""
+    assignment = work.classroom
+    if not plans.is_drawn_for_class(assignment):
+        return None
+    refresh(assignment)
+    tasks: list[plans.Entry] = assignment.drawn_tasks
+    if work.attempt > 1 or _is_later_sitting(work):
+        return _draw(assignment, assignment.drawn_topics, seed, {*seen, *names_of(assignment)}) or tasks
+    return tasks
+
+
+def _is_started(assignment: Assignment) -> bool:
+    return bool(assignment.drawn_tasks) and plans.first_exam(assignment) is not None
+
+
+def _is_usable(assignment: Assignment) -> bool:
+    pool = drill_pool(assignment.edition) - plans.chosen_elsewhere(assignment)
+    return all(
+        name in pool and not plans.why_unsuitable(lab_named(name, edition=assignment.edition))
+        for name in names_of(assignment)
+    )
+
+
+def _taught_topics(assignment: Assignment) -> list[str]:
+    """Return the topics of the homework that is due when the exam opens, or else of the homework that has opened."""
+    others = plans.other_assignments(assignment)
+    homework = {each: topic.name for each in others if (topic := topic_of(each.lab))}
+    if assignment.draw == Assignment.Draw.ALL or not homework:
+        return sorted(topic.name for topic in topics())
+    start = assignment.opens or WallClock().wall()
+    opened = [each for each in homework if (each.opens or 0) <= start]
+    due = [each for each in opened if (each.due or 0) <= start]
+    return sorted({homework[each] for each in due or opened})
+
+
+def _is_later_sitting(work: AssignmentWork) -> bool:
+    """The first sitting ends with a deadline, a collection, the debriefs or a new opening date."""
+    assignment, now = work.classroom, WallClock().wall()
+    ends = [date + MINUTE * (1 + work.waited_minutes) for date in (assignment.due, assignment.closes) if date]
+    if work.extension and any(end <= now for end in ends):
+        return True
+    if (first := plans.first_exam(assignment)) is None:
+        return False
+    ends += [date for date in (assignment.opens, assignment.debriefs_open, assignment.closed) if date]
+    ends += assignment.changes.filter(action=GradeChange.Action.COLLECT).values_list("time", flat=True)
+    return any(first.started < end <= now for end in ends)
+
+
+def _draw(assignment: Assignment, taught: Collection[str], seed: int, seen: Collection[str] = ()) -> list[plans.Entry]:
+    """Homework is repeated before a task of an exam is, and both only if too few others fit."""
+    kind = replace(FORMATS[assignment.lab], fills_gaps=True)
+    minutes, others = plans.minutes_of(kind, assignment), plans.other_assignments(assignment)
+    available = plans.candidates(plans.chosen_elsewhere(assignment), assignment)
+    pool = [each for each in available if (topic := topic_of(each.name)) and topic.name in taught]
+    avoided = {*seen, *(name for other in others for name in names_of(other))}
+    unseen = [each for each in pool if each.name not in avoided]
+    if len(weighted.shortest(kind, unseen, minutes)) >= len(weighted.shortest(kind, pool, minutes)):
+        pool, avoided = unseen, {other.lab for other in others}
+    drawn = weighted.draw(kind, pool, minutes, seed, avoided)
+    points = weighted.points_of(kind.curriculum, drawn)
+    return [[task.name, task.domain, points[task.name]] for task in drawn]

@@ -1,0 +1,74 @@
+"""An exam is drawn once for the class, from the weeks already taught."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from core.models import Assignment, Exam
+from core.teaching.classroom import assignments
+from core.teaching.labs.course.topics import topic_of
+from core.teaching.labs.exams import ending
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.running import start_exam
+from tests.support.teaching.classroom.assignments import Assigned, in_hours
+from tests.support.teaching.classroom.exam_tasks import choose
+from tests.support.teaching.classroom.topics import assign
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+
+
+class Midterm(Assigned):
+    """The exam is assigned and drawn before the weeks are."""
+
+    def __init__(self, week):
+        super().__init__("exam/cka-short", opens=in_hours(-1), due=in_hours(1))
+        self.url = f"{self.base}assignments/{self.number}/tasks/"
+        assert len(self.shown()) == 6
+        self.listing = assign(self, "all", datetime.now(UTC).date() - timedelta(days=7 * week - 4)).text
+
+    def shown(self):
+        return self.teacher.get(self.url).context["checked"]
+
+    def sit(self, number=None, **fields):
+        exam = Assignment.objects.get(pk=number or self.number)
+        work = exam.students.create(enrollment=exam.course.enrollments.create(name="Bo"), **fields)
+        tasks = start_exam(FORMATS[exam.lab], work.pk, student=work).tasks.order_by("number")
+        assert sum(task.maximum for task in tasks) == 100
+        return [task.drill for task in tasks]
+
+
+@pytest.fixture(autouse=True)
+def no_timer(monkeypatch):
+    monkeypatch.setattr(ending, "wake", lambda: None)
+
+
+def test_the_class_shares_a_draw_and_a_retake_or_later_sitting_gets_another(wall_clock):
+    exam = Midterm(week=4)
+    shown = exam.shown()
+    assert "6 tasks in 70 minutes" in choose(exam, *shown, minutes=70)
+    assert exam.sit() == exam.sit(extension=wall_clock.time + 9000) == shown
+    assert len({each.tasks.get(number=1).seed for each in Exam.objects.all()}) == 2
+    second = assignments.add(Assignment.objects.first().course, "exam", "cka-short", assignments.Schedule())
+    others = [exam.sit(attempt=2), exam.sit(second.pk)]
+    wall_clock.advance(7200)
+    Assignment.objects.exclude(kind="exam").update(opens=None, due=None)
+    others.append(exam.sit())
+    assert exam.shown() == shown
+    assert all(len(set(tasks) - set(shown)) == 6 for tasks in others)
+    assert max(topic_of(name).week for tasks in (shown, *others) for name in tasks) <= 3
+
+
+def test_a_short_draw_says_so_and_the_teacher_can_choose_another_kind():
+    exam = Midterm(week=2)
+    assert {topic_of(name).week for name in exam.shown()} == {1}
+    assert all("the draw has 3 of 6" in page for page in (exam.listing, exam.teacher.get(exam.url).text))
+    exam.configure(opens=in_hours(-2000))
+    assert "the draw has 0 of 6" in exam.teacher.get(exam.url).text
+    assert "tell your instructor" in exam.open()
+    assert "No week opens before this exam" in choose(exam)
+    assert exam.teacher.post(exam.url, {"draw": "other"}).status_code == 400
+    assert "Too few" not in exam.teacher.post(exam.url, {"draw": "all"}, follow=True).text
+    assert len(exam.shown()) == 6
+    exam.teacher.post(exam.url, {"draw": "student"})
+    assert exam.sit() != exam.sit()
+    assert exam.shown() == []
