@@ -36,6 +36,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     links = ResourceLink.in_course(course.pk).select_related("provider", "assignment", "week")
     host_problems = {grade_service.host_problem(link.provider, link.line_item) for link in links if link.line_item}
     listed = {unit.source: unit for unit in week_grades.units_of(book)}
+    weights = {target: unit.weight_with(unit.maximum) for target, unit in listed.items()}
     listed |= {link.target: units[link.target] for link in links if link.target in units}
     causes = unsent.exclude(cause="").order_by("cause").values_list("cause", flat=True).distinct()
     context = {
@@ -44,7 +45,10 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
         "remedies": [remedies.remedy_for(cause) for cause in causes],
         "problems": sorted(host_problems - {""}),
         "launch_url": request.build_absolute_uri(reverse("lti-launch")),
-        "units": [(unit, f"{lti.PARAMETER}={lti.assignment_key(target)}") for target, unit in listed.items()],
+        "units": [
+            (unit, f"{lti.PARAMETER}={lti.assignment_key(target)}", weights.get(target, 0))
+            for target, unit in listed.items()
+        ],
         "sent_count": sent.count(),
         "undated": [(score, units.get(score.link.target)) for score in undated.order_by("pk")[:UNSENT_SHOWN]],
         "unsent_count": unsent.count(),

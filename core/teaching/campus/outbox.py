@@ -113,15 +113,17 @@ def linkable_units(book: gradebook.Gradebook) -> dict[Assignment | Week, week_gr
 def _current_scores(course: Course) -> Iterator[OutgoingScore]:
     links = list(ResourceLink.in_course(course.pk).exclude(line_item="").select_related("assignment", "week"))
     people = list(Identity.objects.filter(enrollment__course=course))
-    book = gradebook.read(course, WallClock().wall())
+    now = WallClock().wall()
+    book = gradebook.read(course, now)
     rows = {row.enrollment.pk: row for row in book.rows}
     units = linkable_units(book)
     for link, person in product(links, people):
         unit, row = units.get(link.target), rows.get(person.enrollment_id or 0)
         if unit and row and link.takes_score_of(person):
-            grade = week_grades.grade_in(unit, row)
+            grade = week_grades.grade_in(unit, row, now)
             score = OutgoingScore(link=link, identity=person, maximum=grade.maximum, retry_at=0)
-            if score.maximum and grade.points is not None:
+            is_visible = grade.counts or unit.is_open(now) or course.has_earlier_grading
+            if is_visible and score.maximum and grade.points is not None:
                 score.points = grade.points
                 score.handed_in = _hand_in_of_week(grade.grades) if unit.week else _hand_in_of(grade.grades[0])
             yield score

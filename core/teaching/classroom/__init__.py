@@ -11,6 +11,7 @@
     grades, gradebook, gradebook_csv            grades and lateness, for the gradebook and its export
     weeks, week_views                           grouping assignments into weeks, and their dates and weights
     week_grades, week_changes, week_labels      a week's grade and the weighted total: computing, changing, showing
+    grading_rules                               switching a class from the rules of an earlier release
     exam_settings, exam_results                 the tasks that an instructor chooses for an exam, and their results
     grade_changes, grade_history                an instructor's changes to grades, and their history
     exam_corrections, exam_scores               correcting or reopening an exam, and the score that follows

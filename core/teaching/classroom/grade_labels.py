@@ -127,6 +127,7 @@ class Cells:
         self._late = escape(tr("{span} late", span="{}"))
         self._on_time = escape(tr("{points} on time", points="{}"))
         self._review = escape(tr("needs review"))
+        self._not_due = escape(tr("not due"))
         self._extended = escape(tr("extended"))
 
     def of_row(self, row: Row, units: list[Unit], grades: list[UnitGrade]) -> SafeString:
@@ -134,7 +135,7 @@ class Cells:
         cells = [
             self._week_cell(row, unit, grade)
             if unit.week
-            else self._cell(row, unit.column, row.grades[min(unit.columns)])
+            else self._cell(row, unit.column, row.grades[min(unit.columns)], grade.points)
             for unit, grade in zip(units, grades, strict=True)
         ]
         return mark_safe("".join(cells))
@@ -149,11 +150,13 @@ class Cells:
             note = f'<small class="tone-wait">{self._week_late}</small>'
         elif (grade.extension or 0) > (unit.source.due or unit.source.closes or 0):
             note = f"<small>{self._extended}</small>"
+        elif grade.points is not None and not grade.counts:
+            note = f"<small>{self._not_due}</small>"
         points = "–" if grade.percent is None else f"{int(grade.percent + 0.5)}%"  # half up, as in templates
         url = f"{self._students_url}{row.enrollment.pk}/weeks/{unit.source.pk}/"
         return f'<td class="week"><a href="{url}">{points}</a>{note}</td>'
 
-    def _cell(self, row: Row, column: Column, grade: Grade) -> str:
+    def _cell(self, row: Row, column: Column, grade: Grade, result: float | None) -> str:
         notes = []
         if grade.minutes_late:
             notes.append(f'<small class="tone-wait">{self._late.format(short_span(grade.minutes_late))}</small>')
@@ -166,7 +169,7 @@ class Cells:
         if grade.needs_review:
             url = reverse("grade", args=[self._book.course.code, row.enrollment.pk, column.assignment.pk])
             notes.append(f'<small><a class="tone-bad" href="{url}">{self._review}</a></small>')
-        points = "–" if grade.points is None else self._number(grade.points)
+        points = "–" if result is None else self._number(result)
         if grade.work.joined is None:
             return f"<td>{points}{''.join(notes)}</td>"
         spent = short_span(round((grade.seconds or 0) / 60))

@@ -13,11 +13,12 @@ from core.lib.language import marked
 from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.models.fields import load_json
 from core.teaching.classroom import assignments, names
-from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of
+from core.teaching.classroom.grades import Grade, Work, collected, grade_of, history_of, minutes_late
 from core.teaching.labs.runs.activities import activities
-from core.teaching.labs.runs.policy import policy_in
+from core.teaching.labs.runs.policy import MINUTE, policy_in
 
 NO_WORK = Work()
+DEFAULT_MINUTES = 30  # of work without an estimate, such as an empty cluster
 JSON_COLUMNS = ("submissions", "point_history")
 
 
@@ -28,6 +29,7 @@ class Column:
     assignment: Assignment
     title: str
     maximum: float
+    minutes: int = DEFAULT_MINUTES
 
     @property
     def kind(self) -> str:
@@ -78,7 +80,10 @@ def average(points: Iterable[float | None]) -> Average:
 def columns_of(course: Course) -> list[Column]:
     """Return the assignments of the class, with titles in the reader's language."""
     choices = ((assignment, assignments.choice_of(assignment)) for assignment in assignments.in_order(course))
-    return [Column(assignment, choice.title, choice.maximum) for assignment, choice in choices]
+    return [
+        Column(assignment, choice.title, choice.maximum, choice.minutes or DEFAULT_MINUTES)
+        for assignment, choice in choices
+    ]
 
 
 def enrollments_of(course: Course) -> list[Enrollment]:
@@ -118,6 +123,21 @@ def _works_in(stored: QuerySet[AssignmentWork]) -> dict[int, dict[int, Work]]:
 def grade_in(work: Work, assignment: Assignment, now: float) -> Grade:
     """Return the grade that counts. Every page and export reads it here."""
     return grade_of(counted(work, assignment, now), assignment.due, now)
+
+
+def is_due_or_finished(grade: Grade, assignment: Assignment, now: float) -> bool:
+    """Return whether the student has finished the work, or should have. The end of the class is a deadline too."""
+    work = grade.work
+    if work.submissions or work.override is not None:
+        return True
+    if assignment.kind == "exam" and work.joined is not None:  # it is running, or waiting for its checks
+        return False
+    deadline = assignment.due or assignment.closes
+    if (ended := assignment.closed) is not None:
+        if (assignment.opens or 0) > ended and work.extension is None:
+            return False
+        deadline = min(deadline or ended, ended - MINUTE)
+    return deadline is not None and minutes_late(now, work.deadline(deadline)) > 0
 
 
 def counted(work: Work, assignment: Assignment, now: float) -> Work:

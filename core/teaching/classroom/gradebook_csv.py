@@ -22,6 +22,7 @@ HEADINGS = (
     marked("{title}: minutes late"),
     marked("{title}: minutes spent"),
 )
+ON_TIME = marked("Total by the due dates")
 SAFE_IN_FORMULA = re.compile(r"[\w.,:/ -]+")
 KEPT_BY_EXCEL = re.compile(r"[1-9][0-9]{0,10}|\D*")
 """IDs that Excel shows as they are. It may turn any other ID into a number or a date, such as 007, 1E5 or MAR-12."""
@@ -56,26 +57,35 @@ class Dialect:
 DIALECTS = {"comma": Dialect(",", "."), "semicolon": Dialect(";", ","), "plain": Dialect(",", ".", is_for_excel=False)}
 
 
-def write(gradebook: Gradebook, dialect: Dialect) -> str:
+def write(gradebook: Gradebook, dialect: Dialect, now: float) -> str:
     """Return the detailed file, in the reader's language."""
-    return _file(_headings(gradebook), (_cells(gradebook, row, dialect) for row in gradebook.rows), dialect)
+    units = week_grades.units_of(gradebook)
+    rows = []
+    for row in gradebook.rows:
+        grades = [week_grades.grade_in(unit, row, now) for unit in units]
+        total = week_grades.total_of(units, grades)
+        rows.append([*_cells(gradebook, row, dialect), *map(dialect.number, (total.percent, total.percent_on_time))])
+    return _file([*_headings(gradebook), *(f"{title} (%)" for title in (tr("Total"), tr(ON_TIME)))], rows, dialect)
 
 
 def write_by_week(gradebook: Gradebook, dialect: Dialect, now: float) -> str:
-    """Return the short file: the total and each graded unit, in percent."""
+    """Return the short file: the total, each graded unit and the total by the due dates, in percent."""
     units = week_grades.units_of(gradebook)
-    titles = _distinct([tr("Total"), *(unit.title for unit in units)])
+    titles = _distinct([tr("Total"), *(unit.title for unit in units), tr(ON_TIME)])
     rows = []
     for row in gradebook.rows:
-        grades = [week_grades.grade_in(unit, row) for unit in units]
-        if gradebook.course.is_weighted:
-            total = week_grades.total_of(units, grades, now)
-        else:
-            total = 100 * row.points / row.maximum if row.maximum else None
-        cells = [tr("excused") if grade.is_excused else dialect.number(grade.percent) for grade in grades]
+        grades = [week_grades.grade_in(unit, row, now) for unit in units]
+        total = week_grades.total_of(units, grades)
+        cells = [_unit_cell(grade, dialect) for grade in grades]
         person = dialect.student_id(row.enrollment.student_id), harmless(row.enrollment.name)
-        rows.append([*person, dialect.number(total), *cells])
+        rows.append([*person, dialect.number(total.percent), *cells, dialect.number(total.percent_on_time)])
     return _file([tr("Student ID"), tr("Name"), *(f"{title} (%)" for title in titles)], rows, dialect)
+
+
+def _unit_cell(grade: week_grades.UnitGrade, dialect: Dialect) -> str:
+    if grade.is_excused:
+        return tr("excused")
+    return "" if grade.is_missed else dialect.number(grade.percent)
 
 
 def _file(headings: Iterable[str], rows: Iterable[Iterable[str]], dialect: Dialect) -> str:

@@ -1,19 +1,30 @@
-"""The gradebook: its page, its CSV file, and the links to the runs."""
+"""The gradebook: its page, its CSV file, its rules, and the links to the runs."""
 
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_GET
+from django.views.decorators.http import require_GET, require_http_methods
 
 from core.lib.language import ENGLISH, language, speaking, tr
 from core.lib.language.speech import decimal
 from core.models import AssignmentWork, Course
 from core.simulator.engine.clock import WallClock
-from core.teaching.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores, week_grades
+from core.teaching.classroom import (
+    assignments,
+    dates,
+    exam_results,
+    grade_views,
+    gradebook,
+    gradebook_csv,
+    grading_rules,
+    runs,
+    scores,
+    week_grades,
+)
 from core.teaching.classroom.grade_labels import Cells
 from core.teaching.classroom.gradebook import Gradebook
-from core.teaching.classroom.lookup import course_with
+from core.teaching.classroom.lookup import course_to_edit, course_with
 from core.web.common.access import staff
 from core.web.common.access.visitor import EDITING, visitor_of
 from core.web.common.security import HtmxHttpRequest
@@ -30,20 +41,23 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
     if week:
         units = week.parts
     is_weighted = book.course.is_weighted and not week
+    shows_percent = book.course.shows_percent and not week
     cells = Cells(book)
     rows, totals, table = [], [], []
     for row in book.rows:
-        grades = [week_grades.grade_in(unit, row) for unit in units]
-        sums = week_grades.grade_in(week, row) if week else row
-        total = week_grades.total_of(units, grades, now) if is_weighted else sums.points
+        grades = [week_grades.grade_in(unit, row, now) for unit in units]
+        counted = week_grades.total_of(units, grades)
+        sums = week_grades.grade_in(week, row, now) if week else counted
+        total = counted.percent if shows_percent else sums.points
         rows.append((row.enrollment, sums, total, cells.of_row(row, units, grades)))
         table.append([each.percent if unit.week else each.points for unit, each in zip(units, grades, strict=True)])
-        if is_weighted or any(grade.points is not None for grade in grades):
+        if shows_percent or any(grade.points is not None for grade in grades):
             totals.append(total)
     context = {
         "course": book.course,
         "week": week,
         "is_weighted": is_weighted,
+        "shows_percent": shows_percent,
         "has_weeks": any(unit.week for unit in units),
         "columns": [
             (unit, dates.day(unit.source.due, book.course.time_zone), share)
@@ -72,15 +86,30 @@ def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
     dialect = gradebook_csv.DIALECTS[name]
     is_short = request.GET.get("by") == "week"
     with speaking(language() if dialect.is_for_excel else ENGLISH):
-        book = _read(course)
-        text = (
-            gradebook_csv.write_by_week(book, dialect, WallClock().wall())
-            if is_short
-            else gradebook_csv.write(book, dialect)
-        )
+        write = gradebook_csv.write_by_week if is_short else gradebook_csv.write
+        text = write(_read(course), dialect, WallClock().wall())
     filename = f"{course.code}-{'weeks' if is_short else 'gradebook'}.csv"
     headers = {"Content-Disposition": f'attachment; filename="{filename}"'}
     return HttpResponse(text, "text/csv; charset=utf-8", headers=headers)
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def rules(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Preview the current grading rules in a class from an earlier release, or switch to them."""
+    course = course_to_edit(request, code)
+    if request.method == "POST":
+        grading_rules.switch(course, grade_views.reason_of(request))
+        messages.info(request, tr("Your changes are saved."))
+    elif course.has_earlier_grading:
+        scores.record_missing()
+        context = {
+            "course": course,
+            "rows": grading_rules.preview(course.pk, WallClock().wall()),
+            "exams": [assignments.choice_of(exam).title for exam in grading_rules.exams_to_redraw(course)],
+        }
+        return render(request, "classroom/grading-rules.html", context)
+    return redirect("gradebook", course.code)
 
 
 @require_GET

@@ -34,16 +34,20 @@ def override(week: Week, enrollment: Enrollment, points: float | None, reason: R
             for work in works:
                 grade_changes.override(work, None, reason)
             return
-        maxima = {work: maximum for work in works if not work.is_excused and (maximum := _maximum_of(work))}
-        if not maxima:
+        book = gradebook.read(week.course, WallClock().wall(), only=enrollment)
+        parts = week_grades.parts_in(week_grades.unit_of(book, week), book.rows[0])
+        scales = [(factor, maximum, grade.work.pk) for _, grade, maximum, factor in parts if maximum]
+        if not scales:
             raise BadRequest(tr(NOTHING_COUNTS))
-        remaining = round(sum(maxima.values()), 2)
+        remaining = round(sum(maximum for _, maximum, _ in scales), 2)
         grade_changes.check_range(points, remaining)
-        for work, maximum in maxima.items():
-            share = min(maximum, round(points * maximum / remaining, 2))
-            grade_changes.override(work, share, reason)
-            points = round(points - share, 2)
-            remaining -= maximum
+        by_id = {work.pk: work for work in works}
+        scales.sort(key=lambda scale: -scale[0])  # the finest scale comes last, and absorbs the rounding
+        for factor, maximum, work_id in scales:
+            share = min(maximum, max(0.0, round(points * maximum / remaining, 2)))
+            grade_changes.override(by_id[work_id], share, reason)
+            points -= factor * share
+            remaining -= factor * maximum
 
 
 def pass_on(week: Week, assignment: Assignment, reason: Reason) -> None:
@@ -51,10 +55,11 @@ def pass_on(week: Week, assignment: Assignment, reason: Reason) -> None:
     changed = Q(is_excused=True) | Q(override__isnull=False) | Q(extension__isnull=False)
     if not AssignmentWork.objects.filter(changed, classroom__week=week).exists():
         return
-    book = gradebook.read(week.course, WallClock().wall())
+    now = WallClock().wall()
+    book = gradebook.read(week.course, now)
     unit = week_grades.unit_of(book, week)
     for row in book.rows:
-        grade = week_grades.grade_in(unit, row)
+        grade = week_grades.grade_in(unit, row, now)
         if not (grade.is_excused or grade.extension or grade.is_manual):
             continue
         work = runs.work_in(assignment, row.enrollment)

@@ -1,4 +1,4 @@
-"""The graded units of a class, a student's grade in each of them, and the weighted total."""
+"""The graded units of a class, a student's grade in each of them, and the total."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from core.lib.language import tr
 from core.models import Assignment, Week
-from core.teaching.classroom.gradebook import Column, Gradebook, Row
+from core.teaching.classroom.gradebook import Column, Gradebook, Row, is_due_or_finished
 from core.teaching.classroom.grades import Grade
 from core.teaching.labs.course.topics import topics
 
@@ -28,6 +28,12 @@ class Unit:
     def week(self) -> Week | None:
         """The week, or None for a single assignment."""
         return self.source if isinstance(self.source, Week) else None
+
+    @property
+    def counts_minutes(self) -> bool:
+        """Whether its exercises count by their minutes. Otherwise, they count by their points."""
+        course = self.source.course
+        return self.week is not None and course.is_weighted and not course.has_earlier_grading
 
     @property
     def column(self) -> Column:
@@ -68,13 +74,20 @@ class Unit:
             return self.source.weight
         return EXAM_WEIGHT if self.column.assignment.kind == "exam" else ASSIGNMENT_WEIGHT
 
+    def weight_with(self, maximum: float) -> float:
+        """Return its weight in the total of a student who can earn `maximum` points in it."""
+        return self.weight if maximum and self.source.course.is_weighted else maximum
+
     def is_open(self, now: float) -> bool:
-        """Whether the unit has opened, and so counts toward the total."""
+        """Whether the unit has opened."""
         return (self.source.opens or 0) <= now
 
 
 class UnitGrade(NamedTuple):
-    """The sums of the `grades` that are not excused. `points` is None until one of them has points."""
+    """The result of the `grades` that are not excused. `points` is None until one has points, or the unit is missed.
+
+    A unit that `counts` is part of the total. It `is_missed` if it is due without a result, and then has 0 points.
+    """
 
     grades: Sequence[Grade]
     points: float | None
@@ -82,6 +95,8 @@ class UnitGrade(NamedTuple):
     points_on_time: float
     is_excused: bool
     is_manual: bool
+    counts: bool
+    is_missed: bool
 
     @property
     def percent(self) -> float | None:
@@ -92,6 +107,15 @@ class UnitGrade(NamedTuple):
     def extension(self) -> float | None:
         """The date until which all of its assignments are extended, or None."""
         return min((grade.work.extension or 0 for grade in self.grades), default=0) or None
+
+
+class Total(NamedTuple):
+    """A student's total with and without late points, or None if no unit counts, and the plain sums of those units."""
+
+    percent: float | None
+    percent_on_time: float | None
+    points: float
+    maximum: float
 
 
 def unit_of(book: Gradebook, week: Week) -> Unit:
@@ -114,39 +138,71 @@ def units_of(book: Gradebook) -> list[Unit]:
     return [next(ordered_weeks) if unit.week else unit for unit in units]
 
 
-def grade_in(unit: Unit, row: Row) -> UnitGrade:
+def grade_in(unit: Unit, row: Row, now: float) -> UnitGrade:
     """Return a student's grade in a unit. Every page, export and platform link reads it here."""
-    grades, points = [], []
-    maximum = manual_maximum = on_time = 0.0
-    for index, column in unit.columns.items():
-        grade = row.grades[index]
-        if grade.work.is_excused:
-            continue
-        grades.append(grade)
-        maximum += column.maximum_of(grade)
+    parts = parts_in(unit, row)
+    points = maximum = manual_maximum = on_time = 0.0
+    has_result, is_due = False, True
+    for column, grade, own_maximum, factor in parts:
+        maximum += own_maximum
         if grade.work.override is not None:
-            manual_maximum += column.maximum_of(grade)
+            manual_maximum += own_maximum
         if grade.points is not None:
-            points.append(grade.points)
-            on_time += grade.points_on_time or 0
+            has_result = True
+            points += factor * grade.points
+            on_time += factor * (grade.points_on_time or 0)
+        if own_maximum and is_due:
+            is_due = is_due_or_finished(grade, column.assignment, now)
+    course = unit.source.course
+    if course.has_earlier_grading:
+        counts, is_missed = unit.is_open(now) or not course.is_weighted, False
+    else:
+        counts, is_missed = is_due, is_due and maximum > 0 and not has_result
     return UnitGrade(
-        grades,
-        round(sum(points), 2) if points else None,
+        [grade for _, grade, _, _ in parts],
+        round(points, 2) if has_result or is_missed else None,
         round(maximum, 2),
         round(on_time, 2),
-        is_excused=bool(unit.columns) and not grades,
+        is_excused=bool(unit.columns) and not parts,
         is_manual=0 < manual_maximum == maximum,
+        counts=counts and maximum > 0,
+        is_missed=is_missed,
     )
 
 
-def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade], now: float) -> float | None:
-    """Return the weighted mean percentage of the units that have opened, or None if none of them counts."""
-    earned = weights = 0.0
+def parts_in(unit: Unit, row: Row) -> list[tuple[Column, Grade, float, float]]:
+    """Return the work that is not excused: its column, grade and maximum, and what one point is worth in the unit."""
+    parts = []
+    maximum = minutes = 0.0
+    for index, column in unit.columns.items():
+        grade = row.grades[index]
+        if not grade.work.is_excused:
+            own = column.maximum_of(grade)
+            parts.append((column, grade, own, 1.0))
+            maximum += own
+            minutes += column.minutes if own else 0
+    if not unit.counts_minutes:
+        return parts
+    return [
+        (column, grade, own, maximum * column.minutes / (minutes * own) if own else 0)
+        for column, grade, own, _ in parts
+    ]
+
+
+def total_of(units: Sequence[Unit], grades: Sequence[UnitGrade]) -> Total:
+    """Return a student's total. Every page and export reads it here."""
+    earned = on_time = weights = points = maximum = 0.0
     for unit, grade in zip(units, grades, strict=True):
-        if grade.maximum and unit.is_open(now):
-            earned += unit.weight * (grade.percent or 0)
-            weights += unit.weight
-    return earned / weights if weights else None
+        if grade.counts:
+            weight = unit.weight_with(grade.maximum)
+            earned += weight * (grade.points or 0) / grade.maximum
+            on_time += weight * grade.points_on_time / grade.maximum
+            weights += weight
+            points += grade.points or 0
+            maximum += grade.maximum
+    if not weights:
+        return Total(None, None, points, maximum)
+    return Total(100 * earned / weights, 100 * on_time / weights, points, maximum)
 
 
 def shares_of(units: Sequence[Unit]) -> list[float]:

@@ -32,7 +32,7 @@ class WeekLabels:
 
 @dataclass(frozen=True, slots=True)
 class Overview:
-    """The weeks that have exercises, the work outside them, and the weighted total in percent."""
+    """The weeks that have exercises, the work outside them, and the total in percent."""
 
     weeks: Sequence[WeekLabels]
     others: Sequence[WorkLabels]
@@ -56,7 +56,7 @@ def overview_of(enrollment: Enrollment, works: Sequence[WorkLabels]) -> Overview
     course, now = enrollment.course, WallClock().wall()
     row = Row(enrollment, [work.grade for work in works], 0, 0)
     units = week_grades.units_of(Gradebook(course, [work.column for work in works], [row]))
-    grades = [week_grades.grade_in(unit, row) for unit in units]
+    grades = [week_grades.grade_in(unit, row, now) for unit in units]
     weeks = [
         WeekLabels(
             unit,
@@ -71,4 +71,5 @@ def overview_of(enrollment: Enrollment, works: Sequence[WorkLabels]) -> Overview
         if unit.week and unit.columns
     ]
     others = [work for work in works if not (course.is_weighted and work.column.assignment.week_id)]
-    return Overview(weeks, others, week_grades.total_of(units, grades, now) if course.is_weighted else None)
+    total = week_grades.total_of(units, grades)
+    return Overview(weeks, others, total.percent if course.shows_percent else None)

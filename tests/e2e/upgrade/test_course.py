@@ -20,6 +20,7 @@ from core.teaching.labs.runs.lab_run import LabSession
 from core.terminal.workstation.home import files_of_student
 from tests.support.upgrade.backups import migrated
 from tests.support.upgrade.clusters import FIXTURES, containers, reimport, resume, run
+from tests.support.upgrade.gradebooks import released_columns
 
 __all__ = ["migrated"]  # fixtures
 
@@ -48,7 +49,7 @@ def test_the_gradebook_is_unchanged():
     assert float(released[0]["Total points"]) > 0
     page = f"/class/{Course.objects.get().code}"
     exported = Client().get(f"{page}/gradebook.csv?format=plain").content.decode("utf-8-sig")
-    assert list(csv.DictReader(io.StringIO(exported))) == released
+    assert released_columns(exported) == released
     assert "Student 1" in Client().get(f"{page}/gradebook/").text
 
 

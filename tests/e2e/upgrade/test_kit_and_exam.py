@@ -23,6 +23,7 @@ from core.terminal.kits.attachment import current_kit
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.upgrade.backups import migrated  # noqa: F401
 from tests.support.upgrade.clusters import FIXTURES, containers, resume, run
+from tests.support.upgrade.gradebooks import released_columns
 
 RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
 RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
@@ -50,7 +51,7 @@ def test_the_exam_and_the_gradebook_are_unchanged(commit):
     exported = (
         Client().get(f"/class/{Course.objects.get().code}/gradebook.csv?format=plain").content.decode("utf-8-sig")
     )
-    assert list(csv.DictReader(io.StringIO(exported))) == released
+    assert released_columns(exported) == released
     exam = Exam.objects.get()
     assert exam.ended
     assert Client().get(reverse("exam", args=[exam.pk])).status_code == 200

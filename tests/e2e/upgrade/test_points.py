@@ -10,6 +10,7 @@ from django.test import Client
 from core.models import Assignment, AssignmentWork, Course
 from core.teaching.classroom import scores, step_checks
 from tests.support.upgrade.clusters import FIXTURES
+from tests.support.upgrade.gradebooks import released_columns
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]
 
@@ -19,7 +20,7 @@ def rows_of(text):
 
 
 def exported():
-    return rows_of(Client().get(f"/class/{Course.objects.get().code}/gradebook.csv?format=plain").text)
+    return released_columns(Client().get(f"/class/{Course.objects.get().code}/gradebook.csv?format=plain").text)
 
 
 @pytest.mark.parametrize("release", ["aea12f78", "a43662dc", "2f1a4656"])

@@ -6,11 +6,11 @@ import time
 import pytest
 from django.test import Client
 
-from core.models import Assignment, AssignmentWork, Enrollment
+from core.models import Assignment, AssignmentWork, Course, Enrollment
 from core.teaching.campus.lti import CLAIM, assignment_key
 from core.teaching.classroom import assignments, personal_data, scores, week_grades
 from tests.support.teaching.campus.launches import LAUNCH, begin, grade, launch, run_round, trial
-from tests.support.teaching.campus.modes import Canvas
+from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.classroom.assignments import Assigned, folder, in_hours
 from tests.support.teaching.labs.custom_lab import home
 
@@ -52,7 +52,24 @@ def test_a_link_opens_its_week(platform, exam, week):
         assert "names no assignment" in trial(platform, week, changes={f"{CLAIM}custom": {"assignment": key}})
 
 
+@pytest.mark.parametrize("mode", [Canvas, Moodle])
+def test_a_skipped_week_is_0_without_a_submission_until_it_is_extended_or_excused(platform, week, wall_clock):
+    launch(platform, week)
+    url = f"/class/{week.course.code}/students/{Enrollment.objects.get().pk}/weeks/{week.pk}/"
+    for action, due, points in (
+        ("include", "", 0),
+        ("extend", in_hours(1), None),
+        ("extend", "", 0),
+        ("excuse", "", None),
+    ):
+        Client().post(url, {"action": action, "due": due})
+        wall_clock.advance(2)
+        run_round()
+        assert (platform.points()["u1"][0], platform.submitted) == (points, {})
+
+
 def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
+    Course.objects.update(has_earlier_grading=True)
     first, second = week.assignments.all()
     launch(platform, week)
     grade(first, 5, DUE - 600)

@@ -4,6 +4,8 @@
 2. A point counts from the time of its check, whatever the student does later. An exam grades the work at its end.
 3. An exam closes the student's other work while it runs.
 
+Whenever all opened work is due, a learning platform must also have the same total.
+
 The model keeps only a log of what the student did. Stubs replace the simulation of a check and of a game day.
 """
 
@@ -14,12 +16,13 @@ import re
 import shutil
 from dataclasses import replace
 from functools import cache
+from statistics import fmean
 from typing import NamedTuple
 
 import pytest
 from django.urls import reverse
 
-from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment, Exam, IdentityProvider
+from core.models import Assignment, AssignmentWork, Cluster, Course, Enrollment, Exam
 from core.teaching.campus import outbox
 from core.teaching.classroom import assignments, dates, gradebook, pinning, runs, step_checks
 from core.teaching.classroom.submissions import closing
@@ -33,6 +36,7 @@ from core.teaching.labs.game_days.session import GameDaySession
 from core.teaching.labs.loading import registry
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.activities import assign_cluster
+from tests.support.teaching.campus.course_total import PlatformGradebook
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.classroom.exam_tasks import choose, results
 from tests.support.teaching.classroom.submissions import one_task, write
@@ -100,9 +104,12 @@ class BuiltIn:
 
 
 class Term(Assigned):
-    """One student's homework in a week. `edition` is the assignment's, and `newest` the catalog's."""
+    """One student's homework in a week, and a week that the student skips.
 
-    def __init__(self, activity, seed):
+    `edition` is the assignment's, and `newest` the catalog's.
+    """
+
+    def __init__(self, activity, seed, monkeypatch):
         self.random, self.clock = random.Random(seed), stop_wall_clock()
         self.clock.advance(-self.clock.time % 60)
         self.start, self.due, self.extension = self.clock.time, self.clock.time + 2 * TICK, 0
@@ -114,12 +121,18 @@ class Term(Assigned):
         self.week_page = f"{self.base}students/{self.ada.pk}/weeks/{self.week.pk}/"
         Course.objects.update(is_weighted=True)
         Assignment.objects.update(week=self.week)
-        platform = IdentityProvider.objects.create(name="Campus", kind=IdentityProvider.Kind.LTI)
-        platform.identities.create(subject="ada", enrollment=self.ada, contexts=["course"])
+        self.platform = PlatformGradebook(monkeypatch)
+        self.platform.connect(self.ada)
         self.links = {
-            "outbox": platform.links.create(assignment_id=self.number, context="course", line_item="one"),
-            "week's outbox": platform.links.create(week=self.week, context="course", key="week", line_item="two"),
+            "outbox": self.platform.link(Assignment.objects.get()),
+            "week's outbox": self.platform.link(self.week),
         }
+        self.skipped = self.course.weeks.create(number=2, due=self.start + 5 * TICK, weight=15)
+        self.course.assignments.create(
+            kind="cluster", lab="managed", manual_maximum=3, week=self.skipped, due=self.skipped.due
+        )
+        self.platform.link(self.skipped)
+        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
         self.begin()
 
     @property
@@ -149,6 +162,9 @@ class Term(Assigned):
             assert number(shown) == points, f"rule 2: {reader} after {events}"
         assert number(row["A: points by the due date"]) == self.points_at(due), f"rule 2: {events}"
         assert number(self.row("&by=week")["Week 1 (%)"]) == round(100 * points / self.maximum, 2), events
+        if self.clock.time > max(due, self.skipped.due):
+            total = pytest.approx(25 * points / self.maximum, abs=0.006)
+            assert (float(row["Total (%)"]), self.platform.total("Ada")) == (total, total), f"one total: {events}"
         if points:
             last = min(each.time for each in self.log if self.points_at(each.time) == points)
             assert number(row["A: minutes late"]) == max(0, last - due) // 60, f"rule 2: {events}"
@@ -159,7 +175,7 @@ class Term(Assigned):
 
     def readers(self):
         """Return the points and the maximum that each reader shows."""
-        outbox.enqueue(Course.objects.get())
+        outbox.deliver_due()
         empty, query = (0, self.maximum), f"?week={self.week.pk}"
         (data,) = self.browser.get("/me/?as=json").json()["assignments"]
         own = re.search(POINTS, self.browser.get(f"/me/labs/{query}").text)
@@ -241,7 +257,7 @@ class LabTerm(Term):
 
     def __init__(self, seed, home, monkeypatch):
         self.home = home
-        super().__init__("lab/mine", seed)
+        super().__init__("lab/mine", seed, monkeypatch)
 
     def write_edition(self):
         question = QUESTION.replace("etcd", self.KEYS[self.newest % 2])
@@ -292,7 +308,7 @@ class QueuedTerm(Term):
 
     def __init__(self, activity, seed, monkeypatch):
         self.queue, self.requested = CheckQueue(monkeypatch), None
-        super().__init__(activity, seed)
+        super().__init__(activity, seed, monkeypatch)
 
     def restart(self):
         """The server stops while a check waits."""
@@ -510,6 +526,107 @@ class ExamTerm(Assigned):
         self.is_running = False
 
 
+class CourseTerm(Assigned):
+    """Two students in three weeks of two exercises, and an exam. `shares` has the share of the points in each."""
+
+    EVENTS = (*["work"] * 9, *["extend", "excuse"] * 3, *["wait"] * 3, "weigh")
+    EXERCISES = (("lab", "basics-pods"), ("drill", NAME))
+
+    def __init__(self, seed, monkeypatch):
+        self.random, self.clock = random.Random(seed), stop_wall_clock()
+        self.clock.advance(-self.clock.time % 60)
+        start = self.clock.time
+        super().__init__(
+            "exam/cka-short",
+            opens=dates.as_field(start + 14 * TICK, "UTC"),
+            due=dates.as_field(start + 15 * TICK, "UTC"),
+        )
+        course, exam = Course.objects.get(), Assignment.objects.get()
+        self.people = [Enrollment.objects.get(), course.enrollments.create(name="Bo")]
+        self.units, self.weights = {exam: {exam: 1}}, {exam: 40}
+        for index in range(3):
+            schedule = assignments.Schedule(opens=start + 5 * index * TICK, due=start + (5 * index + 2) * TICK)
+            week = course.weeks.create(number=index + 1, **assignments.dates_of(schedule))
+            week.assignments.set(assignments.add(course, *each, schedule) for each in self.EXERCISES)
+            self.units[week] = {each: registry.lab_named(each.lab).minutes for each in week.assignments.order_by("pk")}
+            self.weights[week] = 5
+        self.shares, self.extensions, self.excused, self.compared = {}, {}, set(), 0
+        self.platform = PlatformGradebook(monkeypatch)
+        for person in self.people:
+            self.platform.connect(person)
+        for unit in self.units:
+            self.platform.link(unit)
+        self.weigh(None, exam)
+
+    def play(self, *events):
+        for event in events:
+            self.clock.advance(TICK)
+            opened = [unit for unit in self.units if unit.opens <= self.clock.time]
+            getattr(self, event)(self.random.choice(self.people), self.random.choice(opened))
+            outbox.deliver_due()
+            short, detailed = self.totals("&by=week"), self.totals("")
+            assert short == detailed
+            for person in self.people:
+                assert short[person.name] == pytest.approx(self.total(person), abs=0.06)  # a week has two decimals
+                if all(self.is_due(person, unit) for unit in opened):
+                    assert self.platform.total(person.name) == pytest.approx(short[person.name], abs=0.006)
+                    self.compared += 1
+            pages = {
+                r"Total: ([\d.]+)%": self.browser.get("/me/labs/"),
+                r"(?s)>Ada<(?:(?!</td>).)*<strong>([\d.]+)%": self.teacher.get(f"{self.base}gradebook/"),
+            }
+            for pattern, page in pages.items():
+                shown = re.search(pattern, page.text)
+                assert (shown and float(shown[1])) == pytest.approx(short["Ada"], abs=0.06)
+
+    def totals(self, query):
+        rows = csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain{query}").text))
+        return {row["Name"]: float(row["Total (%)"]) if row["Total (%)"] else None for row in rows}
+
+    def is_due(self, person, unit):
+        return self.clock.time > self.extensions.get((person, unit), unit.due)
+
+    def total(self, person):
+        percents, weights = [], []
+        for unit, minutes in self.units.items():
+            is_finished = all((person, each) in self.shares for each in minutes)
+            if (person, unit) not in self.excused and (is_finished or self.is_due(person, unit)):
+                percents.append(100 * fmean([self.shares.get((person, each), 0) for each in minutes], minutes.values()))
+                weights.append(self.weights[unit])
+        return fmean(percents, weights) if weights else None
+
+    def work(self, person, unit):
+        assignment, now = self.random.choice(list(self.units[unit])), self.clock.time
+        share = self.shares[person, assignment] = self.random.choice((0.25, 0.5, 1))
+        work = runs.work_in(assignment, person)
+        work.joined, work.scored, work.maximum = now, now, assignments.choice_of(assignment).maximum
+        work.points = share * work.maximum
+        work.submissions = [{"time": now, "points": work.points, "seconds": 60}]
+        work.save()
+
+    def grant(self, person, unit, **form):
+        path = "grades" if isinstance(unit, Assignment) else "weeks"
+        assert self.teacher.post(f"{self.base}students/{person.pk}/{path}/{unit.pk}/", form).status_code == 302
+
+    def extend(self, person, unit):
+        due = self.extensions[person, unit] = max(self.clock.time, unit.due) + TICK
+        self.grant(person, unit, action="extend", due=dates.as_field(due, "UTC"))
+
+    def excuse(self, person, unit):
+        self.excused ^= {(person, unit)}
+        self.grant(person, unit, action="excuse" if (person, unit) in self.excused else "include")
+
+    def weigh(self, person, unit):
+        self.weights[unit] = self.random.randint(1, 30)
+        self.teacher.post(
+            f"{self.base}assignments/weights", {f"weight-{unit._meta.model_name}-{unit.pk}": self.weights[unit]}
+        )
+        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
+
+    def wait(self, person, unit):
+        """Only time passes."""
+
+
 def number(shown):
     return 0 if shown in (None, "", "–") else float(shown)
 
@@ -528,6 +645,13 @@ def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
 def test_an_exam_follows_all_three_rules(seed, home, monkeypatch):
     term = ExamTerm(seed, home, monkeypatch)
     term.play("answer", *term.random.sample(term.EVENTS, len(term.EVENTS)), "end")
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_a_student_has_one_total_here_and_on_the_platform(seed, monkeypatch):
+    term = CourseTerm(seed, monkeypatch)
+    term.play(*term.random.sample(term.EVENTS, len(term.EVENTS)), "wait", "wait")
+    assert term.compared > 10
 
 
 def test_another_attempt_waits_for_a_measurement_that_a_restart_has_lost(home, monkeypatch):

@@ -21,13 +21,15 @@ from tests.support.teaching.classroom.topics import assign
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
+ON_TIME = "Total by the due dates (%)"
+
 
 class Term(Assigned):
     """The ready-made course in its second week, and an exam that opens after it."""
 
-    def __init__(self, *, is_weighted=True):
+    def __init__(self, *, is_weighted=True, has_earlier_grading=False):
         super().__init__("exam/cka-short", opens=in_hours(2000), due=in_hours(2002))
-        Course.objects.update(is_weighted=is_weighted)
+        Course.objects.update(is_weighted=is_weighted, has_earlier_grading=has_earlier_grading)
         assign(self, "all", datetime.now(UTC).date() - timedelta(days=9))
         self.ada = Enrollment.objects.get()
 
@@ -68,14 +70,14 @@ def earn(person, exercises, share=1):
     return total
 
 
-def test_the_total_is_weighted_and_counts_only_what_has_opened():
-    term = Term()
+def test_the_total_of_an_earlier_class_counts_what_has_opened():
+    term = Term(has_earlier_grading=True)
     first = earn(term.ada, week(1).assignments.all())
     earn(term.ada, week(3).assignments.all())
     assert term.total() == 50
-    assert list(term.row())[2:] == ["Total (%)", *(f"Week {n} (%)" for n in range(1, 13)), "A (%)"]
+    assert list(term.row())[2:] == ["Total (%)", *(f"Week {n} (%)" for n in range(1, 13)), "A (%)", ON_TIME]
     detailed = term.row("")
-    assert (len(detailed), float(detailed["Total points"])) == (5 + 7 * Assignment.objects.count(), first)
+    assert (len(detailed), float(detailed["Total points"])) == (7 + 7 * Assignment.objects.count(), first)
     shares = re.findall(r">([\d.]+)%<", term.teacher.get(f"{term.base}assignments/").text)
     assert shares == ["5"] * 12 + ["40"]
     for _ in range(2):
@@ -109,8 +111,19 @@ def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
         assert Assignment.objects.get(kind="exam").weight == weight
 
 
-def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
+def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
     term = Term()
+    minutes = {each: assignments.lab_of(each).minutes for each in week(1).assignments.all()}
+    drill = week(1).assignments.filter(kind="drill").earliest("pk")
+    earn(term.ada, [drill])
+    assert float(term.row()["Total (%)"]) == pytest.approx(100 * minutes[drill] / sum(minutes.values()), abs=0.03)
+    maximum = sum(assignments.choice_of(each).maximum for each in minutes)
+    for points in (0, 0.01, 1, 7.77, 13, maximum - 0.01, maximum):
+        assert f"Points: {points:g} of" in term.teacher.get(term.grade(1, "override", points=points).url).text
+
+
+def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
+    term = Term(has_earlier_grading=True)
     maximum = earn(term.ada, week(1).assignments.all())
     works = AssignmentWork.objects.filter(classroom__week=week(1))
     for cents in (0, 1, 100 * maximum - 1, 100 * maximum, *random.Random(1).sample(range(int(100 * maximum)), 5)):
@@ -203,7 +216,7 @@ def test_an_instructor_builds_a_week_and_removing_an_exercise_loses_no_work():
 
 
 def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
-    term = Term(is_weighted=False)
+    term = Term(is_weighted=False, has_earlier_grading=True)
     earn(term.ada, Assignment.objects.filter(due__lt=time.time()))
     dates = Assignment.objects.order_by("pk").values_list("opens", "due", "closes")
     before = term.row(""), list(dates.all())
@@ -212,14 +225,17 @@ def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
     for _ in range(2):
         term.post("assignments/weights", grading="weeks")
         assert (Week.objects.count(), term.total()) == (12, 50)
-        assert [name for name, value in term.row("").items() if value != before[0][name]] == ["Total maximum"]
+        assert [name for name, value in term.row("").items() if value != before[0][name]] == [
+            "Total maximum",
+            "Total (%)",
+        ]
         term.post("assignments/weights", grading="points")
         assert (term.row(""), list(dates.all())) == before
         assert "topic-tiles" not in term.browser.get("/me/labs/").text
 
 
 def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
-    term = Term(is_weighted=False)
+    term = Term(is_weighted=False, has_earlier_grading=True)
     Assignment.objects.update(opens=None, due=None)
     earn(term.ada, Assignment.objects.filter(kind="exam"))
     before = term.row()["Total (%)"]

@@ -46,6 +46,7 @@ class Choice:
     name: str
     title: str
     maximum: float
+    minutes: int = field(default=0, compare=False)  # the estimate of an assigned exercise, if it has one
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,7 +147,7 @@ class LabActivity(Activity):
             lab = lab_named(name)
         except UnknownLab:
             return None
-        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
+        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab), lab.minutes)
 
     def start(self, name: str, work: AssignmentWork, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
@@ -196,7 +197,7 @@ class LabActivity(Activity):
             lab = lab_named(assignment.lab, edition=assignment.edition)
         except UnknownLab:
             return None
-        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
+        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab), lab.minutes)
 
     def assigned_lab(self, assignment: Assignment) -> Lab | None:
         """Raises UnknownLab."""

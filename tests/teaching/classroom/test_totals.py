@@ -1,0 +1,90 @@
+"""When work counts toward the total, what a platform gets for it, and the switch from the rules of 0.4.0."""
+
+import csv
+import io
+
+import pytest
+
+from core.models import Assignment, Course, Enrollment, GradeChange
+from core.teaching.campus import outbox
+from core.teaching.classroom import assignments, courses
+from tests.support.teaching.campus.course_total import PlatformGradebook
+from tests.support.teaching.classroom.assignments import Assigned
+from tests.support.teaching.classroom.exam_attempts import graded
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+class Linked(Assigned):
+    def __init__(self, clock, monkeypatch):
+        super().__init__("lab/basics-pods")
+        self.clock, self.ada, self.lab = clock, Enrollment.objects.get(), Assignment.objects.get()
+        self.platform = PlatformGradebook(monkeypatch)
+        self.platform.connect(self.ada)
+        self.platform.link(self.lab)
+        self.platform.follow_recipe(self.teacher.get(f"{self.base}campus/").text)
+
+    def sent_after(self, seconds):
+        self.clock.advance(seconds)
+        outbox.deliver_due()
+        return self.platform.total("Ada")
+
+    def row(self, query=""):
+        return next(csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain{query}").text)))
+
+    def add_exam(self, **dates):
+        return assignments.add(self.lab.course, "exam", "cka-short", assignments.Schedule(**dates))
+
+
+@pytest.fixture
+def linked(wall_clock, monkeypatch):
+    return Linked(wall_clock, monkeypatch)
+
+
+@pytest.mark.parametrize(("date", "waited"), [("due", 0), ("closes", 0), ("due", 20)])
+def test_an_idle_class_sends_0_when_the_deadline_passes(linked, date, waited):
+    Assignment.objects.update(**{date: linked.clock.time + 1000})
+    if waited:
+        linked.lab.students.create(enrollment=linked.ada, waited_minutes=waited)
+    assert [linked.sent_after(1059 + 60 * waited), linked.sent_after(15)] == [None, 0]
+    assert (linked.row()["Total (%)"], linked.row()["A: points"], linked.row("&by=week")["A (%)"]) == ("0", "", "")
+
+
+def test_the_end_of_the_class_is_the_deadline_of_opened_work(linked):
+    linked.add_exam(opens=linked.clock.time + 100, due=linked.clock.time + 200)
+    assert linked.row()["Total (%)"] == ""
+    courses.close(Course.objects.get())
+    assert linked.sent_after(0) == 0
+    linked.lab.students.create(enrollment=linked.ada, maximum=4, **graded(3))
+    assert (linked.sent_after(400), linked.row()["Total (%)"]) == (75, "75")
+
+
+@pytest.mark.parametrize("is_weighted", [True, False])
+def test_a_running_exam_does_not_count_and_both_exports_show_lateness(linked, is_weighted):
+    Course.objects.update(is_weighted=is_weighted)
+    now = linked.clock.time
+    linked.add_exam().students.create(enrollment=linked.ada, joined=now)
+    Assignment.objects.update(due=now - 600)
+    history = [[now - 900, 1], [now, 3]]
+    linked.lab.students.create(enrollment=linked.ada, joined=now, points=3, maximum=4, point_history=history)
+    for row in (linked.row(), linked.row("&by=week")):
+        assert (row["Total (%)"], row["Total by the due dates (%)"]) == ("75", "25")
+    assert "Total: 75%" in linked.browser.get("/me/labs/").text
+    assert "<strong>75%" in linked.teacher.get(f"{linked.base}gradebook/").text
+
+
+def test_an_earlier_class_changes_only_when_its_teacher_switches(linked):
+    Course.objects.update(has_earlier_grading=True)
+    Assignment.objects.update(due=linked.clock.time - 600, weight=40)
+    sat, waiting = linked.add_exam(), linked.add_exam(title="Final")
+    sat.students.create(enrollment=linked.ada, override=90)
+    url = f"{linked.base}gradebook/rules/"
+    assert url in linked.teacher.get(f"{linked.base}gradebook/").text
+    page = linked.teacher.get(url).text
+    assert all(each in page for each in ("30% → 45%", "A: – → 0%", "This also applies to: Final."))
+    assert (linked.sent_after(4000), linked.platform.posted, linked.row()["Total (%)"]) == (None, 0, "30")
+    for _ in range(2):
+        assert url not in linked.teacher.post(url, follow=True).text
+    assert (linked.sent_after(15), linked.row()["Total (%)"]) == (0, "45")
+    assert list(Assignment.objects.filter(draw="taught")) == [waiting]
+    assert GradeChange.objects.filter(action="rules").count() == 3
