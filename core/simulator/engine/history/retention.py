@@ -17,7 +17,7 @@ from django.db.models.functions import Cast, Length
 
 from core.journal.events import SAMPLES, Before, Decided, Relisted, RequestsCounted
 from core.journal.usage import last_of_each_node
-from core.kubernetes.apiserver.access.bootstrap import mending
+from core.kubernetes.apiserver.access.bootstrap.mending import mending
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.strategies import clusterips, definitions
 from core.kubernetes.client import Agenda, Reconciler

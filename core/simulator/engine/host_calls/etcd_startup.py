@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from core.journal.events import EtcdChanged
-from core.kubernetes.apiserver.access.bootstrap import mending
+from core.kubernetes.apiserver.access.bootstrap.mending import mending
 from core.kubernetes.etcd import Transaction, restore, space
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.membership import Refused
