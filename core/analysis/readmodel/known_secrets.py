@@ -1,7 +1,7 @@
 """Collects the Secret values of a whole cluster. Each process caches them, from the first read-only visitor on."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from threading import Lock
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -31,6 +31,15 @@ class Values(NamedTuple):
 
     in_text: frozenset[str] = frozenset()
     in_manifests: frozenset[str] = frozenset()
+    by_end: Mapping[str, Sequence[str]] = {}  # by their first and by their last characters
+
+    def candidates(self, text: str, is_manifest: bool) -> frozenset[str]:
+        """Return the values that a text can have. A large Secret has thousands of lines."""
+        values = self.in_manifests if is_manifest else self.in_text
+        if len(values) <= len(text):
+            return values
+        ends = {text[start : start + LENGTH_MIN] for start in range(len(text))}
+        return values.intersection(value for end in ends for value in self.by_end.get(end, ()))
 
 
 class _Known:
@@ -55,7 +64,9 @@ def known_values(cluster_id: int, cache: WatchCache) -> Values:
             known.secrets_version, known.revision = version, 0
         if known.values.in_text and revision > known.revision:
             names = set(_names_after(cluster_id, known.revision))
-            known.values = Values(known.values.in_text - names, known.values.in_manifests - names)
+            in_text, in_manifests, by_end = known.values
+            if not in_text.isdisjoint(names):
+                known.values = Values(in_text - names, in_manifests - names, by_end)
             known.revision = revision
         return known.values
 
@@ -85,7 +96,12 @@ def _collect(cluster_id: int, cache: WatchCache) -> Values:
         else:
             forms.update(form for form in forms_of(value) if len(form) >= LENGTH_MIN)
             parts.update(WORD.findall(value))
-    return Values(frozenset(forms.union(filter(is_distinctive, parts))), frozenset(filter(is_distinctive, forms)))
+    in_text = frozenset(forms.union(filter(is_distinctive, parts)))
+    by_end: dict[str, list[str]] = {}
+    for value in in_text:
+        for end in (value[:LENGTH_MIN], value[-LENGTH_MIN:]):
+            by_end.setdefault(end, []).append(value)
+    return Values(in_text, frozenset(filter(is_distinctive, forms)), by_end)
 
 
 def _variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[str]:

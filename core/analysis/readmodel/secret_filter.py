@@ -36,6 +36,7 @@ from core.simulator.engine.lifecycle.servers import server_of
 T = TypeVar("T")
 
 NOTICE = marked("[hidden in a read-only view, because the Pod uses a Secret]")
+SEARCH_MAX = 50_000_000  # values × characters; a text that needs a longer search is masked as a whole
 TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "error", "request"})
 MANIFEST_FIELDS = frozenset(
     {"annotations", "data", "binaryData", "command", "args", "value", "desired", "actual", "reason"}
@@ -125,7 +126,9 @@ class SecretFilter:
 
     def _text(self, text: str, is_manifest: bool = False) -> str:
         if (text, is_manifest) not in self._masked:
-            values = self._values.in_manifests if is_manifest else self._values.in_text
+            values = self._values.candidates(text, is_manifest)
+            if len(values) * len(text) > SEARCH_MAX:
+                return MASK
             self._masked[text, is_manifest] = masked(ENCODED_CREDENTIAL.sub(MASK, text), values, public=[tr(NOTICE)])
         return self._masked[text, is_manifest]
 

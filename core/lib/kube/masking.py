@@ -12,6 +12,7 @@ from core.lib.kube.objects import Obj
 MASK = "•••"
 LENGTH_MIN = 4  # a shorter value, such as `1` or `on`, occurs in any text
 DISTINCTIVE_MIN, LONG_MIN = 6, 8  # characters
+SHORTENED_MAX = 4096  # characters that a shortened text keeps of a value
 PASSWORD = re.compile(
     r"""://[^\s:/@]*+:([^\s@/]++)@|(?i:pass|password|secret|token|key)["']?[ :=]++["']?([^\s"',;&]++)"""
 )
@@ -86,9 +87,19 @@ def _without(text: str, value: str, mask: str) -> str:
 
 def _without_ends(text: str, value: str, mask: str) -> str:
     """A shortened line can begin or end inside a value."""
-    for size in range(min(len(value) - 1, len(text)), LENGTH_MIN - 1, -1):
-        text = text.replace(f"…{value[-size:]}", f"…{mask}")
-        for cut, size_min in CUTS.items():
-            if size >= size_min:
-                text = text.replace(value[:size] + cut, mask + cut)
-    return text
+    for cut, size_min in CUTS.items():
+        text = _without_start(text, value, mask, cut, size_min)
+    return _without_start(text[::-1], value[::-1], mask[::-1], "…", LENGTH_MIN)[::-1]
+
+
+def _without_start(text: str, value: str, mask: str, cut: str, size_min: int) -> str:
+    if len(value) <= size_min:
+        return text
+    parts = text.split(cut)
+    for index, part in enumerate(parts[:-1]):
+        start = part.find(value[:size_min], -min(len(value), SHORTENED_MAX))
+        while start >= 0 and not value.startswith(part[start:]):
+            start = part.find(value[:size_min], start + 1)
+        if start >= 0:
+            parts[index] = part[:start] + mask
+    return cut.join(parts)

@@ -14,7 +14,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.analysis.incidents.explanations import explain
-from core.analysis.readmodel.secret_filter import NOTICE
+from core.analysis.readmodel.secret_filter import NOTICE, SecretFilter
 from core.analysis.why.mismatches import CORRECT_COMMAND
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -211,6 +211,14 @@ def test_a_new_secret_is_masked_at_once(world):
     assert "Wget" in visitor.get("inspect/pod/default/web")
     kubectl(world, "create secret generic late --from-literal=agent=Wget")
     assert "Wget" not in visitor.get("inspect/pod/default/web")
+
+
+def test_a_large_secret_is_masked_by_line(world):
+    lines = "\n".join(f"{number}-planted" for number in range(40_000))
+    world.create("secrets", {"metadata": {"name": "large", "namespace": "default"}, "stringData": {"a": lines}})
+    data = {"one": "see 123-planted", "all": lines, "other": "harmless"}
+    shown = SecretFilter(view_of(world).cluster.pk).api_object({"data": data})
+    assert shown["data"] == {"one": "see •••", "all": "•••", "other": "harmless"}
 
 
 def before_probes(world):
