@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
 from math import inf
-from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar, cast
+from typing import Any, Generic, Protocol, TypeVar, cast
 
 from core.analysis.readmodel.failure_series import SERIES_ENTRIES_MAX, SERIES_SECONDS, FailureSeries, series_by_client
 from core.analysis.readmodel.fault_records import FaultRecords
@@ -19,6 +19,7 @@ from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_to
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.analysis.readmodel.history import Objects as Objects
 from core.analysis.readmodel.newest_counts import NewestCounts
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.journal.events import FailuresCounted, RequestsCounted, UsageSampled
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
@@ -46,9 +47,6 @@ from core.simulator.engine.lifecycle.status import Status, cluster_status
 from core.simulator.engine.nodes.disks import load_container_rows, load_disk, load_listeners
 from core.simulator.engine.nodes.image_store import ImageStore
 from core.simulator.engine.nodes.volume_contents import volumes_beside
-
-if TYPE_CHECKING:
-    from core.analysis.readmodel.secret_filter import SecretFilter
 
 NO_PAST_PACKETS = marked("you can send packets only in the live view, because past iptables rules are not recorded")
 
@@ -171,7 +169,7 @@ class ClusterView:
     is_shared: bool = False
     failed_at: Callable[[], float] = lambda: inf  # no call has failed since
     pushed_tags: Callable[[], Mapping[str, str]] = dict
-    secret_filter: "SecretFilter | None" = None
+    secret_filter: SecretFilter | None = None
     unfiltered: "ClusterView | None" = None
 
     @property

@@ -23,6 +23,7 @@ import orjson
 from django.conf import settings
 from django.db import close_old_connections, connection
 
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.journal.tail import POLL
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.errors import Expired
@@ -148,8 +149,6 @@ class Broadcast:
     def _shown(self, made: Batch) -> Batch:
         if not self.is_read_only:
             return made
-        from core.analysis.readmodel.secret_filter import SecretFilter  # on first use, like the panels
-
         return SecretFilter(self.server.cluster_id).feed_message(made)
 
     def send(self, text: str) -> None:

@@ -1,15 +1,13 @@
 """Decides who may open each panel, and what read-only visitors see of the cluster."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.language import marked, tr
 from core.web.common.access.rights import LOOKS_ON, Permission
+from core.web.dashboard.inspect.read_only_view import read_only_view
 from core.web.dashboard.inspect.registry import COMMANDS, FILES
-
-if TYPE_CHECKING:
-    from core.analysis.readmodel.secret_filter import SecretFilter
 
 NOT_FOR_ALL: Mapping[str, tuple[Permission, str]] = {
     **dict.fromkeys(COMMANDS, (Permission.WORK, LOOKS_ON)),
@@ -37,15 +35,11 @@ def as_seen(view: ClusterView, rights: frozenset[Permission]) -> ClusterView:
     """Return the view without the data that the visitor may not read."""
     if Permission.WORK in rights:
         return view
-    from core.web.dashboard.inspect.read_only_view import read_only_view  # on first use, like the panels
-
     return read_only_view(view)
 
 
-def filter_for(cluster_id: int, rights: frozenset[Permission]) -> "SecretFilter | None":
+def filter_for(cluster_id: int, rights: frozenset[Permission]) -> SecretFilter | None:
     """Return the filter for data that does not come from a view, or None if the visitor needs none."""
     if Permission.WORK in rights:
         return None
-    from core.analysis.readmodel.secret_filter import SecretFilter
-
     return SecretFilter(cluster_id)
