@@ -45,6 +45,7 @@ def no_timer(monkeypatch):
 def test_the_class_shares_a_draw_and_a_retake_or_later_sitting_gets_another(wall_clock):
     exam = Midterm(week=4)
     shown = exam.shown()
+    assert not Assignment.objects.filter(lab__in=shown).exists()
     assert "6 tasks in 70 minutes" in choose(exam, *shown, minutes=70)
     assert exam.sit() == exam.sit(extension=wall_clock.time + 9000) == shown
     assert len({each.tasks.get(number=1).seed for each in Exam.objects.all()}) == 2
@@ -58,8 +59,16 @@ def test_the_class_shares_a_draw_and_a_retake_or_later_sitting_gets_another(wall
     assert max(topic_of(name).week for tasks in (shown, *others) for name in tasks) <= 3
 
 
+def test_a_task_that_becomes_homework_leaves_the_draw():
+    exam = Midterm(week=13)
+    name = exam.shown()[0]
+    exam.teacher.post(f"{exam.base}assignments/", {"activity": f"drill/{name}"})
+    assert not Assignment.objects.filter(lab__in=exam.shown()).exists()
+
+
 def test_a_short_draw_says_so_and_the_teacher_can_choose_another_kind():
     exam = Midterm(week=2)
+    assert exam.shown() == exam.shown() == exam.shown()
     assert {topic_of(name).week for name in exam.shown()} == {1}
     assert all("the draw has 3 of 6" in page for page in (exam.listing, exam.teacher.get(exam.url).text))
     exam.configure(opens=in_hours(-2000))

@@ -1,6 +1,7 @@
 """Draws an assigned exam once for its class, and again for each retake or later sitting.
 
-The draw is stored. Until a student starts, it is replaced if the taught topics change or a task becomes unusable.
+The draw is stored. Until a student starts, it is replaced if the taught topics change or a task becomes homework
+or unusable.
 """
 
 import secrets
@@ -38,7 +39,7 @@ def refresh(assignment: Assignment) -> None:
 
 def names_of(assignment: Assignment) -> list[str]:
     """Return the tasks that the whole class gets, whether they were chosen or drawn."""
-    return assignment.exam_tasks or [name for name, _, _ in assignment.drawn_tasks]
+    return assignment.exam_tasks or [name for name, *_ in assignment.drawn_tasks]
 
 
 def shortage(assignment: Assignment) -> str:
@@ -67,6 +68,9 @@ def _is_started(assignment: Assignment) -> bool:
 
 def _is_usable(assignment: Assignment) -> bool:
     pool = drill_pool(assignment.edition) - plans.chosen_elsewhere(assignment)
+    homework = {other.lab for other in plans.other_assignments(assignment)}
+    if any(name in homework and not was_homework for name, _, _, was_homework in assignment.drawn_tasks):
+        return False
     return all(
         name in pool and not plans.why_unsuitable(lab_named(name, edition=assignment.edition))
         for name in names_of(assignment)
@@ -104,10 +108,14 @@ def _draw(assignment: Assignment, taught: Collection[str], seed: int, seen: Coll
     minutes, others = plans.minutes_of(kind, assignment), plans.other_assignments(assignment)
     available = plans.candidates(plans.chosen_elsewhere(assignment), assignment)
     pool = [each for each in available if (topic := topic_of(each.name)) and topic.name in taught]
-    avoided = {*seen, *(name for other in others for name in names_of(other))}
-    unseen = [each for each in pool if each.name not in avoided]
-    if len(weighted.shortest(kind, unseen, minutes)) >= len(weighted.shortest(kind, pool, minutes)):
-        pool, avoided = unseen, {other.lab for other in others}
+    homework = {other.lab for other in others}
+    examined = {*seen, *(name for other in others for name in names_of(other))}
+    size = len(weighted.shortest(kind, pool, minutes))
+    for avoided in (examined, homework):
+        rest = [each for each in pool if each.name not in avoided]
+        if len(weighted.shortest(kind, rest, minutes)) < size:
+            break
+        pool = rest
     drawn = weighted.draw(kind, pool, minutes, seed, avoided)
     points = weighted.points_of(kind.curriculum, drawn)
-    return [[task.name, task.domain, points[task.name]] for task in drawn]
+    return [[task.name, task.domain, points[task.name], task.name in homework] for task in drawn]

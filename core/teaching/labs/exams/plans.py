@@ -24,7 +24,7 @@ from core.teaching.labs.model.lab import Lab
 NEEDS_BUTTON = noted("its repair needs a fault button, which an exam does not have")
 
 Entry = list[Any]
-"""The name, the domain and the points of a drawn task, as `Assignment.drawn_tasks` stores them."""
+"""A task in `Assignment.drawn_tasks`: its name, domain and points, and whether it was homework when it was drawn."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,8 +119,8 @@ def plan_of(
     If the tasks are already `drawn`, the seed selects only their variants.
     """
     if drawn is not None:
-        points = {name: maximum for name, _, maximum in drawn}
-        variants = _variants({name: domain for name, domain, _ in drawn}, seed)
+        points = {name: maximum for name, _, maximum, _ in drawn}
+        variants = _variants({name: domain for name, domain, *_ in drawn}, seed)
         return Plan([task._replace(maximum=points[task.drill]) for task in variants], minutes_of(kind, assignment))
     if is_weighted(assignment):
         return _weighted_plan(kind, seed, assignment, seen)
