@@ -98,6 +98,9 @@ def test_all_readers_agree(kind, way):
             expected = dict.fromkeys(found, is_handed_in(kind, due, closes, extension, way))
             if points and kind != "exam":
                 expected |= dict.fromkeys(("outbox", "CSV", "gradebook", "student's list"), True)
+            is_overdue = ((due or closes or 0) < 0 or way == "end the class") and (extension or 0) <= 0
+            if kind == "cluster" and is_overdue:  # missing work counts as 0
+                expected |= {"outbox": True, "gradebook": True}
             assert found == expected, (due, closes, extension)
             transaction.set_rollback(True)
 

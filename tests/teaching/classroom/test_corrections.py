@@ -101,6 +101,7 @@ def test_a_wrong_correction_changes_nothing(work):
 
 def test_a_dropped_task_earns_its_points_in_every_draw_that_has_it():
     work = assigned_exam()
+    Assignment.objects.update(draw=Assignment.Draw.STUDENT)
     ended, other = exam_without_clusters("Bob", 1), exam_without_clusters("Cy", 2)
     ending.end_all(Exam.objects.all())
     running = exam_without_clusters("Di", 1)
