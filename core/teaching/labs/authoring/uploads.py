@@ -120,9 +120,9 @@ def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: P
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
     earlier = {lab_name(path): path for path in replaces.glob("*")} if replaces else {}
-    for path in folder.iterdir():
-        if lab_name(path) in earlier:
-            _keep_leniencies(earlier[lab_name(path)], path)
+    for fresh in folder.iterdir():
+        if lab_name(fresh) in earlier:
+            _keep_leniencies(earlier[lab_name(fresh)], fresh)
     checked = {path.name: check_lab(path, is_upload=True) for path in sorted(folder.iterdir())}
     problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
     if problems:
