@@ -6,8 +6,8 @@
 
 import pytest
 import requests
-from core.lib.releases import COMMITS
 
+from core.lib.releases import COMMITS
 from tests.support.builders import make_pod
 from tests.support.machine import Machine, eventually
 from tests.support.upgrade.clusters import FIXTURES
