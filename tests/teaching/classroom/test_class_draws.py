@@ -81,3 +81,13 @@ def test_a_short_draw_says_so_and_the_teacher_can_choose_another_kind():
     exam.teacher.post(exam.url, {"draw": "student"})
     assert exam.sit() != exam.sit()
     assert exam.shown() == []
+
+
+def test_a_retake_has_as_many_tasks_as_a_draw_whose_time_limit_has_changed():
+    exam = Midterm(week=13)
+    for drawn_for, limit in ((60, 20), (20, 60)):
+        choose(exam, minutes=drawn_for)
+        shown = exam.shown()
+        choose(exam, *shown, minutes=limit)
+        assert len(exam.sit(attempt=2)) == len(shown)
+        Exam.objects.all().delete()

@@ -58,7 +58,7 @@ def tasks_for(work: AssignmentWork, seed: int, seen: Collection[str]) -> list[pl
     refresh(assignment)
     tasks: list[plans.Entry] = assignment.drawn_tasks
     if work.attempt > 1 or _is_later_sitting(work):
-        return _draw(assignment, assignment.drawn_topics, seed, {*seen, *names_of(assignment)}) or tasks
+        return _draw(assignment, assignment.drawn_topics, seed, seen, replaced=names_of(assignment)) or tasks
     return tasks
 
 
@@ -102,14 +102,27 @@ def _is_later_sitting(work: AssignmentWork) -> bool:
     return any(first.started < end <= now for end in ends)
 
 
-def _draw(assignment: Assignment, taught: Collection[str], seed: int, seen: Collection[str] = ()) -> list[plans.Entry]:
-    """Homework is repeated before a task of an exam is, and both only if too few others fit."""
+def _draw(
+    assignment: Assignment,
+    taught: Collection[str],
+    seed: int,
+    seen: Collection[str] = (),
+    replaced: Collection[str] = (),
+) -> list[plans.Entry]:
+    """Homework is repeated before a task of an exam is, and both only if too few others fit.
+
+    The draw is as long as the `replaced` one, even if the time limit has changed since that was drawn.
+    """
     kind = replace(FORMATS[assignment.lab], fills_gaps=True)
     minutes, others = plans.minutes_of(kind, assignment), plans.other_assignments(assignment)
     available = plans.candidates(plans.chosen_elsewhere(assignment), assignment)
     pool = [each for each in available if (topic := topic_of(each.name)) and topic.name in taught]
     homework = {other.lab for other in others}
-    examined = {*seen, *(name for other in others for name in names_of(other))}
+    examined = {*seen, *replaced, *(name for other in others for name in names_of(other))}
+    if replaced:
+        estimate = sum(lab_named(name, edition=assignment.edition).minutes for name in replaced)
+        if estimate > minutes or len(weighted.shortest(kind, pool, minutes)) > len(replaced):
+            minutes = estimate
     size = len(weighted.shortest(kind, pool, minutes))
     for avoided in (examined, homework):
         rest = [each for each in pool if each.name not in avoided]
