@@ -7,7 +7,7 @@ import pytest
 from core.models import Assignment, Exam
 from core.teaching.classroom import assignments
 from core.teaching.labs.course.topics import topic_of
-from core.teaching.labs.exams import ending
+from core.teaching.labs.exams import class_draws, ending, plans
 from core.teaching.labs.exams.formats import FORMATS
 from core.teaching.labs.exams.running import start_exam
 from tests.support.teaching.classroom.assignments import Assigned, in_hours
@@ -91,3 +91,26 @@ def test_a_retake_has_as_many_tasks_as_a_draw_whose_time_limit_has_changed():
         choose(exam, *shown, minutes=limit)
         assert len(exam.sit(attempt=2)) == len(shown)
         Exam.objects.all().delete()
+
+
+def test_an_earlier_exam_reveals_no_task_of_the_final():
+    exam = Midterm(week=13)
+    final = assignments.add(Assignment.objects.first().course, "exam", "cka-short", assignments.Schedule())
+    class_draws.refresh(final)
+    exam.teacher.post(exam.url, {"draw": "student"})
+    revealed = exam.sit()
+    final.drawn_tasks = [[name, "", 0, False] for name in revealed]
+    final.save()
+    same_seed = plans.plan_of(FORMATS[final.lab], Exam.objects.get().seed, Assignment.objects.get(pk=exam.number))
+    assert {task.drill for task in same_seed.tasks}.isdisjoint(revealed)
+
+
+def test_a_task_leaves_the_final_when_the_midterm_had_to_use_it():
+    exam = Midterm(week=2)
+    course = Assignment.objects.first().course
+    final = assignments.add(course, "exam", "cka-short", assignments.Schedule(opens=course.weeks.latest("due").due))
+    class_draws.refresh(final)
+    revealed = exam.sit()
+    final.drawn_tasks[0][0] = next(name for name in revealed if not course.assignments.filter(lab=name))
+    final.save()
+    assert set(exam.sit(final.pk)).isdisjoint(revealed)

@@ -1,7 +1,7 @@
 """Draws an assigned exam once for its class, and again for each retake or later sitting.
 
-The draw is stored. Until a student starts, it is replaced if the taught topics change or a task becomes homework
-or unusable.
+The draw is stored. Until a student starts, it is replaced if the taught topics change or a task becomes known to
+the class or unusable.
 """
 
 import secrets
@@ -68,13 +68,19 @@ def _is_started(assignment: Assignment) -> bool:
 
 def _is_usable(assignment: Assignment) -> bool:
     pool = drill_pool(assignment.edition) - plans.chosen_elsewhere(assignment)
-    homework = {other.lab for other in plans.other_assignments(assignment)}
-    if any(name in homework and not was_homework for name, _, _, was_homework in assignment.drawn_tasks):
+    known = _known_tasks(plans.other_assignments(assignment))
+    if any(name in known and not was_known for name, _, _, was_known in assignment.drawn_tasks):
         return False
     return all(
         name in pool and not plans.why_unsuitable(lab_named(name, edition=assignment.edition))
         for name in names_of(assignment)
     )
+
+
+def _known_tasks(others: list[Assignment]) -> set[str]:
+    """Return the homework, and the draws of the exams that have started."""
+    examined = {name for other in others if _is_started(other) for name in names_of(other)}
+    return examined | {other.lab for other in others}
 
 
 def _taught_topics(assignment: Assignment) -> list[str]:
@@ -131,4 +137,5 @@ def _draw(
         pool = rest
     drawn = weighted.draw(kind, pool, minutes, seed, avoided)
     points = weighted.points_of(kind.curriculum, drawn)
-    return [[task.name, task.domain, points[task.name], task.name in homework] for task in drawn]
+    known = _known_tasks(others)
+    return [[task.name, task.domain, points[task.name], task.name in known] for task in drawn]

@@ -24,7 +24,7 @@ from core.teaching.labs.model.lab import Lab
 NEEDS_BUTTON = noted("its repair needs a fault button, which an exam does not have")
 
 Entry = list[Any]
-"""A task in `Assignment.drawn_tasks`: its name, domain and points, and whether it was homework when it was drawn."""
+"""A task in `Assignment.drawn_tasks`: its name, domain and points, and whether the class knew it when it was drawn."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +145,8 @@ def plan_of(
 def _weighted_plan(kind: Format, seed: int, assignment: Assignment | None, seen: Collection[str]) -> Plan:
     """Homework only counts as seen, because a whole course would leave too few tasks."""
     minutes, available = minutes_of(kind, assignment), candidates(chosen_elsewhere(assignment), assignment)
-    drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment)})
+    drawn_elsewhere = {name for other in other_assignments(assignment) for name, *_ in other.drawn_tasks}
+    drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment), *drawn_elsewhere})
     points = weighted.points_of(kind.curriculum, drawn)
     tasks = _variants({each.name: each.domain for each in drawn}, seed)
     return Plan([task._replace(maximum=points[task.drill]) for task in tasks], minutes)
