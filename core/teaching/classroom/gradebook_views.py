@@ -25,6 +25,7 @@ from core.teaching.classroom import (
 from core.teaching.classroom.grade_labels import Cells
 from core.teaching.classroom.gradebook import Gradebook
 from core.teaching.classroom.lookup import course_to_edit, course_with
+from core.teaching.labs.exams import class_draws
 from core.web.common.access import staff
 from core.web.common.access.visitor import EDITING, visitor_of
 from core.web.common.security import HtmxHttpRequest
@@ -101,6 +102,10 @@ def rules(request: HtmxHttpRequest, code: str) -> HttpResponse:
     if request.method == "POST":
         grading_rules.switch(course, grade_views.reason_of(request))
         messages.info(request, tr("Your changes are saved."))
+        for exam in course.assignments.filter(kind="exam"):
+            class_draws.refresh(exam)
+            if shortage := class_draws.shortage(exam):
+                messages.warning(request, f"{assignments.choice_of(exam).title}: {shortage}")
     elif course.has_earlier_grading:
         scores.record_missing()
         context = {

@@ -88,3 +88,11 @@ def test_an_earlier_class_changes_only_when_its_teacher_switches(linked):
     assert (linked.sent_after(15), linked.row()["Total (%)"]) == (0, "45")
     assert list(Assignment.objects.filter(draw="taught")) == [waiting]
     assert GradeChange.objects.filter(action="rules").count() == 3
+
+
+def test_the_switch_warns_of_an_exam_that_it_leaves_without_tasks(linked):
+    Course.objects.update(has_earlier_grading=True)
+    Assignment.objects.update(opens=linked.clock.time + 600)
+    linked.add_exam(title="Placement")
+    page = linked.teacher.post(f"{linked.base}gradebook/rules/", follow=True).text
+    assert "Placement: Too few tasks: the draw has 0 of 6." in page
