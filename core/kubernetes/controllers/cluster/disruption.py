@@ -7,7 +7,8 @@ in `status.disruptedPods`, so that it stops counting as healthy before the contr
 expires after two minutes.
 
 Upstream: `pkg/controller/disruption`. This controller reads the replicas only of built-in workloads, and not the scale
-subresource of custom resources. It does not reset stale DisruptionTarget conditions.
+subresource of custom resources. It ignores the owners of finished Pods, and does not reset stale DisruptionTarget
+conditions.
 """
 
 from typing import Any
@@ -19,7 +20,7 @@ from core.kubernetes.controllers.workloads.replicas import replicas_of, scaled
 from core.lib.kube.conditions import new_condition, with_condition
 from core.lib.kube.go.selectors import format_selector
 from core.lib.kube.objects import Obj, controller_of, is_deleting, labels_of
-from core.lib.kube.pods import is_ready
+from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.requests import service_account
 from core.lib.kube.resources import find_by_kind
 from core.lib.kube.selectors import matches
@@ -140,7 +141,8 @@ class DisruptionController(Reconciler):
         return expected, scaled(min_available, expected, up=True)
 
     def _expected_scale(self, budget: Obj, pods: list[Obj]) -> int:
-        """Return the total desired replicas of the workloads that control `pods`. Raises UnknownScale."""
+        """Return the total desired replicas of the workloads that control unfinished Pods. Raises UnknownScale."""
+        pods = [pod for pod in pods if not is_finished(pod)]
         replicas: dict[str, int] = {}
         for pod in pods:
             owner = controller_of(pod)

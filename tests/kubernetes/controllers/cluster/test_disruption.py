@@ -64,6 +64,20 @@ def test_a_finished_pod_is_expected_but_not_healthy(stage):
     assert numbers(stage) == [3, 1, 1, 0]
 
 
+@pytest.mark.parametrize("spec", [{"maxUnavailable": 1}, {"minAvailable": "50%"}], ids=str)
+def test_the_finished_pod_of_a_job_does_not_block_evictions(stage, spec):
+    template = {"metadata": {"labels": LABELS}, "spec": pod(restartPolicy="Never")["spec"]}
+    metadata = {"name": "migrate", "namespace": "default"}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": {"template": template}}
+    stage.create("jobs.batch", job)
+    stage.create("deployments.apps", deployment(replicas=2))
+    stage.settle()
+    (migration,) = (each for each in stage.pods() if "job-name" in each["metadata"]["labels"])
+    stage.make_ready([migration], ready=False, phase="Succeeded")
+    make_budget(stage, **spec)
+    assert numbers(stage) == [2, 2, 1, 1]
+
+
 def test_a_budget_follows_its_pods(stage):
     stage.create("deployments.apps", deployment(replicas=3))
     stage.settle(ready=False)
