@@ -22,6 +22,7 @@ FILES_UNKNOWN = "the files of the image {image} are unknown, so the real image m
 OMITTED = "only some files of the image {image} are simulated, so the real image may have {path}"
 NOT_CREATED = "a stand-in runs in place of the image {image}, whose real program may create {path}"
 NO_REAL_WORK = "a stand-in runs in place of the image {image}, so this command may succeed with the real program"
+NO_PROGRAM = "cluster-viz: no simulated program named {command} is on the PATH; enter help for an overview"
 STAND_INS = frozenset({OWN_BINARY, STAND_IN, STAND_IN_ENTRYPOINT, *INTERPRETERS})
 ABSOLUTE_PATH = re.compile(r"(?<![^\s'\"<])/[\w./-]{1,200}")
 ALWAYS_FAILS = re.compile(r"(?:\S*sh -c )?(?:\S*false|exit \d+)")
@@ -141,9 +142,7 @@ def _table() -> dict[str, Any]:
 
 
 def explain_missing_program(system: System, command: str) -> None:
-    """Say that the simulator lacks a command, unless the real system would lack it too, as a container's image does."""
-    if system.spec.explains_missing_programs and command and "/" not in command:
+    """Say that the simulator lacks a command, but only on a terminal, because scripts and goals compare output."""
+    if system.spec.explains_missing_programs and command and "/" not in command and system.isatty(2):
         with suppress(SystemCallError):
-            system.print(
-                f"cluster-viz: no simulated program named {command} is on the PATH; enter help for an overview", 2
-            )
+            system.print(NO_PROGRAM.format(command=command), 2)

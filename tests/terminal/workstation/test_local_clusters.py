@@ -62,6 +62,7 @@ TRANSCRIPT = [
     ("sudo htop", "command not found\ncluster-viz: .* named htop ", 1),
     ("env python3", "\ncluster-viz: .* named python3 ", 127),
     ("htop 2>/dev/null || command -v htop || echo absent", "^absent\n$", 0),
+    ("htop 2>&1 | tail -1", "^bash: .*htop: command not found\n$", 0),
     ("./htop", "No such file or directory\n$", 127),
     ("kubectl exec web -- sh -c htop 2>&1 | grep -c cluster-viz", "^0\n$", 1),
     ("tmux", "New tab", 127),
