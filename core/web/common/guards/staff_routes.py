@@ -40,13 +40,22 @@ def needs_changes_allowed(visitor: Visitor, found: ResolverMatch, method: str) -
 
 
 def _resource_of(found: ResolverMatch) -> Staffed | None:
-    if "code" in found.kwargs and route_policy(found).permission != Permission.ENTER:  # joining needs no role
+    if _names_class(found):
         return Course.objects.filter(code=Course.normalize_code(found.kwargs["code"])).first()
     if "exam_id" in found.kwargs:
         return Course.objects.filter(assignments__students__exams=found.kwargs["exam_id"]).first()
     if "pack" in found.kwargs:
         return Upload.objects.filter(name__iexact=found.kwargs["pack"]).first()  # a file system may ignore case
     return None
+
+
+def _names_class(found: ResolverMatch) -> bool:
+    if "code" not in found.kwargs:
+        return False
+    permission = route_policy(found).permission
+    if permission is None:  # an extension can use `code` for something else
+        return found.route.startswith("class/<")
+    return permission != Permission.ENTER  # joining needs no role
 
 
 def _belongs_to_student(found: ResolverMatch) -> bool:

@@ -17,7 +17,7 @@ from tests.support.upgrade.modules import released_module
 from tests.support.web.dashboard.routes.policies import HTTP_ROUTES, POLICIES
 
 
-def view(request):
+def view(request, **parameters):
     return HttpResponse()
 
 
@@ -41,6 +41,18 @@ def test_a_page_without_a_policy_is_open_only_to_hosts(name, settings, client, a
     assert [each.get("/new/").status_code for each in visitors] == [200, 200, 403, 403]
     settings.IS_SHARED = True
     assert [each.get("/new/").status_code for each in visitors] == [200, 302, 403, 403]
+
+
+@pytest.mark.django_db
+def test_without_a_policy_a_code_names_a_class_only_in_the_path_of_a_class(settings, client):
+    patterns = ("status/<int:code>/", "quiz/<code>/", "class/<code>/quiz/", "clusters/<name>/quiz/")
+    settings.ROOT_URLCONF = (*(path(each, view) for each in patterns), *get_resolver().url_patterns)
+    course = courses.create(teacher=User.objects.create_user("owner", is_staff=True))
+    assistant = User.objects.create_user("assistant", is_staff=True)
+    course.assistants.add(assistant)
+    client.force_login(assistant)
+    urls = ("/status/404/", f"/quiz/{course.code}/", f"/class/{course.code}/quiz/", "/clusters/test/quiz/")
+    assert [client.get(url).status_code for url in urls] == [200, 200, 403, 200]
 
 
 @pytest.mark.django_db
