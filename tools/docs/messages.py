@@ -6,6 +6,7 @@ A translator edits `cluster_viz/locale/CODE/LC_MESSAGES/django.po`. From it come
 
 import ast
 import json
+import os
 import re
 from collections import defaultdict
 from collections.abc import Iterator
@@ -20,6 +21,7 @@ from core.lib.glossary.terms import CONTEXT, parse_terms
 from core.lib.language import ENGLISH, LANGUAGES
 from core.lib.language.notes import NOTED
 from core.lib.language.speech import compiled
+from core.moved.folders import find_files
 
 ROOT = Path(__file__).parents[2]
 OTHERS = [code for code in LANGUAGES if code != ENGLISH]
@@ -132,9 +134,11 @@ def gathered() -> dict[Message, list[str]]:
     """Every message, and the files that say it; file by file, so that a translator reads what belongs together."""
     found: dict[Message, list[str]] = defaultdict(list)
     for pattern, read in SOURCES.items():
-        for path in sorted(ROOT.glob(pattern)):
+        folder, star, rest = pattern.partition("*")
+        paths = find_files(ROOT / folder, star + rest).values() if star else [ROOT / pattern]
+        for path in sorted(paths):
             for message in sorted(set(read(path.read_text()))):
-                found[message].append(path.relative_to(ROOT).as_posix())
+                found[message].append(os.path.relpath(path, ROOT))
     return found
 
 

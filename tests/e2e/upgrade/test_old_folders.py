@@ -1,5 +1,6 @@
 """Files in the folders that released manuals named are found. `test_recipes.py` also tries them in a server."""
 
+import runpy
 import shutil
 from importlib import import_module
 
@@ -9,6 +10,9 @@ from core.management.commands.lab import folder_of
 from core.moved import folders
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.loading.registry import lab_named
+from core.web.dashboard import gallery
+from tests.support import data_files
+from tools.docs import messages
 
 
 @pytest.fixture
@@ -41,6 +45,50 @@ def test_an_exercise_is_listed_and_found_by_its_name(old_core, client, original,
     text = client.get(page).text
     assert "/my-copy/" in text
     assert "already exists" not in text
+
+
+@pytest.fixture
+def old_gallery_file(old_core, monkeypatch):
+    path = old_core / "dashboard/gallery/starts/tiny.yaml"
+    path.parent.mkdir(parents=True)
+    path.write_text(
+        "{title: Tiny, about: Small., members: 1, workers: 1, profile: classroom, tries: [], recording: {}}"
+    )
+    monkeypatch.setattr(gallery, "STARTS", ("tiny",))
+    yield path
+    gallery.start_named.cache_clear()
+
+
+def test_the_recording_of_a_gallery_file_logs_a_warning(old_gallery_file, caplog):
+    assert gallery.start_named("tiny").title == "Tiny"
+    assert f"{old_gallery_file}: `recording` has no effect" in caplog.text
+
+
+def test_the_text_of_a_gallery_file_stays_in_the_message_catalog(old_gallery_file, monkeypatch):
+    sources = {pattern: read for pattern, read in messages.SOURCES.items() if "gallery" in pattern}
+    monkeypatch.setattr(messages, "SOURCES", sources)
+    assert messages.Message("Tiny") in messages.gathered()
+
+
+@pytest.mark.parametrize(
+    ("file", "module", "expression"),
+    [
+        ("fields/cases/my-own.yaml", "fields/table", "CASES"),
+        ("compare/nodes/cases/my-own.yaml", "compare/nodes/case_files", "FILES"),
+        ("compare/nodes/recorded/mine.yaml", "compare/nodes/recordings", "read('mine')"),
+        ("compare/resilience/designs/my-own.yaml", "compare/resilience/recordings", "DESIGNS"),
+        ("compare/sequences/recorded/my-own.txt", "compare/sequences/transcripts", "TRANSCRIPTS"),
+        ("drills/solutions/cases/a.txt", "teaching/labs/drills/solutions/parsing", "[*read_solutions(Path('a'))]"),
+        ("scenarios/raft/my-own.txt", "scenarios/files", "scenario_files('raft/*.txt')"),
+    ],
+)
+def test_the_data_of_a_test_is_found(tmp_path, monkeypatch, file, module, expression):
+    reader = import_module(f"tests.support.{module.replace('/', '.')}")
+    earlier = {new: tmp_path / old for new, old in data_files.EARLIER_FOLDERS.items()}
+    monkeypatch.setattr(data_files, "EARLIER_FOLDERS", earlier)
+    (tmp_path / file).parent.mkdir(parents=True)
+    (tmp_path / file).write_text("== correct: my-own\n")  # both a solution and a YAML mapping
+    assert "my-own" in str(eval(expression, runpy.run_path(reader.__file__)))
 
 
 def test_leftover_byte_code_is_no_package(old_core):

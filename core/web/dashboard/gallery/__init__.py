@@ -6,6 +6,7 @@ cluster size and suggestions, which are translated when they are shown. The othe
 Start with: `starts/guestbook.yaml`.
 """
 
+import logging
 import re
 from collections.abc import Iterable
 from contextlib import suppress
@@ -28,6 +29,8 @@ from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.shape import NameTaken
 from core.terminal.kubectl.manifest.resources import requests_for
+
+logger = logging.getLogger(__name__)
 
 STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
 APPLICATIONS = ("shop", "guestbook")  # the examples that `cluster create --app` installs
@@ -71,9 +74,10 @@ def start_named(slug: str) -> Start:
         raise UnknownStart(
             tr("unknown starting point {name!r}; choose from: {names}", name=slug, names=", ".join(STARTS))
         )
-    text = locate(Path(__file__).with_name("starts") / f"{slug}.yaml").read_text()
-    card, *objects = yaml.load_all(text, LOADER)
-    card.pop("recording", None)  # files for 0.3.0 and earlier have the script of a preview
+    path = locate(Path(__file__).with_name("starts") / f"{slug}.yaml")
+    card, *objects = yaml.load_all(path.read_text(), LOADER)
+    if card.pop("recording", None) is not None:  # files for 0.3.0 and earlier have it
+        logger.warning("%s: `recording` has no effect, because the gallery has no previews; remove the field", path)
     for entry in card["tries"]:
         entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
     tries = tuple(Try(**entry) for entry in card.pop("tries"))

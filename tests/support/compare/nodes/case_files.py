@@ -8,8 +8,9 @@ import yaml
 
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import find_by_kind
+from tests.support.data_files import data_files
 
-FILES = sorted((Path(__file__).parent / "cases").glob("*.yaml"))
+FILES = data_files(Path(__file__).with_name("cases"), "*.yaml")
 IMAGE, POD = "busybox:1.36", "case"
 CONDITIONS = ("finished", "ready", "running", "waiting", "restarts", "event", "log")
 ACTIONS = ("sleep", "create", "patch", "debug", "delete", "evict")

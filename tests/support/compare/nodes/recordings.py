@@ -5,6 +5,8 @@ from typing import Any
 
 import yaml
 
+from tests.support.data_files import data_files, read_data
+
 FOLDER = Path(__file__).parent / "recorded"
 SUMMARY = "summary"
 
@@ -15,8 +17,7 @@ class _Dumper(yaml.SafeDumper):
 
 
 def read(name: str, folder: Path = FOLDER) -> dict[str, Any]:
-    path = folder / f"{name}.yaml"
-    return yaml.safe_load(path.read_text()) if path.exists() else {}
+    return yaml.safe_load(read_data(folder, f"{name}.yaml")) or {}
 
 
 def update(name: str, entries: dict[str, Any], folder: Path = FOLDER) -> None:
@@ -28,7 +29,7 @@ def update(name: str, entries: dict[str, Any], folder: Path = FOLDER) -> None:
 def as_tables() -> str:
     summary = read(SUMMARY)
     lines = [f"The real nodes ran {summary.pop('versions')}.", "", "| Area | Cases |", "|---|---|"]
-    areas = sorted(path.stem for path in FOLDER.glob("*.yaml") if path.stem != SUMMARY)
+    areas = sorted(path.stem for path in data_files(FOLDER, "*.yaml") if path.stem != SUMMARY)
     lines += [f"| {area.capitalize()} | {len(read(area))} |" for area in areas]
     lines += ["", "| Disruption | Figure | Real | Simulated |", "|---|---|---|---|"]
     for name, sides in summary.items():

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from core.teaching.labs.drills.script import read_script
+from tests.support.data_files import read_data
 
 CASES = Path(__file__).parent / "cases"
 HEADING = re.compile(r"(cause|correct|false)((?: \d+)*): (.+)")
@@ -22,11 +23,11 @@ class Solution(NamedTuple):
 
 
 def read_solutions(folder, cases=CASES):
-    path, cause = cases / f"{folder.name}.txt", ""
-    for section in re.split(r"(?m)^== ", path.read_text())[1:] if path.exists() else ():
+    file, cause = f"{folder.name}.txt", ""
+    for section in re.split(r"(?m)^== ", read_data(cases, file))[1:]:
         line, _, text = section.partition("\n")
         heading = HEADING.fullmatch(line)
-        assert heading, f"{path.name}: invalid heading {line!r}"
+        assert heading, f"{file}: invalid heading {line!r}"
         kind, goals, name = heading.groups()
         if kind == "cause":
             cause = name
