@@ -4,7 +4,8 @@ A notice replaces the text that a container wrote, if its Pod uses a Secret. Sec
 """
 
 import re
-from collections.abc import Callable
+from base64 import b64encode
+from collections.abc import Callable, Iterable
 from dataclasses import fields, is_dataclass, replace
 from functools import cached_property, partial
 from math import inf
@@ -26,6 +27,7 @@ from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
+from core.lib.kube.resources import find_by_kind
 from core.lib.kube.secret_values import secret_names
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import Phrase, marked, tr
@@ -39,9 +41,13 @@ NOTICE = marked("[hidden in a read-only view, because the Pod uses a Secret]")
 SEARCH_MAX = 50_000_000  # values × characters; a text that needs a longer search is masked as a whole
 TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "error", "request"})
 MANIFEST_FIELDS = frozenset(
-    {"annotations", "data", "binaryData", "command", "args", "value", "desired", "actual", "reason"}
+    {"annotations", "data", "command", "args", "value", "values", "desired", "actual", "reason"}
+    | {"labels", "matchLabels", "selector", "nodeSelector", "path", "url"}
+    | {"parameters", "volumeAttributes", "mountOptions"}
 )
 """The fields of objects and references that hold any text. Other fields hold the names and keywords that code reads."""
+COMPACT_FIELDS = frozenset({"selector", "routes", "word"})  # the same, for the objects in the feed
+ENCODED_MASK = b64encode(MASK.encode()).decode()
 PROBE = re.compile(r".*? probe (?:failed|warning|errored[^:]*): ?|")
 BEFORE_OUTPUT = {
     "Unhealthy": PROBE,
@@ -73,13 +79,19 @@ class SecretFilter:
         return cast("T", self._walk(value, None))
 
     def api_object(self, obj: Obj) -> Obj:
-        """Filter any version of an object other than a Secret."""
+        """Filter any version of an object. The caller hides the data of a Secret."""
         kind = obj.get("kind") if "/" not in obj.get("apiVersion", "") else None
+        if kind == "Secret":
+            return obj | {"metadata": self.masked(obj.get("metadata", {}))}
         if kind == "Pod" and "status" in obj and secret_names(obj):
             obj = obj | {"status": _without_output(obj["status"])}
         elif kind == "Event" and about(obj).get("kind") == "Pod" and obj.get("message"):
             message = self._event_message(about(obj), happened_at(obj), obj.get("reason", ""), obj["message"])
             obj = obj | {"message": message}
+        elif kind == "ConfigMap" and obj.get("binaryData"):
+            obj = obj | {"binaryData": {key: self._base64(data) for key, data in obj["binaryData"].items()}}
+        elif find_by_kind(obj.get("apiVersion", ""), obj.get("kind", "")) is None:
+            obj = self._with_masked(obj, obj.keys() - {"apiVersion", "kind", "metadata"})
         return self.masked(obj)
 
     def journal_event(self, event: Any) -> Any:
@@ -94,8 +106,13 @@ class SecretFilter:
         return self.masked(event)
 
     def feed_message(self, message: dict[str, Any]) -> dict[str, Any]:
-        """Filter a snapshot or a batch. Its compact objects have no text of a container."""
-        return message | {"journal": [self._feed_entry(entry) for entry in message["journal"]]}
+        """Filter a snapshot or a batch."""
+        objects, shown = message["objects"], partial(self._with_masked, names=COMPACT_FIELDS)
+        if isinstance(objects, dict):
+            objects = {resource: shown(columns) for resource, columns in objects.items()}
+        else:
+            objects = [[resource, key, state and shown(state), *rest] for resource, key, state, *rest in objects]
+        return message | {"objects": objects, "journal": list(map(self._feed_entry, message["journal"]))}
 
     def disk(self, disk: Disk) -> Disk:
         """Filter the logs, termination messages, and the output of probes and hooks on a node's disk."""
@@ -131,6 +148,14 @@ class SecretFilter:
                 return MASK
             self._masked[text, is_manifest] = masked(ENCODED_CREDENTIAL.sub(MASK, text), values, public=[tr(NOTICE)])
         return self._masked[text, is_manifest]
+
+    def _base64(self, data: str) -> str:
+        """The result stays valid, because panels decode it."""
+        return data if not data or self._text(data, is_manifest=True) == data else ENCODED_MASK
+
+    def _with_masked(self, obj: Obj, names: Iterable[str]) -> Obj:
+        mask = partial(self._text, is_manifest=True)
+        return obj | {name: self._walk(obj[name], mask) for name in names if name in obj}
 
     def _output(self, has_secret: bool, text: str) -> str:
         return tr(NOTICE) if text and has_secret else self._text(text)

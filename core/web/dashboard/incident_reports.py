@@ -200,9 +200,12 @@ def _problem(problem: Problem) -> dict[str, str]:
 
 def _cause(view: ClusterView, change: Change, may_read_values: bool) -> dict[str, Any]:
     revisions = [change.number] if change.action == Action.UPDATE else []
-    diffs = diffs_of(view.cluster, revisions, is_shared=not may_read_values, offset=view.clock_offset)
+    shown = view.secret_filter.api_object if view.secret_filter else None
+    diffs = diffs_of(view.cluster, revisions, is_shared=not may_read_values, offset=view.clock_offset, shown=shown)
     if revisions and change.replaced:  # its revision has no predecessor
         before, after = configuration_of(change.before), configuration_of(change.after)
+        if shown:
+            before, after = shown(before), shown(after)
         diffs = {change.id: diff_of(change.resource, before, after, not may_read_values)}
     rows = (row for diff in diffs.values() for row in diff if row[0] != "metadata.generation")
     lines = islice(_file_diff(change.edit, may_read_values), FIELDS_MAX) if change.edit else ()

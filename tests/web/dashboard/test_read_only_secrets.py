@@ -221,6 +221,59 @@ def test_a_large_secret_is_masked_by_line(world):
     assert shown["data"] == {"one": "see •••", "all": "•••", "other": "harmless"}
 
 
+COPIES = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: copy}
+spec:
+  selector: {matchLabels: {a: planted-1}, matchExpressions: [{key: a, operator: In, values: [planted-1]}]}
+  template:
+    metadata: {labels: {a: planted-1}}
+    spec:
+      containers:
+      - {name: app, image: 'nginx:1.27', volumeMounts: [{name: v, mountPath: /v}],
+         readinessProbe: {httpGet: {port: 80, path: '/?key=planted-1'}}}
+      volumes: [{name: v, configMap: {name: copy}}]
+---
+{apiVersion: v1, kind: Service, metadata: {name: copy}, spec: {selector: {a: planted-1}, ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: copy}, binaryData: {a: cGxhbnRlZC0x}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: copy, annotations: {a: planted-1}}, stringData: {a: planted-1}}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: copy}
+spec: {rules: [{http: {paths: [{path: /planted-1, pathType: Prefix, backend: {service: {name: copy, port: {number: 80}}}}]}}]}
+"""
+
+
+def test_copies_of_a_value_in_manifests_are_masked():
+    world = World("demo", members=1, workers=1)
+    hand.kubectl(world, "apply -f -", stdin=COPIES.encode())
+    world.run(40)
+    key = key_of(view_of(world).objects.all("pods", "default")[0])
+    kinds = ("deployments.apps", "services", "configmaps", "secrets", "ingresses.networking.k8s.io")
+    paths = [f"inspect/{panel}/{kind}/default/copy" for kind in kinds for panel in ("object", "versions", "keys")]
+    paths += [f"inspect/pod/{key}", f"inspect/container/{key}/app", "inspect/service/default/copy", "text/"]
+    paths += ["snapshot.json", "replay.json?at=0&step=10", "outlook.json", f"application.json?focus=pod/{key}"]
+    with in_virtual_time(world):
+        visitor = Visitor(world)
+        assert explain(as_seen(view_of(world), frozenset()), "service/default/copy") is None
+        kubectl(world, "annotate secret copy b=planted-1")
+        paths.append(f"history.json?revision={view_of(world).cluster.revision}")
+        world.patch("services", "default", "copy", {"spec": {"selector": {"a": "planted-1x"}}})
+        world.run(40)
+        pages = {path: visitor.get(path) for path in paths}
+    assert {path: found for path, page in pages.items() if (found := leaks(page))} == {}
+    assert "a=•••x" in pages["snapshot.json"]
+
+
+def test_any_field_of_a_custom_object_is_masked(world):
+    obj = {"apiVersion": "example.com/v1", "kind": "Database", "metadata": {"name": "db"}, "spec": {"pw": "planted-1"}}
+    assert SecretFilter(view_of(world).cluster.pk).api_object(obj) == obj | {"spec": {"pw": "•••"}}
+
+
 def before_probes(world):
     """Let the probes fail again, and return the cluster's row from before that."""
     server_of(world.cluster.pk).cache.catch_up()

@@ -45,7 +45,7 @@ def diffs_of(
     """Return the diff of each revision that updated an object. `offset` converts timestamps to client time.
 
     The values of a Secret are always hidden. With `is_shared`, so are those of all fields but `SHAREABLE`.
-    `shown` filters each version of any other object.
+    `shown` filters each version.
     """
     rows = Revision.objects.filter(cluster=cluster, value__isnull=False)
     updates = list(rows_with(rows, "revision", revisions, ("revision", "prev_revision", "resource", "value")))
@@ -56,7 +56,7 @@ def diffs_of(
             old, new = (
                 without_record(to_client_time(orjson.loads(each), offset)) for each in (previous[replaced], value)
             )
-            if shown and resource != SECRETS:
+            if shown:
                 old, new = shown(old), shown(new)
             diffs[str(revision)] = diff_of(resource, old, new, is_shared)
     return diffs

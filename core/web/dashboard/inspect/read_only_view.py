@@ -47,7 +47,7 @@ def read_only_view(view: ClusterView) -> ClusterView:
 
 
 def _filtered(obj: Obj, rule: SecretFilter) -> Obj:
-    return starred(obj) if is_secret(obj) else rule.api_object(obj)
+    return rule.api_object(starred(obj) if is_secret(obj) else obj)
 
 
 class _FilteredObjects:
