@@ -1,7 +1,7 @@
 """Collects the Secret values of a whole cluster. Each process caches them, from the first read-only visitor on."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from threading import Lock
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -41,6 +41,14 @@ class Values(NamedTuple):
         ends = {text[start : start + LENGTH_MIN] for start in range(len(text))}
         return values.intersection(value for end in ends for value in self.by_end.get(end, ()))
 
+    def without_names(self, keys: Iterable[str]) -> "Values":
+        """Remove the words in the names of objects, which every page shows. `keys` are those in etcd."""
+        names = [key.rpartition("/")[2] for key in keys]
+        words = {word for name in names for word in (name, *name.split("-"))}
+        if self.in_text.isdisjoint(words):
+            return self
+        return Values(self.in_text - words, self.in_manifests - words, self.by_end)
+
 
 class _Known:
     def __init__(self) -> None:
@@ -63,23 +71,24 @@ def known_values(cluster_id: int, cache: WatchCache) -> Values:
             known.values = _collect(cluster_id, cache)
             known.secrets_version, known.revision = version, 0
         if known.values.in_text and revision > known.revision:
-            names = set(_names_after(cluster_id, known.revision))
-            in_text, in_manifests, by_end = known.values
-            if not in_text.isdisjoint(names):
-                known.values = Values(in_text - names, in_manifests - names, by_end)
+            known.values = known.values.without_names(_keys_after(cluster_id, known.revision))
             known.revision = revision
         return known.values
 
 
 def stored_secrets(cluster_id: int) -> Iterator[Obj]:
-    """Yield each stored version of each Secret, without the keys that only describe a generated token."""
+    """Yield each stored version of each Secret, without its public keys."""
     rows = Revision.objects.filter(cluster_id=cluster_id, resource="secrets", value__isnull=False)
     for (value,) in paged(rows, "pk", ["value"], 20):
-        secret = orjson.loads(value)
-        data = secret.get("data") or {}
-        if secret.get("type") in GENERATED_TYPES:
-            data = {key: each for key, each in data.items() if not PUBLIC_KEYS.fullmatch(key)}
-        yield secret | {"data": data}
+        yield without_public_keys(orjson.loads(value))
+
+
+def without_public_keys(secret: Obj) -> Obj:
+    """Remove the keys that only describe a generated token."""
+    data = secret.get("data") or {}
+    if secret.get("type") in GENERATED_TYPES:
+        data = {key: each for key, each in data.items() if not PUBLIC_KEYS.fullmatch(key)}
+    return secret | {"data": data}
 
 
 def _collect(cluster_id: int, cache: WatchCache) -> Values:
@@ -88,6 +97,11 @@ def _collect(cluster_id: int, cache: WatchCache) -> Values:
     for pod in cache.all("pods"):
         if node_of(pod) and secret_names(pod):
             values.update(_variables(pod, disks, cache))
+    return indexed(values)
+
+
+def indexed(values: Iterable[str]) -> Values:
+    """Return the forms of the values, ready for a search."""
     forms: set[str] = set()
     parts: set[str] = set()  # a request can have one word of a configuration file
     for value in values:
@@ -113,8 +127,6 @@ def _variables(pod: Obj, disks: Disks, cache: WatchCache) -> Iterator[str]:
         yield from (record.config.env.get(name, "") for name in names)
 
 
-def _names_after(cluster_id: int, revision: int) -> Iterator[str]:
+def _keys_after(cluster_id: int, revision: int) -> Iterable[str]:
     rows = Revision.objects.filter(cluster_id=cluster_id, revision__gt=revision).exclude(resource__in=CHATTER)
-    for key in rows.order_by().values_list("key", flat=True).distinct():
-        name = key.rpartition("/")[2]
-        yield from (name, *name.split("-"))
+    return rows.order_by().values_list("key", flat=True).distinct()

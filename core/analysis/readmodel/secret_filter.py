@@ -15,8 +15,9 @@ import orjson
 from django.db.models import Max
 
 from core.analysis.readmodel.history import ROOT, path_of
-from core.analysis.readmodel.known_secrets import Values, known_values
+from core.analysis.readmodel.known_secrets import Values, indexed, known_values, without_public_keys
 from core.journal.events import FailuresCounted, Reported, RequestAnswered, RequestSampled
+from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.kubelet.inspection import Inspection
 from core.kubernetes.kubelet.pod.rules.restart import HOOK_ERROR, RUN_ERROR
 from core.kubernetes.runtime import Disk
@@ -24,15 +25,17 @@ from core.kubernetes.runtime.records import Container
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS, SERVICE_ACCOUNT
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.failed_calls import Cause, FailedCall
-from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked
+from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked, values_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
-from core.lib.kube.resources import find_by_kind
+from core.lib.kube.resources import CHATTER, find_by_kind
 from core.lib.kube.secret_values import secret_names
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import Phrase, marked, tr
 from core.linux.kernel.encoding import from_text, to_text
 from core.models import Revision
+from core.models.paging import paged
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.servers import server_of
 
 T = TypeVar("T")
@@ -66,13 +69,20 @@ class SecretFilter:
 
     def __init__(self, cluster_id: int) -> None:
         self._cluster_id = cluster_id
-        self._cache = server_of(cluster_id).cache
         self._pods: dict[str, list[Obj]] = {}
         self._masked: dict[tuple[str, bool], str] = {}
 
     def output(self, pod: Obj, text: str) -> str:
         """Filter text that a container of the Pod wrote."""
         return self._output(bool(secret_names(pod)), text)
+
+    def text(self, text: str) -> str:
+        """Mask text that no container wrote."""
+        return self._text(text)
+
+    def output_of_any_pod(self, text: str) -> str:
+        """Filter text that can quote any container of the cluster."""
+        return self._output(self._any_pod_uses_secret, text)
 
     def masked(self, value: T) -> T:
         """Mask the text in JSON, a named tuple or a dataclass."""
@@ -136,6 +146,15 @@ class SecretFilter:
                 mounts.append(mount)
         config, calls = self._walk((found.config, found.calls), partial(self._text, is_manifest=True))
         return replace(found, mounts=tuple(mounts), config=config, calls=calls)
+
+    @cached_property
+    def _cache(self) -> WatchCache:
+        return server_of(self._cluster_id).cache
+
+    @cached_property
+    def _any_pod_uses_secret(self) -> bool:
+        rows = Revision.objects.filter(cluster_id=self._cluster_id, resource="pods", value__contains='"secret')
+        return any(secret_names(orjson.loads(value)) for (value,) in paged(rows, "pk", ["value"]))
 
     @cached_property
     def _values(self) -> Values:
@@ -232,13 +251,40 @@ class SecretFilter:
         """Judge all Pods that had this name up to a time. A Pod that is no longer stored can have used a Secret."""
         if key not in self._pods:
             namespace, _, name = key.partition("/")
-            path = ROOT + path_of("pods", namespace, name)
-            rows = Revision.objects.filter(cluster_id=self._cluster_id, key=path, value__isnull=False)
-            newest = rows.order_by().values("create_revision").annotate(last=Max("revision")).values("last")
-            values = rows.filter(revision__in=newest).values_list("value", flat=True)
-            self._pods[key] = [orjson.loads(value) for value in values if value]
+            self._pods[key] = self._stored_pods(ROOT + path_of("pods", namespace, name))
         pods = [pod for pod in self._pods[key] if parse_timestamp(pod["metadata"]["creationTimestamp"]) <= time]
         return not pods or any(map(secret_names, pods))
+
+    def _stored_pods(self, path: str) -> list[Obj]:
+        rows = Revision.objects.filter(cluster_id=self._cluster_id, key=path, value__isnull=False)
+        newest = rows.order_by().values("create_revision").annotate(last=Max("revision")).values("last")
+        values = rows.filter(revision__in=newest).values_list("value", flat=True)
+        return [orjson.loads(value) for value in values if value]
+
+
+class CheckpointFilter(SecretFilter):
+    """Filters the objects of a checkpoint, and text about them. Without a checkpoint, any Pod can have used a Secret."""
+
+    def __init__(self, checkpoint: Checkpoint | None) -> None:
+        super().__init__(0)
+        rows = checkpoint.parts[Revision] if checkpoint else ()
+        self._rows = [row for row in rows if row["value"] and row["resource"] not in CHATTER]
+
+    @cached_property
+    def _any_pod_uses_secret(self) -> bool:
+        return not self._rows or any(map(secret_names, self._objects("resource", "pods")))
+
+    @cached_property
+    def _values(self) -> Values:
+        secrets = map(without_public_keys, self._objects("resource", "secrets"))
+        values = indexed({value for secret in secrets for value in values_of(secret)})
+        return values.without_names(row["key"] for row in self._rows)
+
+    def _stored_pods(self, path: str) -> list[Obj]:
+        return self._objects("key", path)
+
+    def _objects(self, column: str, value: str) -> list[Obj]:
+        return [orjson.loads(row["value"]) for row in self._rows if row[column] == value]
 
 
 def _pods_on_path(request: RequestSampled) -> set[str]:

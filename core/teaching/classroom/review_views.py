@@ -13,7 +13,8 @@ from core.teaching.classroom import dates, gradebook
 from core.teaching.classroom.lookup import course_with
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import earning
-from core.teaching.classroom.submissions.views import work_context
+from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
+from core.teaching.classroom.submissions.views import is_assistant, work_context
 from core.teaching.labs.drills.page import review_context
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.exams.grading import UNDECIDED
@@ -39,6 +40,8 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
         cards = _exam_cards(work)
     else:
         cards = _graded_cards(work, submissions)
+    if is_assistant(request, course):
+        cards = [filtered_card(card, filter_of(card["submission"])) if "submission" in card else card for card in cards]
     context = {
         "course": course,
         "work": work,

@@ -306,6 +306,37 @@ def test_only_the_staff_of_the_class_get_the_cluster():
     assert "script-alpha" in colleague.get(f"{url}cluster.cvz", follow=True).text
 
 
+def test_an_assistant_reviews_work_without_its_secrets():
+    work, colleague, assistant, _ = staffed("cluster/managed")
+    world = work_on("alpha")
+    world.create("secrets", {"metadata": {"name": "login", "namespace": "default"}, "stringData": {"a": "planted-1"}})
+    container = {"name": "app", "image": "busybox:1.36", "envFrom": [{"secretRef": {"name": "login"}}]}
+    world.create("pods", {"metadata": {"name": "login", "namespace": "default"}, "spec": {"containers": [container]}})
+    event = {"reason": "Unhealthy", "message": "Readiness probe failed: PLANTED"}
+    event["involvedObject"] = {"kind": "Pod", "namespace": "default", "name": "login"}
+    world.create("events", {"metadata": {"name": "login", "namespace": "default"}, **event})
+    write("/secret.txt", "a: planted-1")
+    hand_in(work)
+    goal = {"name": "Responds", "status": "wrong", "reason": "A request got this response: PLANTED"}
+    timeline = [{"kind": "symptom", "seconds": 0, "text": "PLANTED"}]
+    timeline.append({"kind": "command", "seconds": 1, "text": "echo planted-1"})
+    FrozenSubmission.objects.update(reports={"en": {"verdicts": [{"goals": [goal]}]}}, timelines={"en": timeline})
+    submission = FrozenSubmission.objects.get()
+    uids = [obj["metadata"]["uid"] for obj in contents.objects_of(submission) if obj["metadata"]["name"] == "login"]
+    urls = [f"submissions/{submission.pk}/?object={uid}" for uid in uids] + [f"runs/{submission.student_id}/review/"]
+
+    def shown(browser):
+        pages = "".join(browser.get(work.base + url).text for url in urls)
+        return [text for text in ("planted", "PLANTED", "cGxhbnRl", "echo •••", "uses a Secret") if text in pages]
+
+    assert shown(colleague) == ["planted", "PLANTED", "cGxhbnRl"]
+    FrozenSubmission.objects.update(cluster=None)  # the copy is late
+    assert shown(assistant) == ["echo •••", "uses a Secret"]
+    submission.save()
+    clusters.delete(Cluster.objects.get())
+    assert shown(assistant) == ["echo •••", "uses a Secret"]
+
+
 @pytest.mark.parametrize("is_expired", [True, False])
 def test_submissions_are_exported_and_deleted_with_the_student(is_expired, settings):
     work = Assigned("cluster/managed")

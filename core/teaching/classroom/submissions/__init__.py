@@ -6,6 +6,7 @@
     answer_regrading  judging the answers of a lab again
     drill_regrading   checking the submissions of a drill or a task again
     contents          the files and the objects of a submission, without credentials
+    read_only         what an assistant sees of a submission
     views             the page of one submission, its download, and its copy
 
 Start with: `freezing.py`.

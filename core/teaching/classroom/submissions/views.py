@@ -9,9 +9,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
+from core.analysis.readmodel.secret_filter import SecretFilter
 from core.lib.language import retold
 from core.linux.kernel.inodes import Tree
-from core.models import Cluster, FrozenSubmission, latest_submission
+from core.models import Cluster, Course, FrozenSubmission, latest_submission
 from core.simulator.engine.history import forks
 from core.simulator.engine.history.clusterfile import SUFFIX, BadFile
 from core.simulator.engine.history.credentials import redacted
@@ -19,6 +20,7 @@ from core.teaching.classroom import dates
 from core.teaching.classroom.lookup import course_with
 from core.teaching.classroom.submissions import contents
 from core.teaching.classroom.submissions.points import Reason
+from core.teaching.classroom.submissions.read_only import filter_of, filtered_card
 from core.teaching.labs.drills.goal_points import CheckedGoals
 from core.teaching.labs.drills.session import PASSED
 from core.teaching.labs.drills.steps import Repair
@@ -31,6 +33,7 @@ from core.terminal.kubectl.printers.formats import print_yaml
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
 from core.web.dashboard.gallery import free_name
+from core.web.dashboard.inspect.veil import veiled
 
 
 @never_cache
@@ -39,12 +42,14 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     """Show a submission with all of its files and objects. `?object=` has the UID of one to show as YAML."""
     submission = _submission(code, number)
     course = submission.student.classroom.course
+    rule = filter_of(submission) if is_assistant(request, course) else None
+    card = work_context(submission, contents.all_files(submission))
     context = {
         "course": course,
         "work": submission.student,
-        "card": work_context(submission, contents.all_files(submission)),
-        "can_copy": staff.role_in(course, visitor_of(request).user) > staff.StaffRole.ASSISTANT,
-        **_cluster_context(submission, request.GET.get("object", "")),
+        "card": filtered_card(card, rule) if rule else card,
+        "can_copy": rule is None,
+        **_cluster_context(submission, request.GET.get("object", ""), rule),
     }
     return render(request, "classroom/submission.html", context)
 
@@ -80,6 +85,11 @@ def open_copy(request: HttpRequest, code: str, number: int) -> HttpResponse:
                 messages.error(request, retold(str(error)))
                 return redirect("submission", code, number)
     return redirect("stage", copy.name)
+
+
+def is_assistant(request: HttpRequest, course: Course) -> bool:
+    """Return whether a member of the staff can only view the clusters of the class."""
+    return staff.role_in(course, visitor_of(request).user) <= staff.StaffRole.ASSISTANT
 
 
 def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
@@ -130,13 +140,14 @@ def _rendered(verdict: dict[str, Any], exercise: str) -> dict[str, Any]:
     }
 
 
-def _cluster_context(submission: FrozenSubmission, uid: str) -> dict[str, Any]:
+def _cluster_context(submission: FrozenSubmission, uid: str, rule: SecretFilter | None) -> dict[str, Any]:
     try:
         objects = contents.objects_of(submission) if submission.cluster else []
     except BadFile as error:
         return {"problem": retold(str(error))}
     selected = next((obj for obj in objects if obj["metadata"].get("uid") == uid), None)
-    return {"objects": objects, "selected": selected, "yaml": selected and print_yaml(selected)}
+    shown = rule.api_object(veiled(selected)) if rule and selected else selected
+    return {"objects": objects, "selected": selected, "yaml": shown and print_yaml(shown)}
 
 
 def _submission(code: str, number: int, **filters: bool) -> FrozenSubmission:

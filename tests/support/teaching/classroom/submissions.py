@@ -38,7 +38,7 @@ def write(path, text, age=0):
 
 
 def work_on(word):
-    """Leave the word in an answer, a script, a command and the name of a ConfigMap."""
+    """Leave the word in an answer, a script, a command and the name of a ConfigMap. Return the cluster's world."""
     cluster, world = AssignmentWork.objects.get().cluster, World.__new__(World)
     world._live_in(cluster, ManualClock(cluster.clock_base))
     world.create("configmaps", {"metadata": {"name": f"map-{word}", "namespace": "default"}})
@@ -48,6 +48,7 @@ def work_on(word):
     record_command(
         cluster.pk, f"sh h.sh {word}", is_continuation=False, home_id=home_of_student(Enrollment.objects.get())
     )
+    return world
 
 
 def review(work, **options):

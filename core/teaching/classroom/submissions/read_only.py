@@ -1,0 +1,44 @@
+"""Hides the Secrets in a submission from an assistant, who cannot change the student's cluster (decision 92)."""
+
+import io
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from core.analysis.readmodel.secret_filter import CheckpointFilter, SecretFilter
+from core.models import Cluster, DrillEvent, FrozenSubmission
+from core.simulator.engine.history.clusterfile import BadFile, read
+from core.simulator.engine.lifecycle.servers import server_of
+from core.teaching.labs.drills.timeline import Entry
+
+
+def filter_of(submission: FrozenSubmission) -> SecretFilter:
+    """Return the filter for the submission's copy of the cluster, or else for the live cluster."""
+    if submission.cluster:
+        with suppress(BadFile):
+            return CheckpointFilter(read(io.BytesIO(submission.cluster))[1])
+    if cluster := Cluster.objects.filter(pk=submission.source_id or 0).first():
+        server_of(cluster.pk).cache.catch_up()
+        return SecretFilter(cluster.pk)
+    return CheckpointFilter(None)
+
+
+def filtered_card(card: dict[str, Any], rule: SecretFilter) -> dict[str, Any]:
+    """Filter the result of `work_context`."""
+    return card | {
+        "verdicts": [_verdict(verdict, rule) for verdict in card["verdicts"]],
+        "timeline": [_entry(entry, rule) for entry in card["timeline"]],
+        "files": [file._replace(text=rule.text(file.text)) for file in card["files"]],
+    }
+
+
+def _verdict(verdict: dict[str, Any], rule: SecretFilter) -> dict[str, Any]:
+    """The reason for an unmet goal can quote a response or a command's output, and does not record from which Pod."""
+    answers = {name: rule.text(verdict.get(name, "")) for name in ("answer", "passing_answer")}
+    goals = [goal | {"reason": rule.output_of_any_pod(goal.get("reason", ""))} for goal in verdict["goals"]]
+    return verdict | answers | {"goals": goals}
+
+
+def _entry(entry: Entry, rule: SecretFilter) -> Entry:
+    shown = rule.output_of_any_pod if entry.kind == DrillEvent.Kind.SYMPTOM else rule.text
+    return replace(entry, text=shown(entry.text))
