@@ -5,7 +5,8 @@ components, faults and node disks. Rows are copied raw, because model instances 
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from operator import itemgetter
 from typing import Any
 
 from django.db import connection, transaction
@@ -102,6 +103,38 @@ def take(
         }
         own = _rows_of(Cluster, "id", cluster.pk)
         return Checkpoint(time_now, own if past is None else _compacted(own, row.revision - past), parts)
+
+
+def take_with_short_lock(cluster: Cluster, *, without: frozenset[type[Model]] = frozenset()) -> Checkpoint:
+    """Return the same copy as `take`, but read the history before locking the cluster.
+
+    A numbered row never changes. If retention has deleted any in between, its table is read again.
+    """
+    row = Cluster.read(cluster.pk)
+    ends: dict[type[Model], tuple[str, int]] = {
+        Revision: ("revision", row.revision),
+        JournalEntry: ("seq", row.journal_seq),
+    }
+    earlier = {
+        model: _rows_of(model, "cluster_id", cluster.pk, f" AND {column} <= %s", [end])
+        for model, (column, end) in ends.items()
+        if model not in without
+    }
+    with store.transaction(cluster.pk) as locked:
+        if locked.topology != row.topology:  # a reset replaces rows, and keeps their numbers
+            return take(cluster, without=without)
+        state = take(cluster, without=without.union(earlier))
+        history = {model: _completed(model, table, cluster.pk, *ends[model]) for model, table in earlier.items()}
+    return replace(state, parts={**history, **state.parts})
+
+
+def _completed(model: type[Model], earlier: Table, cluster_id: int, column: str, end: int) -> Table:
+    stored = model._default_manager.filter(cluster_id=cluster_id, **{f"{column}__lte": end})
+    if stored.count() != len(earlier.rows):
+        return _rows_of(model, "cluster_id", cluster_id)
+    later = _rows_of(model, "cluster_id", cluster_id, f" AND ({column} > %s OR {column} IS NULL)", [end])
+    id_of = itemgetter(earlier.columns.index("id"))
+    return Table(earlier.columns, tuple(sorted(earlier.rows + later.rows, key=id_of)))
 
 
 Restrict = Callable[[Cluster], None]

@@ -20,7 +20,7 @@ def record(client: JobClient, period: Period, language: str, on_percent: Callabl
     """Return the HTML file. Raises JobFailed, or Cluster.DoesNotExist if the cluster is deleted while the job waits."""
 
     def arguments() -> tuple[Any, ...]:
-        state = checkpoint.take(period.cluster, without=frozenset({Prediction}))
+        state = checkpoint.take_with_short_lock(period.cluster, without=frozenset({Prediction}))
         hidden = LabRun.objects.filter(cluster=period.cluster).values_list("fog", flat=True).first()
         return state, hidden or {}, period.start, period.end, language
 

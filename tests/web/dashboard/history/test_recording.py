@@ -4,17 +4,21 @@ import gzip
 import io
 import re
 from base64 import b64decode, b64encode
+from types import SimpleNamespace
 
 import orjson
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.models import Cluster, LabRun
+from core.models import Cluster, JournalEntry, LabRun, Prediction, Revision
+from core.models.store import store
+from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.jobs import positions
 from core.web.common.job_position import browser_key
 from core.web.dashboard.feed import replay
 from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.jobs import record
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
 from core.web.dashboard.recording.redaction import redacted
@@ -67,6 +71,31 @@ def test_job_reports_its_progress_and_records_what_the_cluster_shows(client, mon
     assert shown[-1] == ""
     expected = content_of(period_of(Cluster.objects.get(name="demo"), "50", "2:00"))
     assert orjson.loads(payload_of(page))["content"] == orjson.loads(orjson.dumps(expected))
+
+
+@pytest.mark.parametrize("change", ["write", "retention", "reset"])
+def test_job_gets_a_consistent_history_that_was_read_before_the_lock(change, monkeypatch):
+    world, lock, rows_of, read = incident(), store.transaction, checkpoint._rows_of, {}
+    cluster = Cluster.read(world.cluster.pk)
+    changes = {
+        "write": lambda: world.create("namespaces", {"metadata": {"name": "late"}}),
+        "retention": lambda: JournalEntry.objects.filter(seq__lt=10).delete(),
+        "reset": lambda: checkpoint.put_back(checkpoint.take(cluster), cluster),
+    }
+
+    def change_and_lock(cluster_id):
+        patch.undo()
+        changes[change]()
+        patch.setattr(checkpoint, "_rows_of", lambda model, *rest: read.setdefault(model, rows_of(model, *rest)))
+        return lock(cluster_id)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(store, "transaction", change_and_lock)
+        client = SimpleNamespace(file=lambda arguments, _: arguments())
+        state, *_ = record(client, period_of(cluster, "", ""), "en", print)
+    assert state.parts == checkpoint.take(cluster, without=frozenset({Prediction})).parts
+    assert (len(read[JournalEntry].rows) < 20) == (change == "write")
+    assert (len(read[Revision].rows) < 20) == (change != "reset")
 
 
 def test_command_writes_the_period_in_a_language(tmp_path):
