@@ -28,7 +28,7 @@ from core.lib.kube.failed_calls import Cause, FailedCall
 from core.lib.kube.masking import ENCODED_CREDENTIAL, MASK, masked, values_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
-from core.lib.kube.resources import CHATTER, find_by_kind
+from core.lib.kube.resources import CHATTER
 from core.lib.kube.secret_values import secret_names
 from core.lib.kube.times import parse_timestamp
 from core.lib.language import Phrase, marked, tr
@@ -50,6 +50,7 @@ MANIFEST_FIELDS = frozenset(
 )
 """The fields of objects and references that hold any text. Other fields hold the names and keywords that code reads."""
 COMPACT_FIELDS = frozenset({"selector", "routes", "word"})  # the same, for the objects in the feed
+CUSTOM_GROUP = re.compile(r"[^/.]+\.[^/]+(?<!\.k8s\.io)/")  # any field of its objects can hold text
 ENCODED_MASK = b64encode(MASK.encode()).decode()
 PROBE = re.compile(r".*? probe (?:failed|warning|errored[^:]*): ?|")
 BEFORE_OUTPUT = {
@@ -100,7 +101,7 @@ class SecretFilter:
             obj = obj | {"message": message}
         elif kind == "ConfigMap" and obj.get("binaryData"):
             obj = obj | {"binaryData": {key: self._base64(data) for key, data in obj["binaryData"].items()}}
-        elif find_by_kind(obj.get("apiVersion", ""), obj.get("kind", "")) is None:
+        elif CUSTOM_GROUP.match(obj.get("apiVersion", "")):
             obj = self._with_masked(obj, obj.keys() - {"apiVersion", "kind", "metadata"})
         return self.masked(obj)
 

@@ -30,6 +30,7 @@ from core.web.common.policies import declared
 from core.web.dashboard import socket_guard
 from core.web.dashboard.feed.scribe import mark_watched
 from core.web.dashboard.inspect.panel_access import as_seen
+from core.web.dashboard.inspect.pod.facts import upcoming
 from core.web.dashboard.inspect.registry import PANELS
 from core.web.dashboard.parts.rendering import part_names
 from core.web.dashboard.recording.page import content_of
@@ -244,7 +245,7 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: copy}
-spec: {rules: [{http: {paths: [{path: /planted-1, pathType: Prefix, backend: {service: {name: copy, port: {number: 80}}}}]}}]}
+spec: {rules: [{http: {paths: [{path: /planted-1, pathType: Exact, backend: {service: {name: copy, port: {number: 80}}}}]}}]}
 """
 
 
@@ -252,7 +253,8 @@ def test_copies_of_a_value_in_manifests_are_masked():
     world = World("demo", members=1, workers=1)
     hand.kubectl(world, "apply -f -", stdin=COPIES.encode())
     world.run(40)
-    key = key_of(view_of(world).objects.all("pods", "default")[0])
+    (copy,) = view_of(world).objects.all("pods", "default")
+    key = key_of(copy)
     kinds = ("deployments.apps", "services", "configmaps", "secrets", "ingresses.networking.k8s.io")
     paths = [f"inspect/{panel}/{kind}/default/copy" for kind in kinds for panel in ("object", "versions", "keys")]
     paths += [f"inspect/pod/{key}", f"inspect/container/{key}/app", "inspect/service/default/copy", "text/"]
@@ -260,6 +262,7 @@ def test_copies_of_a_value_in_manifests_are_masked():
     with in_virtual_time(world):
         visitor = Visitor(world)
         assert explain(as_seen(view_of(world), frozenset()), "service/default/copy") is None
+        assert upcoming(as_seen(view_of(world), frozenset()), copy) == upcoming(view_of(world), copy)
         kubectl(world, "annotate secret copy b=planted-1")
         paths.append(f"history.json?revision={view_of(world).cluster.revision}")
         world.patch("services", "default", "copy", {"spec": {"selector": {"a": "planted-1x"}}})
