@@ -136,7 +136,10 @@ class Server:
             pid, status, usage = os.wait4(job.pid, os.WNOHANG)
             if pid:
                 self.queue.finish(job, usage.ru_utime + usage.ru_stime, monotonic())
-                message = OUT_OF_TIME if os.waitstatus_to_exitcode(status) == -signal.SIGXCPU else NO_RESULT
+                code = os.waitstatus_to_exitcode(status)
+                if code < 0 and not job.client.poll():  # otherwise, its client has canceled it
+                    print(f"The {job.request.kind} job {pid} was killed by signal {-code}.", file=sys.stderr)
+                message = OUT_OF_TIME if code == -signal.SIGXCPU else NO_RESULT
                 self._close(job.client, Reply.ERROR, JobDied(message.format(seconds=job.kind.cpu_max)))
 
     def _send_positions(self) -> None:
