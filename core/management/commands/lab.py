@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError
+from django.template.defaultfilters import pluralize
 
 from core.lib.kube.leniencies import leniencies_named
 from core.lib.releases import CURRENT_RELEASE
@@ -88,7 +89,7 @@ class Command(ClusterCommand):
                 self.stdout.write(str(error))
                 return False
             script = load_script(folder)
-            found, size, problems = script.translations, f"{len(script.acts)} scenes", []
+            found, size, problems = script.translations, f"{len(script.acts)} scene{pluralize(script.acts)}", []
         else:
             is_built_in = folder.resolve().parent in map(Path.resolve, locations(CATALOGUE))
             lab, problems = check_lab(folder, is_trusted=is_built_in)
