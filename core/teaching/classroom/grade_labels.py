@@ -47,7 +47,13 @@ class WorkLabels:
     @property
     def is_pending(self) -> bool:
         """Whether the student has work left. A reopened exam has a grade, but its timer is running."""
-        return self.grade.is_pending or self.is_reopened
+        return self.grade.is_pending or self.is_reopened or self.has_granted_attempt
+
+    @property
+    def has_granted_attempt(self) -> bool:
+        """Whether the instructor has given this student another attempt, which has not started."""
+        work = self.grade.work
+        return self.can_retry and work.attempt < work.granted_attempts and not work.is_excused
 
     @property
     def can_retry(self) -> bool:

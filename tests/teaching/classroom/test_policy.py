@@ -111,6 +111,15 @@ def test_ending_the_class_closes_only_work_with_a_deadline():
     assert "Correct." in work.do("answer", "etcd")
 
 
+def test_granted_attempt_returns_the_work_to_the_to_do_list():
+    work = Assigned()
+    work.open()
+    work.browser.post(reverse("hand-in-assignment", args=[work.number]))
+    assert "To do" not in work.browser.get("/me/labs/").text
+    work.change("attempt")
+    assert "<details open>" in work.browser.get("/me/labs/").text.partition("To do")[2]
+
+
 def test_granted_attempt_starts_once_with_a_new_seed_and_keeps_the_best_result(settings):
     settings.IS_SHARED = True
     work = Assigned()
