@@ -19,7 +19,7 @@ from core.teaching.labs.course.topics import topics
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.exams import class_draws, plans
-from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.formats import FORMATS, MINUTES_PER_TASK
 from core.teaching.labs.loading.private_uploads import hidden_from
 from core.teaching.labs.loading.registry import added_labs
 from core.teaching.labs.model.lab import Lab
@@ -53,18 +53,22 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
     chosen = [labs[name] for name in names if name in labs]
     estimate = sum(lab.minutes for lab in chosen)
     own_minutes = None if assignment.exam_tasks and assignment.exam_minutes == estimate else assignment.exam_minutes
+    minutes = plans.minutes_of(FORMATS[assignment.lab], assignment)
+    points = {name: maximum for name, _, maximum, _ in assignment.drawn_tasks}
     context = {
         "course": course,
         "choice": assignments.choice_of(assignment),
         "size": plans.size_of(FORMATS[assignment.lab], assignment),
-        "minutes": plans.minutes_of(FORMATS[assignment.lab], assignment),
-        "chosen": chosen,
+        "minutes": minutes,
+        "chosen": [(lab, points.get(lab.name)) for lab in chosen],
         "is_weighted": plans.is_weighted(assignment),
         "assignment": assignment,
         "draws": Assignment.Draw.choices,
         "is_drawn_for_class": plans.is_drawn_for_class(assignment),
         "topics": [tr(topic.title) for topic in topics() if topic.name in assignment.drawn_topics],
         "shortage": class_draws.shortage(assignment),
+        "is_time_full": estimate + MINUTES_PER_TASK > minutes,
+        "repeats": class_draws.repeats_in_retake(assignment),
         "unavailable": plans.unavailable(FORMATS[assignment.lab]),
         "estimate": estimate,
         "is_fixed": exam_settings.is_fixed(assignment),

@@ -61,6 +61,7 @@ def test_the_class_shares_a_draw_and_a_retake_or_later_sitting_gets_another(wall
 
 def test_a_task_that_becomes_homework_leaves_the_draw():
     exam = Midterm(week=13)
+    assert "a retake can repeat" not in exam.teacher.get(exam.url).text
     name = exam.shown()[0]
     exam.teacher.post(f"{exam.base}assignments/", {"activity": f"drill/{name}"})
     assert not Assignment.objects.filter(lab__in=exam.shown()).exists()
@@ -114,3 +115,14 @@ def test_a_task_leaves_the_final_when_the_midterm_had_to_use_it():
     final.drawn_tasks[0][0] = next(name for name in revealed if not course.assignments.filter(lab=name))
     final.save()
     assert set(exam.sit(final.pk)).isdisjoint(revealed)
+
+
+def test_an_early_draw_shares_its_points_by_minutes_and_warns_of_a_retake():
+    exam = Midterm(week=2)
+    page = exam.teacher.get(exam.url)
+    for lab, points in page.context["chosen"]:
+        assert points == pytest.approx(100 * lab.minutes / page.context["estimate"], abs=1)
+    assert "a retake can repeat 3 of these" in page.text
+    assert "Open the exam later, draw from all topics" in page.text
+    exam.sit()
+    assert "Open the exam later" not in exam.teacher.get(exam.url).text

@@ -50,6 +50,15 @@ def shortage(assignment: Assignment) -> str:
     return tr("Too few tasks: the draw has {count} of {size}.", count=count, size=size) if count < size else ""
 
 
+def repeats_in_retake(assignment: Assignment) -> int:
+    """Return how many tasks of the class's draw a sample retake repeats."""
+    if not plans.is_drawn_for_class(assignment):
+        return 0
+    names = names_of(assignment)
+    retake = _draw(assignment, assignment.drawn_topics, 0, replaced=names) or assignment.drawn_tasks
+    return sum(name in names for name, *_ in retake)
+
+
 def tasks_for(work: AssignmentWork, seed: int, seen: Collection[str]) -> list[plans.Entry] | None:
     """Return the tasks of the attempt that a student is starting, or None if the exam is not drawn for the class."""
     assignment = work.classroom
@@ -136,6 +145,7 @@ def _draw(
             break
         pool = rest
     drawn = weighted.draw(kind, pool, minutes, seed, avoided)
-    points = weighted.points_of(kind.curriculum, drawn)
+    is_partial = len(taught) < len(topics())  # by domain, one short task could then be worth a third of the exam
+    points = weighted.points_by_minutes(drawn) if is_partial else weighted.points_of(kind.curriculum, drawn)
     known = _known_tasks(others)
     return [[task.name, task.domain, points[task.name], task.name in known] for task in drawn]

@@ -87,6 +87,11 @@ def points_of(curriculum: str, tasks: Sequence[Candidate]) -> dict[str, int]:
     return points
 
 
+def points_by_minutes(tasks: Sequence[Candidate]) -> dict[str, int]:
+    """Return the points by name, in proportion to the estimates alone."""
+    return _apportion(TOTAL_POINTS, {task.name: task.minutes for task in tasks})
+
+
 def _apportion(total: int, weights: Mapping[str, int]) -> Counter[str]:
     """Split a whole number by the Sainte-Laguë method. A tie goes to the smaller share."""
     shares = Counter[str]()
