@@ -47,6 +47,7 @@ REQUIRED = {
         "e2e/hostile/test_terminal.py",
         "*credentials.py",
         "*secrecy.py",
+        "web/dashboard/test_read_only_secrets.py",
     ),
     "user journeys": (
         "e2e/system/test_readme.py",
