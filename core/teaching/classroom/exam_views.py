@@ -74,7 +74,7 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
         "is_fixed": exam_settings.is_fixed(assignment),
         "groups": _groups(labs.values()),
         "homework": set(course.assignments.exclude(kind="exam").values_list("lab", flat=True)),
-        "checked": request.POST.getlist("task") if problem else names,
+        "checked": request.POST.getlist("task") if problem or "clear" in request.GET else names,
         "typed_minutes": request.POST.get("minutes", "") if problem else own_minutes,
         "minutes_max": exam_settings.MINUTES_MAX,
         "problem": problem,

@@ -28,7 +28,7 @@ def log_in(browser, url, name, password):
 
 
 def open_exam_tasks(owner):
-    """Create a class with an exam, and open the page of its tasks."""
+    """Create a class with an exam, and open the page of its tasks without a selection."""
     owner.get_by_label("Class name").fill("Cloud")
     owner.get_by_label("First lab").select_option("")
     press(owner, "Open a class")
@@ -36,6 +36,9 @@ def open_exam_tasks(owner):
     press(owner, "Assign")
     press(owner, EXAM)
     press(owner, "Tasks and time limit")
+    expect(owner.locator("[name=task]:checked")).not_to_have_count(0)
+    press(owner, "Clear the selection")
+    expect(owner.locator("[name=task]:checked")).to_have_count(0)
 
 
 def save(page, button):
