@@ -1,0 +1,100 @@
+"""What a command shows at the time when the cluster counts as settled."""
+
+import json
+import re
+from collections.abc import Iterator
+
+import pytest
+
+from core.teaching.labs.cel_context import mark
+from core.teaching.labs.demos.virtual import DemoCluster
+from core.teaching.labs.runner.beginning import Beginning
+from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
+from core.teaching.labs.runner.virtual_cluster import START
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=2"
+EXPOSE = "kubectl expose deployment web --port=80"
+UPDATE = "kubectl set image deployment/web nginx=nginx:1.28"
+SLOW = """kubectl patch deployment web -p '{"spec":{"minReadySeconds":15}}'"""
+REQUEST = "kubectl set resources deployment web --requests=cpu="
+AUTOSCALE = f"{WEB}; {EXPOSE}; {REQUEST}10m; kubectl autoscale deployment web --cpu=50% --max=3"
+BREAK = "kubectl exec app -- rm /tmp/ok"
+PODS, NODES = "kubectl get pods", "kubectl get nodes"
+
+
+def pod_with(probe: str) -> str:
+    container = {
+        "name": "app",
+        "image": "busybox",
+        "command": ["sh", "-c", "touch /tmp/ok; sleep 9999"],
+        probe: {"exec": {"command": ["cat", "/tmp/ok"]}},
+    }
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "app"}, "spec": {"containers": [container]}}
+    return f"echo '{json.dumps(pod)}' | kubectl apply -f -"
+
+
+CASES = {  # the commands, the most seconds after the last one, and a command with a pattern for its output
+    "new cluster": ([PODS], 0, NODES, r"worker-1 +Ready.*\nworker-2 +Ready"),
+    "read": ([pod_with("readinessProbe"), PODS], 0, PODS, "1/1"),
+    "rollout": ([WEB, UPDATE], 30, f"{PODS} --no-headers", r"\A(.*1/1 +Running.*\n){2}\Z"),
+    "slow rollout": ([f"{WEB}; {SLOW}", UPDATE], 60, "kubectl get rs", "0 +0 +0"),
+    "missing image": ([WEB, f"{UPDATE}-typo"], 30, PODS, "ImagePullBackOff"),
+    "crash": ([f"{WEB} -- false"], 45, PODS, "CrashLoopBackOff"),
+    "unschedulable": ([WEB, f"{REQUEST}99"], 15, PODS, "Pending"),
+    "deletion": ([pod_with("readinessProbe"), "kubectl delete pod app --wait=false"], 40, PODS, "No resources"),
+    "namespace": (["kubectl create ns a", "kubectl delete ns a --wait=false"], 30, "kubectl get ns a", "NotFound"),
+    "service": ([f"{WEB}; {EXPOSE}"], 30, "kubectl exec deploy/web -- curl -s web", "Welcome"),
+    "load balancer": ([WEB, f"{EXPOSE} --type=LoadBalancer"], 30, "kubectl get svc web", r"(\d+\.[\d.]+ +){2}"),
+    "job": (["kubectl create job once --image=busybox -- sleep 20"], 40, "kubectl get jobs", "Complete"),
+    "killed node": ([WEB, "kill node/worker-1"], 65, NODES, "worker-1 +NotReady"),
+    "restarted node": (["kill node/worker-1", "restart node/worker-1"], 30, NODES, "worker-1 +Ready"),
+    "no scheduler": (["kill scheduler", WEB], 10, PODS, "Pending"),
+    "no controllers": (["kill controller-manager", "kill node/worker-1"], 10, NODES, "worker-1 +Ready"),
+    "no API server": (["kill apiserver"], 10, PODS, "ServiceUnavailable"),
+    "readiness": ([pod_with("readinessProbe"), BREAK], 45, PODS, "0/1"),
+    "liveness": ([pod_with("livenessProbe"), BREAK], 75, PODS, "1/1 +Running +1 "),
+    "load": ([AUTOSCALE, "kubectl annotate svc web cluster-viz.dev/users=200"], 60, "kubectl get deploy", "3/3"),
+}
+
+
+@pytest.fixture
+def cluster() -> Iterator[DemoCluster]:
+    with DemoCluster.create(Beginning(3, 2, "classroom", ()), 1, START) as created:
+        seconds_to_settle(created, "true")
+        yield created
+
+
+def seconds_to_settle(cluster: DemoCluster, command: str) -> int:
+    since = mark(cluster.look())
+    if command.startswith(("kill", "restart")):
+        cluster.turn(*command.split())
+    else:
+        result = cluster.shell(command)
+        assert result.status == 0, result.output
+    for seconds in range(0, SETTLE_MAX, 2):
+        if is_settled(cluster.look(), since, command):
+            return seconds
+        cluster.run(2)
+    pytest.fail(f"the cluster did not settle after {command}")
+
+
+@pytest.mark.parametrize(("commands", "most", "check", "pattern"), CASES.values(), ids=list(CASES))
+def test_waits_for_the_effect(cluster: DemoCluster, commands: list[str], most: int, check: str, pattern: str) -> None:
+    waits = [seconds_to_settle(cluster, command) for command in commands]
+    output = cluster.shell(check).output
+    assert re.search(pattern, output), output
+    assert waits[-1] <= most
+
+
+def test_waits_for_a_new_leader(cluster: DemoCluster) -> None:
+    leader = cluster.look().status["etcd"]["leader"]
+    seconds_to_settle(cluster, f"kill {leader}")
+    assert cluster.look().status["etcd"]["leader"] not in (None, leader)
+
+
+def test_waits_for_the_dns_of_a_new_cluster() -> None:
+    with DemoCluster.create(Beginning(1, 1, "classroom", (), "kubeadm"), 1, START) as cluster:
+        seconds_to_settle(cluster, "true")
+        assert "2/2" in cluster.shell("kubectl get deployment coredns -n kube-system").output
