@@ -1,5 +1,7 @@
 """Runs of labs, game days and demos."""
 
+from typing import Any
+
 from django.db import models
 
 from core.models.cluster import Cluster
@@ -78,6 +80,10 @@ class DemoRun(models.Model):
     acts = JSONField(default=dict, help_text="scene number → the checkpoint before it, and its output")
     known = JSONField(default=dict, help_text="values that the script has named")
     since = JSONField(default=dict, help_text="position of the script's last change")
+    request = models.CharField(max_length=16, blank=True, help_text="the presenter's move, until it has been made")
+    left_at = models.PositiveSmallIntegerField(null=True, help_text="the first scene with changes by the presenter")
+    is_off_script = models.BooleanField(default=False, help_text="the presenter has interrupted the current scene")
+    pauses = models.BooleanField(null=True, help_text="whether scenes pause the clock, if the presenter has chosen")
 
     class Meta:
         db_table = "core_showing"
@@ -85,6 +91,15 @@ class DemoRun(models.Model):
 
     def __str__(self) -> str:
         return f"{self.script} in {self.cluster}"
+
+    def latest(self, name: str) -> dict[str, Any]:
+        """Return a value that only the scenes that change it store."""
+        records = (self.acts.get(str(scene), {}) for scene in range(self.act, -1, -1))
+        return next((record[name] for record in records if name in record), {})
+
+    def files(self) -> dict[str, str]:
+        """Return the encoded home directory of the script."""
+        return self.latest("files")
 
     def as_run(self) -> LabRun:
         """Return an unsaved run that has an empty record for each scene that was started."""

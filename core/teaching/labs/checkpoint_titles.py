@@ -4,7 +4,7 @@ Such a checkpoint stores the id of its step, or the name of its scene. The Check
 calls this module through a hook.
 """
 
-from core.lib.language import Phrase
+from core.lib.language import Phrase, retold
 from core.models import Cluster
 from core.teaching.labs.demos.script_registry import demo_scripts
 from core.teaching.labs.loading.registry import lab_catalog
@@ -21,4 +21,4 @@ def with_titles_of(text: str, cluster: Cluster) -> str:
 def _act(name: str) -> str:
     """Translate a scene name such as `Leader election, 3`. All demo scripts share one set of translations."""
     title, comma, number = name.rpartition(", ")
-    return demo_scripts()[0].translations.say(title) + comma + number
+    return demo_scripts()[0].translations.say(title) + comma + number if comma else retold(name)

@@ -10,7 +10,7 @@ It uses the kernel and the programs of the containers, but runs in the web proce
 - `kit_files.py` mounts the course kit, `git` clones it, and `web_hosts.py` serves its URLs to curl and wget.
 - `uploads.py` and `download.py` move files between the home directory and the learner's computer.
 - `task_files.py` adds the files of a task to the home directory, and reads it for a check.
-- `virtual_shell.py` runs the commands of scripts without a terminal, in the virtual time of `virtual_loop.py`.
+- `script_shell.py` runs the commands of scripts without a terminal, on the event loop of `virtual_loop.py`.
 
 Start with: `terminal.py`.
 """

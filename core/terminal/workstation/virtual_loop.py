@@ -9,7 +9,6 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, TypeVar
 
-from core.simulator.engine.clock import ManualClock
 from core.terminal.workstation.runner import Call, Runner, attempt
 
 T = TypeVar("T")
@@ -18,15 +17,15 @@ T = TypeVar("T")
 class VirtualLoop(asyncio.SelectorEventLoop):
     """Never sleeps and starts no thread. Its time is that of `clock`."""
 
-    def __init__(self, clock: ManualClock) -> None:
-        self._clock, self._start = clock, clock.time
+    def __init__(self, clock: Callable[[], float]) -> None:
+        self._clock, self._start = clock, clock()
         self._calls: list[Call] = []
         self._has_callbacks = False
         super().__init__()
 
     def time(self) -> float:
         """Return the virtual seconds since the loop was created."""
-        return self._clock.time - self._start
+        return self._clock() - self._start
 
     def call_soon(self, callback: Any, *args: Any, context: Any = None) -> asyncio.Handle:  # type: ignore[override]
         """Schedule a callback, and note that the burst has to go on."""

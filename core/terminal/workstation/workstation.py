@@ -96,7 +96,7 @@ class Workstation:
     @classmethod
     async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
         """Start a shell, and the workstation if it does not run yet. Raises TooManyTerminals or Stopped."""
-        nodes, kit = await in_thread(lambda: (_node_names(cluster), current_kit(cluster)))
+        nodes, kit = await in_thread(lambda: (node_names(cluster), current_kit(cluster)))
         notice = "" if kit else await in_thread(partial(missing_kit_notice, cluster))
         found = _workstations.get((home_id, cluster.pk))
         if found is None or found.runner.is_stopped:
@@ -299,6 +299,7 @@ def _cancel(task: asyncio.Task[None]) -> None:
         task.add_done_callback(lambda _: timer.cancel())
 
 
-def _node_names(cluster: Cluster) -> list[str]:
+def node_names(cluster: Cluster) -> list[str]:
+    """Return the machines that a workstation can log in to."""
     targets = Component.objects.filter(cluster=cluster, kind="node").values_list("target", flat=True)
     return sorted(target.removeprefix("node/") for target in targets)

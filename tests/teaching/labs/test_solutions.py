@@ -25,7 +25,7 @@ def test_a_correct_solution_has_no_problems(tmp_path):
     ("right", "wrong", "place", "reason"),
     [
         ("create configmap web", "craete configmap web", "solution.txt:2:", "craete"),
-        ("> answer", "> anwser", "solution.txt:4:", "unknown command 'anwser'"),
+        ("> answer", "> anwser", "solution.txt:4:", "Did you mean `answer`?"),
         ("> answer", ">answer", "solution.txt:4:", "`>` and a space"),
         ("MODE=on", "MODE=off", "solution.txt:3:", "is false"),
         ("c.data.mode", "c.data.mood", "solution.txt:3:", "mood"),

@@ -233,3 +233,8 @@ async def open_stream(cluster_id: int, target: Target) -> RemoteStream:
     if loop not in _bridges:
         _bridges[loop] = Bridge()
     return await _bridges[loop].open(cluster_id, target)
+
+
+def forget_loop(loop: asyncio.AbstractEventLoop) -> None:
+    """Drop the bridge of an event loop that is about to close."""
+    _bridges.pop(loop, None)

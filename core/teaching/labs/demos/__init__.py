@@ -4,8 +4,11 @@ A script has the syntax and the actions of `core.teaching.labs.runner`. Its comm
 separate the scenes. To add a demo, add a text file to `core/teaching/catalog/demos/`.
 
     script, script_registry     parsing a script, and the built-in ones
-    playback, views             the progress of a demo, and its page
-    live                        shell commands on a live cluster
+    commands                    the commands that only demos have
+    run_state, views            the progress of a demo, and its page
+    scenes, shell_state         running the lines of a scene
+    playback, detours           the presenter's moves and changes
+    live                        all that on a live cluster
     jobs, export_view           checks and exports, for commands and for the Demos page
     virtual                     plays a whole demo in virtual time
 

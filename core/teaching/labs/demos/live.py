@@ -1,67 +1,125 @@
-"""Runs the shell commands of a live demo as jobs, on a copy of its cluster in virtual time.
+"""Plays a demo on a cluster that the workers run.
 
-So a command also ends while the clock is paused. The copy replaces the cluster in the transaction that stores the
-demo's progress, so the command takes effect completely and once, or not at all. If someone has changed the cluster
-meanwhile, the playback discards the copy, and runs the command on a new one.
+A line can wait for minutes, so a thread runs it, and renews the claim meanwhile. Only a jump leaves the live cluster:
+a job plays the scenes on a copy in virtual time, and the copy then replaces the cluster.
 """
 
-from core.journal.actors import SENT_BY_PERSON
-from core.journal.events import ClockSet, Continued, Intervened
-from core.linux.kernel.inodes import Tree
-from core.models.store import store
-from core.simulator.engine.history import forks
-from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
+import logging
+import time
+from collections.abc import Callable
+from contextlib import closing, suppress
+from contextvars import copy_context
+from copy import copy
+from threading import Thread
+from typing import TYPE_CHECKING, Any
+
+from django.db import connections
+
+from core.simulator.engine.clock import wall_time
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.requesters import requester_of
-from core.teaching.labs.runner import jobs
-from core.teaching.labs.runner.actions import ActionFailed
+from core.teaching.labs.demos import detours
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.scenes import STORED_MAX, Interrupted
+from core.teaching.labs.demos.virtual import WAIT_MAX, play_copy
+from core.teaching.labs.runner.actions import ActionContext, NotEnded, ScriptAction
 from core.teaching.labs.runner.cluster_driver import ClusterDriver
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.terminal.workstation.shell_result import ShellResult
+
+if TYPE_CHECKING:
+    from core.terminal.workstation.live_shell import LiveShell
+
+logger = logging.getLogger(__name__)
+
+RESPONSE_SECONDS, RENEW_SECONDS = 0.7, 0.3
+PROGRESS = ("act", "line", "problem", "known", "since")
 
 
 class LiveDriver(ClusterDriver):
-    """Acts on a cluster that the workers run."""
+    """A shell line calls `pause` to let wall seconds pass."""
 
-    _copy: Checkpoint | None = None
-    _copied_revision = 0
-    _copied_entry = 0
+    pause: Callable[[float], None]
 
-    def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
-        """Run the line on a copy, which `commit` applies. Raises ActionFailed."""
+    def _create_workstation(self) -> "LiveShell":
+        from core.terminal.workstation.live_shell import LiveShell  # its kubectl would delay the start
+
+        return LiveShell(self.cluster, self.login, self.pause)
+
+
+class LivePlayback(Playback):
+    """Its methods return quickly. The work goes on while the run `is_waiting`."""
+
+    driver: LiveDriver
+
+    def follow(self) -> None:
+        """Do the work in a thread, and wait a little for it."""
+        worker = LivePlayback(copy(self.row), self.script, LiveDriver(copy(self.driver.cluster), self.driver.login))
+        thread = Thread(target=copy_context().run, args=[worker._follow_in_thread], name="demo", daemon=True)
+        thread.start()
+        thread.join(RESPONSE_SECONDS)
+        self.row.refresh_from_db()
+
+    def _follow_in_thread(self) -> None:
         try:
-            with jobs.using(JobClient("set-up", requester_of(self.cluster))):
-                outcome, self._copy = jobs.call_deferred(run_on_copy, lambda: (self._take(), line, stdin, files))
-        except jobs.JobFailed as error:
-            raise ActionFailed(str(error)) from None
-        return outcome
+            super().follow()
+            if self.row.request:  # it has interrupted a line
+                super().follow()
+        except Exception as error:
+            with suppress(Interrupted):  # also if the cluster was deleted
+                self._move(problem=str(error) or repr(error), request="", busy=False)
+                logger.exception("The demo %s failed", self.script.name)
+        finally:
+            connections.close_all()
 
-    def is_result_outdated(self) -> bool:
-        """Components and Pods do the same work on the copy. The cluster stays locked until the transaction ends."""
-        if self._copy is None:
-            return False
-        with store.transaction(self.cluster.pk) as row:
-            writes = row.revisions.filter(SENT_BY_PERSON, revision__gt=self._copied_revision)
-            actions = row.journal.filter(seq__gt=self._copied_entry, kind__in=(Intervened.kind, ClockSet.kind))
-            return actions.exists() or writes.exists()
+    def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
+        """After `speed 0`, the clock runs while a line waits."""
+        speeds = [float(each.argument) for each in self.act.actions[: self.row.line] if each.word == "speed"]
+        is_paused = [self.script.speed_before(self.row.act), *speeds][-1] == 0
+        deadline, has_resumed = time.monotonic() + WAIT_MAX, False
 
-    def commit(self) -> None:
-        """Replace the cluster with the copy on which the last action ran, if it used one."""
-        if self._copy is not None:
-            put_back(self._copy, self.cluster)
-            forks.announce_continuation(self.cluster, Continued("demo", self.cluster.name))
-            self._copy = None
+        def pause(seconds: float) -> None:
+            nonlocal has_resumed
+            if time.monotonic() > deadline:
+                raise NotEnded(f"{WAIT_MAX} s", ShellResult("", 1))
+            if is_paused and seconds and not has_resumed:
+                has_resumed = True
+                self.driver.pace(1)
+            self._pause(seconds)
 
-    def _take(self) -> Checkpoint:
-        state = take(self.cluster)
-        (row,) = state.cluster
-        self._copied_revision, self._copied_entry = row["revision"], row["journal_seq"]
-        return state
+        self.driver.pause = pause
+        try:
+            return super()._attempt(action, context, record)
+        finally:
+            if has_resumed and not self.is_off_script:
+                self.driver.pace(0)
 
+    def _pause(self, seconds: float) -> None:
+        """The line sends no request meanwhile, so any write is the presenter's. Raises Interrupted."""
+        before = detours.position(self.driver.cluster)
+        time.sleep(seconds)  # noqa: TID251 - a script is not a component
+        self._notice_detour(before)
+        if abs(wall_time() - self.row.claimed) > RENEW_SECONDS:
+            output = self.driver.workstation().output[:STORED_MAX]
+            self._note(running=[[line, output] for line, _ in self.record().get("running", ())])
+            self.row.refresh_from_db(fields=["request", "left_at", "is_off_script"])
+        if self.row.request or self.is_off_script:
+            raise Interrupted
 
-def run_on_copy(state: Checkpoint, line: str, stdin: str, files: Tree) -> tuple[tuple[ShellResult, Tree], Checkpoint]:
-    """In a job: return the outcome of `bash`, and the cluster afterward."""
-    copy = VirtualCluster.restore(state, is_watched=True)
-    outcome = copy.bash(line, stdin, files)
-    copy.save()
-    return outcome, take(copy.cluster, now=copy.now())
+    def _play_ahead(self, scene: int) -> None:
+        def renew() -> bool:
+            self._move()
+            if not self._rows().filter(request=self.row.request).exists():
+                raise Interrupted
+            return True
+
+        cluster, source, starts = self.driver.cluster, self.script.source, {}
+        client = JobClient("set-up", requester_of(cluster), renew)
+        results = client.results(lambda: (play_copy, self.driver.checkpoint(), self.row, source, scene))
+        with closing(results):
+            for played, (row, state) in enumerate(results, 1):
+                starts[row.act + 1] = self._keep(state, row)
+                self._note(ahead=played)
+        for number, start in starts.items():
+            if number <= scene:
+                row.acts[str(number)] |= start
+        self._continue_from(state, acts=row.acts, **{name: getattr(row, name) for name in PROGRESS})

@@ -1,247 +1,215 @@
-"""Plays a demo script: tracks the current scene and action, and moves forward and back.
+"""Moves through a demo as its presenter asks: forward, back, to any scene, and out of the script and back into it.
 
-Progress is stored after every action, so it survives a reload, a second window and a server restart. Several pages can
-follow one demo; a page claims the next action in the database row before it runs it. A scene with actions starts with a
-checkpoint, which going back restores. If the script pauses its scenes, a finished scene holds: the clock pauses, so that
-its caption stays true.
+A move is stored as a request, and the process that has claimed the run makes it. So it survives a reload, a second
+window and a restart. Each scene has a checkpoint. If a command was interrupted, its scene plays again from there.
 """
 
-from dataclasses import asdict
+from contextlib import suppress
 from typing import Any
 
-import orjson
 from django.db import transaction
+from django.db.models import QuerySet
+from django.db.models.functions import Coalesce
 
-from core.journal.events import UNTOLD
-from core.lib.kube.errors import ApiError
 from core.lib.language import noted
-from core.models import Cluster, DemoRun, JournalEntry, SavedCheckpoint
-from core.models.labs import COMPLETED
+from core.models import DemoRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.clock import wall_time
-from core.simulator.engine.history import checkpoints, forks
-from core.teaching.labs.cel_context import Mark, mark
-from core.teaching.labs.demos.script import DemoScene, Script
-from core.teaching.labs.expressions import BadExpression
-from core.teaching.labs.runner.actions import ActionContext, ActionFailed, ActionPending, ScriptAction, filled
-from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
-from core.terminal.workstation.task_files import decode_files, encode_files
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.teaching.labs.demos import detours
+from core.teaching.labs.demos.scenes import Interrupted, ScenePlayer
+from core.teaching.labs.demos.script import FIRST_SPEED, Script
+from core.teaching.labs.runner.cluster_driver import ClusterDriver
 
-CLAIM_SECONDS = 20.0  # after which a page repeats an action, because the process that claimed it may have died
-REPEATS_MAX = 3  # of outdated actions in one scene, because a chaos experiment can change the cluster all the time
+CLAIM_SECONDS = 20.0  # without a sign of life, after which the process that has claimed the run counts as dead
+NEXT, RETURN = "next", "return"  # any other request is the number of the scene whose end to show
+STATE = ("kept", "since", "known")
 
-WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
-NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
 NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
+DETOUR = noted("Your detour in scene {number}")
 
 
-class Playback:
-    """One running demo. `driver` applies its actions to the cluster."""
+class Playback(ScenePlayer):
+    """One running demo. A move names the scene `at` that its page shows, and has no effect in another one."""
 
     def __init__(self, row: DemoRun, script: Script, driver: ClusterDriver, *, can_go_back: bool = True) -> None:
+        super().__init__(row, script, driver)
         self.can_go_back = can_go_back
-        self.row = row
-        self.script = script
-        self.driver = driver
-
-    @property
-    def is_outdated(self) -> bool:
-        """Whether the script has changed since the run began, so that its scenes no longer fit the cluster."""
-        return self.row.edition not in ("", self.script.edition) or self.row.act >= len(self.script.acts)
-
-    @property
-    def act(self) -> DemoScene:
-        """The current scene."""
-        return self.script.acts[self.row.act]
-
-    @property
-    def action(self) -> ScriptAction | None:
-        """The next action of the scene, or None if the scene has finished."""
-        return self.act.actions[self.row.line] if self.row.line < len(self.act.actions) else None
-
-    @property
-    def is_waiting(self) -> bool:
-        """Whether the scene is still running, so that the page should poll."""
-        return self.action is not None and not self.row.problem
-
-    @property
-    def is_held(self) -> bool:
-        """Whether the scene has paused the clock. It does so once, so the presenter can resume it."""
-        return bool(self._record().get("held"))
-
-    @property
-    def is_about_to_hold(self) -> bool:
-        """Whether the scene has finished but has yet to pause the clock, so that the page should poll."""
-        return self.action is None and not self.is_held and self.script.hold_delay(self.row.act) is not None
-
-    @property
-    def said(self) -> list[list[str]]:
-        """The commands that have run in this scene, each with its output."""
-        return list(self._record().get("said", []))
-
-    @property
-    def caption(self) -> str:
-        """The caption of the last finished scene."""
-        last = self.row.act if self.action is None else self.row.act - 1
-        return self.script.acts[last].say(self.row.known, self.script.translations) if last >= 0 else ""
-
-    def end(self) -> int:
-        """Return the newest journal entry, which the diagram must play before the caption appears.
-
-        Return 0 if the presenter has paused the clock, because the diagram plays nothing then.
-        """
-        cluster = Cluster.read(self.row.cluster_id)
-        told = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
-        newest = told.order_by("-seq").values_list("seq", flat=True).first()
-        return 0 if (cluster.paused and not self.is_held) or newest is None else newest
-
-    def follow(self) -> None:
-        """Run the scene's actions until one has to wait."""
-        if self.row.busy and abs(wall_time() - self.row.claimed) > CLAIM_SECONDS:
-            self._release_claim()
-        while self.is_waiting and not self.row.busy and self._next():
-            pass
-        if self.is_about_to_hold and not self.row.busy:
-            delay = self.script.hold_delay(self.row.act)
-            if not delay or self.driver.now() >= self._since().time + delay:
-                self._hold()
 
     def go_on(self, at: int, *, skips: bool = False) -> None:
-        """Move from scene `at` to the next. Leaving a scene that is still running requires `skips`."""
-        is_done = skips or not self.is_waiting
-        if at != self.row.act or not is_done or at + 1 >= len(self.script.acts):
-            return
-        if not self._claim():
-            return
-        scene, record = self.script.acts[at + 1], {}
-        if scene.actions and self.can_go_back:
-            kept = checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, f"{self.script.title}, {at + 1}")
-            record = {"kept": kept.pk, "since": self.row.since}
-        records = {**self.row.acts, str(at + 1): record}
-        if scene is self.script.acts[-1]:
-            records[COMPLETED] = {}
-        if scene.needs_clock and self.script.hold_delay(at) is not None:
-            self._resume(at + 1)
-        if self._move(act=at + 1, line=0, busy=False, waits=None, problem="", acts=records):
-            self.follow()
+        """Move to the next scene. Leaving a scene that is still running requires `skips`, which finishes it first."""
+        if skips:
+            self.skip(at)
+        if not self.is_playing:
+            self._request(NEXT, act=at, request="")
 
     def go_back(self, at: int) -> None:
-        """Move from scene `at` to the previous one, and restore the cluster to the end of that scene."""
-        if at != self.row.act or not at or not self._claim():
+        """Restore the end of the previous scene."""
+        if at or (self.can_return and self.script.is_current):
+            self._request(str(max(at - 1, 0)), act=at)
+
+    def skip(self, at: int) -> None:
+        """Finish the scene at once."""
+        self._request(str(at), act=at)
+
+    def jump(self, scene: int) -> None:
+        """Show the end of any scene."""
+        if 0 <= scene < len(self.script.acts):
+            self._request(str(scene))
+
+    def return_to_script(self) -> None:
+        """Undo the presenter's changes, and stay in the scene."""
+        self._request(RETURN)
+
+    def set_pausing(self, pauses: bool) -> None:
+        """Choose whether scenes pause the clock, unless the script does."""
+        if self.script.can_switch_pausing:
+            self._rows().update(pauses=pauses)
+            self.follow()
+
+    def leave(self, *, resumes: bool = True) -> None:
+        """Start a detour. A running scene stops, unless its script is a released one, which may wait for the change."""
+        stops = self.script.is_current or not self.is_playing
+        is_new = (
+            self._rows().filter(is_off_script=False).update(left_at=Coalesce("left_at", "act"), is_off_script=stops)
+        )
+        self.row.refresh_from_db(fields=["left_at", "is_off_script"])
+        if is_new and resumes and self.script.is_current:
+            self.driver.pace(min(max(self.script.speed_before(self.row.act + 1) or 1, 1), FIRST_SPEED))
+        elif is_new and resumes and self.record().get("held"):
+            self._resume(self.row.act + 1)
+
+    def follow(self) -> None:
+        """Notice a detour, make the requested move, and play the scene until it has to wait."""
+        self.row.refresh_from_db()
+        if self.row.busy and abs(wall_time() - self.row.claimed) <= CLAIM_SECONDS:
             return
-        record, problem = self._record(), ""
-        kept = SavedCheckpoint.objects.filter(pk=record.get("kept", 0)).first()
-        if kept is not None:
-            forks.reset(self.row.cluster, checkpoints.opened(kept), by=self.driver.login)
-        elif "kept" in record:
-            problem = NOT_KEPT
-        since = record.get("since", self.row.since)
-        before = len(self.script.acts[at - 1].actions)
-        self._move(act=at - 1, line=before, busy=False, waits=None, problem=problem, since=since)
-        if self.script.hold_delay(at - 1) is not None:
-            self._hold()
-        elif record.get("held"):
-            self._resume(at)
-
-    def _hold(self) -> None:
-        if self._note(**{**self._record(), "held": True}):
-            self.driver.pace(0)
-
-    def _resume(self, scene: int) -> None:
-        """Give the clock the speed that it has at the start of `scene`."""
-        speed = self.script.speed_before(scene)
-        self.driver.pace(Cluster.read(self.row.cluster_id).speed if speed is None else speed)
-
-    def _next(self) -> bool:
-        """Try the next action, and return whether it has finished."""
-        action, now, since = self.action, self.driver.now(), self._since()
-        assert action is not None, "who goes on has something to do"
-        if action.turns:
-            since = mark(self.driver.look())
-            if not self._claim():
-                return False
-        context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
-        context.files = decode_files(self._files())
-        problem = ""
-        try:
-            said = action.do(context)
-            _check_storable(context.known)
-            if action.is_to_fail:
-                problem = WENT_THROUGH.format(typed=action.typed)
-        except ActionPending:
-            if self.row.waits is None:
-                self._move(waits=now)
-            return False
-        except Declined as error:
-            said, problem = str(error), "" if action.expects(error) else str(error)
-        except (ActionFailed, BadExpression, ApiError) as error:
-            said, problem = "", str(error)
-        return self._conclude(action, context, said.rstrip("\n"), problem)
-
-    def _conclude(self, action: ScriptAction, context: ActionContext, said: str, problem: str) -> bool:
-        """Store the result of an action. A failed or outdated action remains the current one."""
-        changes: dict[str, Any] = {
-            "busy": False,
-            "problem": problem,
-            "known": self.row.known if problem else context.known,
-            "since": asdict(context.since),
-        }
-        if not problem:
-            changes |= {"line": self.row.line + 1, "waits": None}
-        record = {**self._record(), "said": [*self.said, [filled(action.typed, context.known), said]]}
-        if (files := encode_files(context.files)) != self._files():
-            record["files"] = files
-        with turn(), transaction.atomic():
-            repeats = record.get("repeats", 0)
-            if self.driver.is_result_outdated() and repeats < REPEATS_MAX:  # always locks the cluster before the row
-                if self._note(**self._record() | {"repeats": repeats + 1}):
-                    self._move(busy=False)
-                return False
-            if not self._move(**changes, acts={**self.row.acts, str(self.row.act): record}):
-                return False
-            self.driver.commit()
-        return not problem
-
-    def _claim(self) -> bool:
-        return self._move(busy=True, claimed=wall_time())
-
-    def _release_claim(self) -> None:
-        """Release the claim that this page has read, but not a newer one from another page."""
-        DemoRun.objects.filter(pk=self.row.pk, claimed=self.row.claimed).update(busy=False)
+        with suppress(Interrupted):
+            self._move(busy=True)
+            with suppress(Interrupted):
+                self._work()
+            self._move(busy=False)
         self.row.refresh_from_db()
 
-    def _files(self) -> dict[str, str]:
-        """Return the workstation's home directory. Each scene that changes it stores a copy."""
-        records = (self.row.acts.get(str(scene), {}) for scene in range(self.row.act, -1, -1))
-        return next((record["files"] for record in records if "files" in record), {})
+    def _rows(self) -> QuerySet[DemoRun]:
+        return DemoRun.objects.filter(pk=self.row.pk)
 
-    def _since(self) -> Mark:
-        """Return the position of the script's last change, or the current position if it has made none."""
-        if not self.row.since:
-            self._move(since=asdict(mark(self.driver.look())))
-        return Mark(**self.row.since)
+    def _request(self, move: str, **conditions: Any) -> None:
+        self._rows().filter(**conditions).update(request=move)
+        self.follow()
 
-    def _record(self) -> dict[str, Any]:
-        found: dict[str, Any] = self.row.acts.get(str(self.row.act), {})
-        return found
+    def _work(self) -> None:
+        if self.row.act == 0 and not self.record():
+            if self.script.is_current:
+                self._resume(0)
+            self._note(**self._save(), seen=detours.position(self.driver.cluster))
+        if not self.record().get("running"):
+            self._notice_detour()
+        elif self.is_playing:
+            self._keep_detour()
+            if not self._restore(self.row.act):
+                self._move(problem=NOT_KEPT)
+        if request := self.row.request:
+            self._make_move(request)
+            self._end_request(request)
+        if self.is_held and not self.pauses:
+            self._resume(self.row.act + 1)
+            self._note(held=None)
+        self._advance()
+        if not (self.action or self.is_about_to_hold or self.can_return or "end" in self.record()):
+            self._note(end=self._save())
 
-    def _note(self, **record: Any) -> bool:
-        return self._move(acts={**self.row.acts, str(self.row.act): record})
+    def _end_request(self, request: str) -> None:
+        if self.row.request:
+            self._rows().filter(request=request).update(request="")
+            self.row.request = ""
 
-    def _move(self, **changes: Any) -> bool:
-        """Update the row unless another page changed it first; in that case, reload it and return False."""
-        known = DemoRun.objects.filter(pk=self.row.pk, act=self.row.act, line=self.row.line, busy=self.row.busy)
-        is_ours = known.update(**changes) == 1
-        if is_ours:
-            for name, value in changes.items():
-                setattr(self.row, name, value)
-        else:
-            self.row.refresh_from_db()
-        return is_ours
+    def _notice_detour(self, writes_since: list[int] | None = None) -> None:
+        seen, held, cluster = self.record().get("seen"), self.record().get("held"), self.driver.cluster
+        if not seen or not self.can_go_back or self.is_off_script:
+            return
+        # A drain and the programs of a node write as the administrator, at any time.
+        has_drain = any(scene.arguments("drain") for scene in self.script.acts[: self.row.act + 1])
+        is_ambiguous = not held and (has_drain or any("ssh " in line for line, _, _ in self.commands))
+        if detours.has_fault(cluster, seen, self.driver.login) or (
+            not is_ambiguous and detours.has_write(cluster, writes_since or seen)
+        ):
+            self.leave()
+        elif held and self.driver.now() > held:
+            self.leave(resumes=False)
 
+    def _make_move(self, request: str) -> None:
+        scene, was_finished = self.row.act, self.action is None
+        returns = self.can_return and (self.script.is_current or request == RETURN)
+        target = int(request) if request.isdecimal() else scene
+        if returns or target < scene:
+            self._keep_detour()
+            self._restore_end(min(target, self.row.left_at or 0) if returns else target, is_exact=returns)
+        if self.row.act < target or (self.is_playing and (was_finished or request.isdecimal())):
+            self._play_ahead(target)
+        if request == NEXT and not self.is_playing and scene + 1 < len(self.script.acts):
+            is_unchanged = self.is_held and not self.can_return
+            start = (is_unchanged and self.record().get("end")) or self._save()
+            with turn(), transaction.atomic():
+                self._begin_next(start)
+                self._end_request(request)
+        self._note(returned=returns, ahead=0)
 
-def _check_storable(known: dict[str, Any]) -> None:
-    try:
-        orjson.dumps(known)
-    except TypeError:
-        raise ActionFailed(NOT_STORABLE) from None
+    def _restore_end(self, scene: int, *, is_exact: bool) -> None:
+        """Restore the end of a scene, or else the latest state before it. If `is_exact`, it has no detour."""
+        for number in range(scene, -1, -1):
+            later = self.record(number + 1) if number < self.row.act and not is_exact else {}
+            if self._restore(number, later) or self._restore(number, self.record(number).get("end", {})):
+                return
+            if self._restore(number):
+                return
+        self._move(
+            act=scene, line=len(self.script.acts[scene].actions), problem=NOT_KEPT, left_at=None, is_off_script=False
+        )
+
+    def _restore(self, scene: int, end: dict[str, Any] | None = None) -> bool:
+        """Restore the start of a scene, or the state at its `end`. Return False if that checkpoint is gone."""
+        record = self.record(scene)
+        state = record if end is None else end
+        saved = SavedCheckpoint.objects.filter(pk=state.get("kept", 0), cluster=self.row.cluster_id).first()
+        if saved is None:
+            return False
+        changes = {name: state[name] for name in STATE[1:] if name in state}
+        if end is None:
+            changes["acts"] = self.row.acts | {str(scene): {name: record[name] for name in STATE if name in record}}
+        is_later = end is not None and end != record.get("end")
+        if self.row.left_at is not None and self.row.left_at >= scene + is_later:
+            changes["left_at"] = None
+        line = 0 if end is None else len(self.script.acts[scene].actions)
+        self._continue_from(checkpoints.opened(saved), **changes, act=scene, line=line, problem="")
+        return True
+
+    def _continue_from(self, state: Checkpoint, **changes: Any) -> None:
+        with turn(), transaction.atomic():
+            self.driver.reset(state)
+            self._move(**changes, waits=None, is_off_script=False)
+            self._note(seen=detours.position(self.driver.cluster), held=None, running=[])
+            if self.is_about_to_hold:
+                self._hold()
+            else:
+                self._resume(self.row.act + bool(self.row.line))
+
+    def _play_ahead(self, scene: int) -> None:
+        """Play to the end of a scene in virtual time."""
+        raise NotImplementedError
+
+    def _save(self) -> dict[str, Any]:
+        if not self.can_go_back:
+            return {}
+        return self._keep(self.driver.checkpoint(), self.row)
+
+    def _keep(self, state: Checkpoint, row: DemoRun) -> dict[str, Any]:
+        title = f"{self.script.title}, {row.act + bool(row.line or row.act)}"
+        saved = checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, title, found=state)
+        return {"kept": saved.pk, "since": row.since, "known": row.known}
+
+    def _keep_detour(self) -> None:
+        if self.can_return:
+            title = DETOUR.format(number=self.row.act + 1)
+            checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, title, found=self.driver.checkpoint())

@@ -14,8 +14,9 @@ its actions, and then one caption.
 """
 
 import re
+from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
 from itertools import groupby, pairwise, takewhile
@@ -26,6 +27,7 @@ from typing import Any
 from core.lib.language import decimal
 from core.lib.releases import is_at_least, release_error
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
+from core.teaching.labs.demos.commands import DEMO_WORDS, RELEASED_DEMO_WORDS
 from core.teaching.labs.demos.releases import has_new_term, is_new_command
 from core.teaching.labs.loading.loader import read_objects
 from core.teaching.labs.model.lab import Beginning
@@ -33,9 +35,9 @@ from core.teaching.labs.parsing.fields import BadLab, text_of
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import misfits
 from core.teaching.labs.parsing.translations import Translations
-from core.teaching.labs.runner.actions import NAME, WORDS, ScriptAction, filled, read_action, spoken
+from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
 from core.teaching.labs.runner.scenario import Exchange, parse
-from core.teaching.labs.runner.script import NO_COMMAND
+from core.teaching.labs.runner.script import NO_COMMAND, ONE_LANGUAGE
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
 SEED = 1
@@ -44,13 +46,15 @@ RELEASE_OPTION = "--release"
 FIRST_WITH_PAUSES = "0.3.0"
 OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION)
 FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
+FIRST_SPEED = 5.0
+WAITS = ("within", "run", "settle")
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
 AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
 COLOR_CODE = re.compile(r"\x1b\[[\d;]*m")
 BLANK_LINE = re.compile(r"^[ \t]+$(?!\n[^>#\n])", re.MULTILINE)  # unless more input or output follows
-MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, WORDS))}) ")
+MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, RELEASED_DEMO_WORDS))}) ")
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
 NO_CLUSTER = "the second paragraph must describe the cluster, as in `> cluster --members 3 --workers 2`"
@@ -84,7 +88,7 @@ class DemoScene:
     def needs_clock(self) -> bool:
         """Whether an action may have to wait for the cluster before the scene sets a speed of its own."""
         earlier = takewhile(lambda action: action.word != "speed", self.actions)
-        return any(action.turns or action.word in ("within", "run", "let") for action in earlier)
+        return any(action.turns or action.word in (*WAITS, "let") for action in earlier)
 
     def opens(self, known: dict[str, Any]) -> str:
         """The panel that is to be open then."""
@@ -109,6 +113,9 @@ class Script:
     pauses_scenes: bool = True
     file: str = ""
     line: int = 1  # of the `cluster` command
+    is_current: bool = False  # whether it names release 0.5.0 or a later one
+    can_switch_pausing: bool = False
+    source: str = field(default="", compare=False)
 
     @cached_property
     def seconds(self) -> float:
@@ -126,15 +133,10 @@ class Script:
         commands = [[(action.typed, action.given) for action in act.actions] for act in self.acts]
         return sha256(repr(commands).encode()).hexdigest()[:16]
 
-    @property
-    def uses_shell(self) -> bool:
-        """Whether it has a `$` line or runs `kubectl exec`."""
-        return any(action.typed.startswith(("$", "kubectl exec")) for act in self.acts for action in act.actions)
-
     def speed_before(self, scene: int) -> float | None:
         """Return the speed that the script has set when a scene begins, if any."""
         speeds = [speed for act in self.acts[:scene] for speed in act.arguments("speed")]
-        return float(speeds[-1]) if speeds else None
+        return float(speeds[-1]) if speeds else FIRST_SPEED if self.is_current else None
 
     def hold_delay(self, scene: int) -> float | None:
         """Return the cluster seconds from the last command until a finished scene holds, or None if it keeps running."""
@@ -145,7 +147,7 @@ class Script:
         for action in reversed([action for act in self.acts[: scene + 1] for action in act.actions]):
             if action.word == "speed":
                 return None
-            if action.word in ("within", "run"):
+            if action.word in WAITS:
                 return 0.0
             if action.turns:
                 return AFTER_COMMAND
@@ -163,7 +165,7 @@ class Script:
         )
         parts = filled(" ".join(last.arguments("parts")[-1:]), known).split()
         focus = filled(" ".join(self.acts[scene].arguments("focus")), known).split()
-        commands = "\n".join(f"kubectl {line}" for line in self.acts[scene].arguments("kubectl"))
+        commands = "\n".join(action.typed for action in self.acts[scene].actions if action.typed.startswith("kubectl "))
         return Presentation(
             layouts[-1] if layouts else "",
             levels[-1] if levels else FIRST_LEVEL,
@@ -178,12 +180,14 @@ def read_script(path: Path, *, is_strict: bool = False) -> Script:
     text = text_of(path)
     if not is_strict:
         with suppress(BadLab):  # normalizing can change the scenes of a valid script
-            return _parse_script(path, text, is_strict)
+            if not (script := parse_script(path, text, is_strict)).is_current:
+                return script
     text = "\n".join(map(_normalized, text.splitlines()))
-    return _parse_script(path, BLANK_LINE.sub("", text), is_strict)
+    return parse_script(path, BLANK_LINE.sub("", text), is_strict)
 
 
-def _parse_script(path: Path, text: str, is_strict: bool) -> Script:
+def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
+    """Parse the text of a file. Raises BadLab."""
     exchanges = parse(text)
     blank = [not each.command and each.expected == [""] for each in exchanges]
     paragraphs = [
@@ -202,7 +206,10 @@ def _parse_script(path: Path, text: str, is_strict: bool) -> Script:
     title, about = caption(head[:1]), caption(head[1:])
     options = _options(path.name, wanted)
     beginning = _beginning(path.name, wanted, SHAPE | options)
-    scenes = tuple(_act(path.name, number, each, is_strict) for number, each in enumerate(acts, 1))
+    is_current = is_at_least(options.get(RELEASE_OPTION, ""), ONE_LANGUAGE)
+    for exchange in exchanges:
+        exchange.is_current = is_current
+    scenes = tuple(_act(path.name, number, each, is_strict or is_current) for number, each in enumerate(acts, 1))
     if PAUSE_OPTION in options:
         pauses = options[PAUSE_OPTION] == "yes"
     elif RELEASE_OPTION in options:
@@ -211,7 +218,25 @@ def _parse_script(path: Path, text: str, is_strict: bool) -> Script:
         pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
     script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses, file=path.name, line=wanted.line)
     _check_names(path.name, script, acts)
-    return script
+    script = replace(script, is_current=is_current, can_switch_pausing=PAUSE_OPTION not in options, source=text)
+    return replace(script, acts=tuple(_with_settling(script))) if is_current else script
+
+
+def _with_settling(script: Script) -> Iterator[DemoScene]:
+    """Add `settle` after a scene's last command and before the demo's first, unless the script waits there or pauses."""
+    for number, scene in enumerate(script.acts):
+        actions = list(scene.actions)
+        commands = [index for index, action in enumerate(actions) if action.turns]
+        gaps = [(commands[-1] + 1, len(actions))] if commands else []
+        if number == 0:
+            gaps.append((0, min(commands, default=len(actions))))
+        for start, end in gaps:
+            place = next((index for index in range(start, end) if actions[index].word in ("let", "open")), end)
+            speeds = [float(action.argument) for action in actions[:place] if action.word == "speed"]
+            is_running = speeds[-1] if speeds else script.speed_before(number)
+            if is_running and not any(action.word in WAITS for action in actions[start:end]):
+                actions.insert(place, read_action(Exchange(scene.line, "settle", [], [])))
+        yield replace(scene, actions=tuple(actions))
 
 
 def _normalized(line: str) -> str:
@@ -265,7 +290,9 @@ def _act(place: str, number: int, paragraph: list[Exchange], is_strict: bool) ->
 
 def _action(place: str, number: int, exchange: Exchange) -> ScriptAction:
     try:
-        return read_action(exchange)
+        if not exchange.command.partition(" ")[0].isprintable():
+            raise ValueError(NO_COMMAND)
+        return read_action(exchange, DEMO_WORDS if exchange.is_current else RELEASED_DEMO_WORDS)
     except ValueError as error:
         raise scene_error(place, exchange.line, number, str(error)) from None
 

@@ -16,7 +16,7 @@ from core.lib.language import retold
 from core.models import Cluster, DemoRun
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
-from core.teaching.labs.demos.live import LiveDriver
+from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import SEED, Script
 from core.teaching.labs.demos.script_registry import by_topic, script_named
@@ -81,8 +81,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
     if play.is_outdated:
         return HttpResponse(status=HTTPStatus.CONFLICT)
     mark_watched(play.row.cluster)  # a scene can wait for a detailed event while its tab is hidden
-    if play.script.uses_shell:
-        jobs.prepare()
+    jobs.prepare()
     ACTIONS[deed](play, form.cleaned_data["act"])
     return render(request, "labs/caption.html", _caption(request, play))
 
@@ -90,7 +89,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
 def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
     """Raises Http404 where nothing is shown."""
     row = get_object_or_404(DemoRun.objects.select_related("cluster"), cluster=cluster)
-    return Playback(row, script_named(row.script), LiveDriver(row.cluster, person(request)))
+    return LivePlayback(row, script_named(row.script), LiveDriver(row.cluster, person(request)))
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
@@ -124,6 +123,6 @@ ACTIONS: dict[str, Callable[[Playback, int], None]] = {
     "follow": lambda play, _: play.follow(),
     "on": Playback.go_on,
     "back": Playback.go_back,
-    "skip": lambda play, at: play.go_on(at, skips=True),
+    "skip": Playback.skip,
 }
 """What the presenter can do, by the last part of its address."""

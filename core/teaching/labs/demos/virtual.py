@@ -1,7 +1,9 @@
 """Plays a whole demo inline in virtual time, on a new cluster in the current database."""
 
-from collections.abc import Iterator
-from typing import Self
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Self
 
 from core.kubernetes.apiserver.availability import outage_error, verify_certificate
 from core.kubernetes.apiserver.http.directory import Entry
@@ -9,13 +11,21 @@ from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.requests import ADMIN
 from core.models import Cluster, DemoRun
 from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import checkpoints
 from core.simulator.engine.injection.dispatch import DRAIN, NODE, STOP
 from core.simulator.engine.injection.node_drain import stop_drain
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
+from core.simulator.jobs.runner import Runner
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.script import SEED, Script, scene_error
+from core.teaching.labs.demos.script import SEED, Script, parse_script, scene_error
+from core.teaching.labs.runner.actions import ActionContext, ScriptAction
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.manifest.resources import requests_for
+from core.terminal.workstation.shell_result import ShellResult
+
+if TYPE_CHECKING:
+    from core.terminal.workstation.virtual_shell import VirtualShell
 
 POLL = 0.4  # wall seconds between two polls of a demo's page
 WAIT_MAX, CLUSTER_SECONDS_MAX, SCENES_MAX = 600, 7200, 100
@@ -34,6 +44,7 @@ class DemoCluster(VirtualCluster):
 
     def __init__(self, cluster: Cluster, now: float, *, is_watched: bool = True) -> None:
         self.speed = 1.0
+        self.on_wait: Callable[[], object] = lambda: None
         super().__init__(cluster, now, is_watched=is_watched)
 
     def run(self, seconds: float) -> None:
@@ -64,6 +75,63 @@ class DemoCluster(VirtualCluster):
         """Set the virtual seconds that pass in a second of the demo."""
         self.speed = speed
 
+    def checkpoint(self) -> Checkpoint:
+        """Return the current state, with its recent history."""
+        self.save()
+        return take(self.cluster, past=checkpoints.PAST, now=self.now())
+
+    def reset(self, state: Checkpoint) -> None:
+        """Restore a state."""
+        put_back(state, self.cluster)
+        Runner.__init__(self, self.cluster, state.time, is_watched=True)
+
+    def _create_workstation(self) -> "VirtualShell":
+        shell = super()._create_workstation()
+        shell.on_wait = self.on_wait
+        return shell
+
+
+class VirtualPlayback(Playback):
+    """Plays ahead on its own cluster."""
+
+    driver: DemoCluster
+
+    def scenes_until(self, scene: int) -> Iterator[None]:
+        """Play to the end of a scene, and yield after each one. As for a presenter, a failure ends only its scene."""
+        while True:
+            self._advance()
+            if self.is_playing and not self.driver.speed:
+                self._move(problem=PAUSED)
+            if self.driver.speed and (self.is_playing or self.is_about_to_hold):
+                self.driver.run(POLL * self.driver.speed)
+                continue
+            yield
+            if self.row.act >= scene:
+                return
+            self._begin_next(self._save())
+
+    def _play_ahead(self, scene: int) -> None:
+        list(self.scenes_until(scene))
+
+    def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
+        result = super()._attempt(action, context, record)
+        if action.word == "$":
+            self.driver.run(0)
+        return result
+
+
+def play_copy(state: Checkpoint, row: DemoRun, source: str, scene: int) -> Iterator[tuple[DemoRun, Checkpoint]]:
+    """In a job: yield the run and the cluster after each scene. The copy keeps its name, which its kubeconfig has."""
+    (cluster,) = state.cluster
+    running = replace(state, cluster=state.cluster.with_values(paused=False))
+    with DemoCluster.restore(running, cluster["name"], is_watched=True) as driver:
+        driver.pace(cluster["speed"])
+        row.cluster = driver.cluster
+        row.save()
+        play = VirtualPlayback(row, parse_script(Path(row.script), source), driver, can_go_back=False)
+        for _ in play.scenes_until(scene):
+            yield row, driver.checkpoint()
+
 
 class VirtualDemo:
     """A context manager that deletes its cluster at the end. `wall_seconds` is how long an audience has waited."""
@@ -75,7 +143,12 @@ class VirtualDemo:
         self.wall_seconds = 0.0
         self.driver = DemoCluster.create(script.beginning, SEED, START)
         row = DemoRun.objects.create(cluster=self.driver.cluster, script=script.name)
-        self.playback = Playback(row, script, self.driver, can_go_back=False)
+        self.playback = VirtualPlayback(row, script, self.driver, can_go_back=False)
+        self.playback.is_check = True
+        self.on_wait: Callable[[], object] = lambda: None  # in place of a poll, while a shell line waits
+        self._counted = START
+        if script.is_current:
+            self.driver.on_wait = self._wait_for_line
         if errors := self.driver.send(requests_for(script.beginning.objects)):
             self.__exit__()
             raise DemoFailed(f"{script.file}:{script.line}: the API server rejected an object: {errors[0].message}")
@@ -87,6 +160,13 @@ class VirtualDemo:
         self.driver.close()
         self.playback.row.delete()  # or it would be archived as a learner's progress
         clusters.delete(self.driver.cluster)
+
+    @property
+    def warnings(self) -> list[str]:
+        """The failed commands and the wrong output of a released script."""
+        records = enumerate(map(self.playback.record, range(len(self.script.acts))), 1)
+        found = ((line, number, text) for number, record in records for line, text in record.get("warnings", ()))
+        return [str(scene_error(self.script.file, *each)) for each in found]
 
     def steps(self) -> Iterator[bool]:
         """Play all scenes. After each poll, yield whether the scene has ended. Raises DemoFailed."""
@@ -108,12 +188,24 @@ class VirtualDemo:
         self._check_limits()
         self.driver.run(POLL * self.driver.speed)
         self.wall_seconds += POLL
+        self._counted = self.driver.now()
         self.playback.follow()
+
+    def _wait_for_line(self) -> None:
+        waited = (self.driver.now() - self._counted) / (self.driver.speed or 1)
+        if waited >= POLL:
+            self.wall_seconds += waited
+            self._counted = self.driver.now()
+            self.driver.run(0)
+            self.on_wait()
 
     def _check_limits(self) -> None:
         action, until = self.playback.action, self.driver.now()
         if action and action.word == "run":
             until = (self.playback.row.waits or until) + float(action.argument.removesuffix("s"))
+        timeout = float(action.argument.partition("s")[0]) if action and action.word == "within" else 0
+        if self.script.is_current and timeout > CLUSTER_SECONDS_MAX:
+            raise self._failure(TOO_LONG)
         wait = (until - self.driver.now()) / self.driver.speed
         if self.wall_seconds + wait > WAIT_MAX or until - START > CLUSTER_SECONDS_MAX:
             raise self._failure(TOO_LONG)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from core.teaching.labs.parsing.problems import BadLab, Problems
-from core.teaching.labs.runner.script import ACTIONS, NO_COMMAND, Script, is_action, read_script
+from core.teaching.labs.runner.script import ACTIONS, NO_COMMAND, Script, as_shell_line, is_action, read_script
 
 __all__ = [
     "ACTIONS",
@@ -24,7 +24,7 @@ __all__ = [
 SCRIPTS = "scripts.txt"
 HEADING = re.compile(r"== *(?:(setup|symptom)|(cause|repair|shortcut|valid): *(\S.*?)) *")
 FAILS = "fails "
-WAITS = ("run ", "within ")
+WAITS = ("run ", "within ", "settle")
 BAD_HEADING = (
     "expected `== setup`, `== symptom`, `== cause: NAME`, `== repair: NAME`, `== shortcut: NAME` or `== valid: NAME`"
 )
@@ -101,7 +101,8 @@ def _read_sections(text: str) -> dict[tuple[str, str], list[Script]]:
                 raise BadLab(SCRIPTS, start + 1, f"a drill can have only one `{lines[start]}`")
             read = _read_reason if kind == "valid" else read_script
             script = read(SCRIPTS, "\n".join(lines[start + 1 : end]), start + 2)
-            script = replace(script, line=start + 1, name=heading[3] or kind)
+            commands = tuple(map(as_shell_line, script.commands))
+            script = replace(script, commands=commands, line=start + 1, name=heading[3] or kind)
             sections.setdefault((cause, kind), []).append(_shortcut(script) if kind == "shortcut" else script)
     problems.raise_any()
     return sections

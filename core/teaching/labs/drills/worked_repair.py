@@ -62,6 +62,6 @@ def _yaml_patch(found: re.Match[str]) -> str:
 
 
 def _shown(command: str) -> str:
-    if command.startswith("within "):
+    if command.startswith(("within ", "settle")):
         return "# " + tr("Wait until the change has taken effect.")
     return "# " + tr("Outside the terminal: {action}", action=command) if is_action(command) else command

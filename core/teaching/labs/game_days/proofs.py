@@ -20,7 +20,7 @@ from core.teaching.labs.loading.loader import LESSON, read_lab
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.fields import BadLab, text_of
 from core.teaching.labs.runner.jobs import Note
-from core.teaching.labs.runner.script import Script, read_script
+from core.teaching.labs.runner.script import Script, read_script, written_for
 from core.teaching.labs.runner.virtual_cluster import START
 
 DESIGNS = "designs.txt"
@@ -78,7 +78,8 @@ def prove(folder: Path, seed: int, most: int | None = None, others: Sequence[Cla
         yield from (Note(str(problem)) for problem in lab.translations.problems)
         if lab.experiment is None or sum(isinstance(step, Experiment | Resilience) for step in lab.steps) > 1:
             raise BadLab(LESSON, 1, "a game day must have exactly one experiment step or resilience step")
-        claims = read_claims(text_of(folder / DESIGNS))
+        with written_for(lab.release):
+            claims = read_claims(text_of(folder / DESIGNS))
         state = first_state(lab, lab.experiment, seed, START)
     except (BadLab, jobs.JobFailed) as error:
         yield Note(str(error))

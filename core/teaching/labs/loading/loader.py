@@ -33,6 +33,7 @@ from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.parsing.sections import split_card
 from core.teaching.labs.parsing.translations import Text, read_translations
+from core.teaching.labs.runner.script import written_for
 from core.teaching.labs.steps import Broken, Diagnose, Step
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.documents import read
@@ -86,6 +87,13 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
     release = read_release(card) if card else ""
     if is_newer(release):  # its other errors would only be features that this release lacks
         return None
+    with written_for(release):
+        return _read_files(folder, problems, card, card_text, release, is_strict=is_strict, seed=seed)
+
+
+def _read_files(
+    folder: Path, problems: Problems, card: Fields | None, card_text: str, release: str, *, is_strict: bool, seed: int
+) -> Lab | None:
     format_class, files = _format_of(card, card_text), None
     with problems.collecting():
         files = None if card is None and format_class.marker else format_class(folder, card, seed)

@@ -1,6 +1,7 @@
 """Runs scripts on a cluster. Set-ups, solutions, drills, game days and demos all use it.
 
-    scenario, script, actions       the syntax of a script, and commands such as `run`, `within` and `kill`
+    scenario, script                the syntax of a script
+    actions                         the interpreter, with `placeholders`, `comparison` and `settling`
     cluster_driver                  applies a command to a live cluster
     virtual_cluster                 a cluster that runs inline in virtual time
     beginning                       the cluster with which an exercise starts

@@ -1,57 +1,48 @@
-"""The commands of a demo script. Each is parsed when the script is read, and runs when its scene is played.
+"""The interpreter of set-ups, solutions and demos. A command is parsed when its script is read.
 
-kubectl create configmap one    run a command, and show its output
-$ curl web | head -1            run a line of bash on the workstation, and show its output
-file web.yaml                   write the input lines to a file in the workstation's home directory
-kill etcd-0                     inject or recover from a fault: any verb of docs/reference/faults.md
-within 10s EXPRESSION           wait up to this long for the expression to be true
-let leader = EXPRESSION         store a value as {leader} in the script, and as answers.leader in CEL
-run 5s                          let cluster time pass
-speed 10                        set the speed of the clock; 0 pauses it
-open node/worker-1              open a panel
-level overview                  show this level of detail, from this scene on
-parts etcd apiserver            open these parts of the diagram, until the next `parts` or `level`
-layout terminal                 arrange the panes, from this scene on
-highlight node/worker-1 etcd/   draw a ring around these subjects, in this scene
-focus service/default/web       fill the Application view with these subjects, in this scene
+`WORDS` has the commands that they share, and any other line runs in the shell. `ScriptAction.attempt` never waits for
+a condition: its caller lets time pass and tries again, so the same code serves a live cluster and virtual time.
 """
 
 import re
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
 from functools import partial
-from pathlib import PurePosixPath
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from core.analysis.readmodel.cluster_view import NothingThere
+from core.lib.kube.errors import ApiError
 from core.lib.language import noted
-from core.linux.kernel.encoding import from_text
-from core.linux.kernel.inodes import DIRECTORY, FILE, Inode, Tree
-from core.simulator.engine.clock import SPEEDS
+from core.linux.programs.shell.flavors import BASH
+from core.linux.programs.shell.syntax.tree import ParseError
+from core.linux.programs.shell.syntax.units import cut_unit
 from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.labs.cel_context import CelContext, Mark
 from core.teaching.labs.expressions import Expression, NotYet
-from core.teaching.labs.parsing.presentation import LAYOUTS, LEVELS, subject_problem
-from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver, Declined, NeedsShell, NonZeroExit
+from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
+from core.teaching.labs.runner.comparison import mismatch
+from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
-from core.web.dashboard.inspect.registry import PANELS
-from core.web.dashboard.parts.names import parts_problem
+from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
+from core.terminal.workstation.shell_result import ShellResult
+
+if TYPE_CHECKING:
+    from core.terminal.workstation.script_shell import ScriptShell
 
 PATIENCE = 10.0  # virtual seconds in which something must be sayable that is to have a name
 NAME = re.compile(r"\{([a-z]+)\}")
 TIME = re.compile(r"(\d+(?:\.\d+)?)s")
 PATH = re.compile(r"(?:\.?\w[\w.-]*/)*\.?\w[\w.-]*")
 PATH_MAX = 255
+SHOWN_MAX = 1500  # characters of output in a message
+NOT_FOUND = 127
 
 LATE = noted("this condition was not met within {seconds:g} s: {text}")
 NO_TIME = "{word!r} is not a duration; write it in seconds, as in 10s"
 NO_NAME = "expected `let name = EXPRESSION`, with a name of lowercase letters"
-NO_SPEED = "the speed must be 0 (paused) or between {0:g} and {1:g}"
 NO_PATH = "`file` needs a relative path, as in `file web.yaml`"
 NO_LINE = "`$` needs a command, as in `$ ls`"
 NO_TARGET = "`{verb}` needs a target, such as node/worker-1"
-NO_PANEL = "unknown panel {kind!r}"
-NO_SUBJECT = "`{word}` needs at least one subject, as in `{word} node/worker-1`"
 
 
 class ActionPending(Exception):
@@ -62,21 +53,46 @@ class ActionFailed(Exception):
     """The action has failed. The message says why."""
 
 
-@dataclass(slots=True)
+class NotEnded(ActionFailed):
+    """A shell line has reached a limit. A released script can expect the `result` up to then."""
+
+    def __init__(self, limit: str, result: ShellResult) -> None:
+        super().__init__(f"the command did not end within the limit of {limit}")
+        self.result = result
+
+
+@dataclass
 class ActionContext:
     """The state in which an action runs.
 
-    since    the script's last change to the cluster; `began`, `history` and `journal` start there
-    known    the values that `let` has stored
-    waited   virtual seconds since the action was first tried
-    files    the workstation's home directory
+    since     where `began`, `history` and `journal` start
+    known     the values that `let` has stored
+    waited    virtual seconds since the action was first tried
+    commands  the text of the latest commands
+    status    the exit status of the last shell line
     """
 
     driver: ClusterDriver
     since: Mark
     known: dict[str, Any]
     waited: float = 0.0
-    files: Tree = field(default_factory=dict)
+    commands: str = ""
+    status: int = 0
+    is_current: bool = False
+
+    def workstation(self) -> "ScriptShell":
+        """Return the script's workstation."""
+        return self.driver.workstation()
+
+    def run_line(self, line: str, stdin: str) -> ShellResult:
+        """Run a line of bash. In a released script, each line has its own bash."""
+        shell = self.workstation()
+        return shell.interact(line, stdin, self.status) if self.is_current else shell.run(line, stdin)
+
+    def substitute(self, line: str) -> str:
+        """Replace each {name}, and placeholders such as LEADER. Raises ValueError."""
+        line = filled(line, self.known)
+        return with_names(line, self.driver.look) if self.is_current else line
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression now. Raises NotYet or BadExpression."""
@@ -87,16 +103,19 @@ class ActionContext:
         return ActionPending() if self.waited < seconds else ActionFailed(LATE.format(seconds=seconds, text=text))
 
 
-Do = Callable[[ActionContext], str]
+Do = Callable[[ActionContext], str | ShellResult]
+Words = Mapping[str, Callable[[str, str], Do]]
+"""Command name → the function that parses its arguments and its input."""
 
 
 @dataclass(frozen=True, slots=True)
 class ScriptAction:
-    """One command of a scene.
+    """One command of a script.
 
     typed   the command line
     said    the output that the script expects
     given   its input lines
+    word    the name of the command, which is `$` for a shell line
     """
 
     line: int
@@ -104,40 +123,79 @@ class ScriptAction:
     said: str
     do: Do
     given: str = ""
-
-    @property
-    def word(self) -> str:
-        """The name of the command."""
-        return self.typed.partition(" ")[0]
+    word: str = "$"
 
     @property
     def argument(self) -> str:
         """The command line without the name of the command."""
-        return self.typed.partition(" ")[2].strip()
+        first, _, rest = self.typed.partition(" ")
+        return (rest if first == self.word else self.typed).strip()
 
     @property
     def turns(self) -> bool:
         """Whether the action can change the cluster. The audience sees such a command and its output."""
         return self.word in TURNS
 
-    @property
-    def is_to_fail(self) -> bool:
-        """Whether the script expects an error."""
-        return self.word != "$" and self.said.startswith(DECLINES)
+    def attempt(self, context: ActionContext) -> ShellResult:
+        """Return the result, which can be a failure that the script expects. Raises ActionPending or ActionFailed."""
+        try:
+            result = self.do(context)
+        except NotEnded as error:
+            if context.is_current or not self.said:
+                raise
+            return error.result
+        except Declined as error:
+            return ShellResult(str(error), 1)
+        except (ApiError, ValueError) as error:
+            raise ActionFailed(str(error)) from None
+        return ShellResult(result, 0) if isinstance(result, str) else result
 
-    def expects(self, error: Declined) -> bool:
-        """Return whether the script allows for this error. For an exit status, any expected output does."""
-        return bool(self.said) if isinstance(error, NonZeroExit) else self.is_to_fail
 
-
-def read_action(exchange: Exchange) -> ScriptAction:
+def read_action(exchange: Exchange, words: Words | None = None) -> ScriptAction:
     """Parse a command. Raises ValueError, or its subclass BadExpression."""
+    words = words or WORDS
+    if exchange.command.partition(" ")[0] not in words.keys() - {"$"}:
+        exchange = with_continuation(exchange)
     word, _, rest = exchange.command.partition(" ")
-    if word not in WORDS:
-        raise ValueError(f"unknown action {word!r}; choose from: {', '.join(WORDS)}")
-    given = "\n".join(exchange.given)
-    do = WORDS[word](exchange.command if word in TURNS else rest.strip(), given)
-    return ScriptAction(exchange.line, exchange.command, "\n".join(exchange.expected), do, given)
+    if word not in words:
+        word, rest = "$", exchange.command
+    do = words[word](rest.strip(), "".join(f"{line}\n" for line in exchange.given))
+    expected, given = "\n".join(exchange.expected), "\n".join(exchange.given)
+    return ScriptAction(exchange.line, exchange.command, expected, do, given, word)
+
+
+def with_continuation(exchange: Exchange) -> Exchange:
+    """As in a terminal, the input continues a shell line that is incomplete, such as a loop or a here-document."""
+    if not (exchange.is_current and exchange.given):
+        return exchange
+    line = exchange.command.removeprefix("$ ") + "\n"
+    try:
+        cut_unit(line, 0, BASH, {}, may_continue=True)
+    except ParseError as error:
+        if error.position >= len(line):
+            return replace(exchange, command="\n".join([exchange.command, *exchange.given]), given=[])
+    return exchange
+
+
+def unexpected(exchange: Exchange, result: ShellResult, known: dict[str, Any], words: Words) -> str:
+    """Describe a result that the script does not expect, with its output. Otherwise, return an empty string."""
+    word, expected = exchange.command.partition(" ")[0], [filled(line, known) for line in exchange.expected]
+    is_own_word = word in words and word not in WORDS  # such as `next`, whose failure has no error message
+    problem = mismatch(result, expected, is_current=exchange.is_current and not is_own_word)
+    if not problem:
+        return ""
+    lines = [f"`{filled(exchange.command, known)}` {problem}", *result.output[-SHOWN_MAX:].splitlines()]
+    if result.status == NOT_FOUND:
+        lines += [f"Did you mean `{each}`?" for each in get_close_matches(word, {*words, "kubectl"} - {word}, 1, 0.7)]
+    return "\n    ".join(lines)
+
+
+def file_command(path: str) -> str:
+    """Return the shell line for `file PATH`. Raises ValueError."""
+    if len(path) > PATH_MAX or not PATH.fullmatch(path):
+        raise ValueError(NO_PATH)
+    directory = path.rpartition("/")[0]
+    return f"mkdir -p {directory} && cat > {path}" if directory else f"cat > {path}"
 
 
 def filled(text: str, known: dict[str, Any]) -> str:
@@ -152,51 +210,39 @@ def spoken(value: Any) -> str:
     return ", ".join(map(spoken, value)) if isinstance(value, list) else str(value)
 
 
-def _kubectl(typed: str, given: str) -> Do:
-    def do(context: ActionContext) -> str:
-        try:
-            return context.driver.kubectl(filled(typed, context.known), given and f"{given}\n", context.files)
-        except NeedsShell:
-            return _shell(typed, given)(context)
-
-    return do
-
-
-def _shell(typed: str, given: str) -> Do:
-    line = typed.removeprefix("$").strip()
+def _shell(line: str, given: str) -> Do:
     if not line:
         raise ValueError(NO_LINE)
 
-    def do(context: ActionContext) -> str:
-        stdin = given and filled(f"{given}\n", context.known)
-        result, context.files = context.driver.bash(filled(line, context.known), stdin, context.files)
-        if result.status:
-            raise NonZeroExit(result.output.strip() or f"exit status {result.status}")
-        return result.output
+    def do(context: ActionContext) -> ShellResult:
+        result = context.run_line(context.substitute(line), filled(given, context.known))
+        context.status = result.status
+        if limit := context.workstation().limit:
+            raise NotEnded(limit, result)
+        return result
 
     return do
 
 
-def _file(path: str, given: str) -> Do:
-    if len(path) > PATH_MAX or not PATH.fullmatch(path):
-        raise ValueError(NO_PATH)
-
+def _fault(verb: str, targets: str, given: str) -> Do:
     def do(context: ActionContext) -> str:
-        target, now = PurePosixPath("/", from_text(path)), context.driver.now()
-        for parent in target.parents:
-            context.files[str(parent)] = Inode(DIRECTORY, mode=0o755, mtime=now)
-        context.files[str(target)] = Inode(FILE, from_text(filled(f"{given}\n", context.known)), mtime=now)
-        return ""
-
-    return do
-
-
-def _turn(typed: str, given: str) -> Do:
-    def do(context: ActionContext) -> str:
-        verb, *targets = filled(typed, context.known).split()
         if not targets:
             raise ActionFailed(NO_TARGET.format(verb=verb))
-        return context.driver.turn(verb, *targets)
+        return context.driver.turn(verb, *context.substitute(targets).split())
+
+    return do
+
+
+def _settle(rest: str, given: str) -> Do:
+    if rest:
+        raise ValueError("`settle` takes no argument; to wait for a fixed time, use `run 10s`")
+
+    def do(context: ActionContext) -> str:
+        view = context.driver.look()
+        start = replace(context.since, time=view.now - context.waited)
+        if context.waited < SETTLE_MAX and not is_settled(view, start, context.commands):
+            raise ActionPending
+        return ""
 
     return do
 
@@ -244,62 +290,6 @@ def _run(rest: str, given: str) -> Do:
     return do
 
 
-def _speed(rest: str, given: str) -> Do:
-    speed = float(rest)
-    if speed and not SPEEDS[0] <= speed <= SPEEDS[1]:
-        raise ValueError(NO_SPEED.format(*SPEEDS))
-
-    def do(context: ActionContext) -> str:
-        context.driver.pace(speed)
-        return ""
-
-    return do
-
-
-def _open(subject: str, given: str) -> Do:
-    if subject.partition("/")[0] not in PANELS:
-        raise ValueError(NO_PANEL.format(kind=subject.partition("/")[0]))
-
-    def do(context: ActionContext) -> str:
-        kind, _, rest = filled(subject, context.known).partition("/")
-        try:
-            PANELS[kind](context.driver.look(), rest)
-        except NothingThere as error:
-            raise Declined(str(error)) from None
-        return ""
-
-    return do
-
-
-def _left_to_the_page(context: ActionContext) -> str:
-    """The page applies `level`, `layout`, `parts`, `highlight` and `focus` as the scene begins (`Script.presentation`)."""
-    return ""
-
-
-def _one_of(name: str, choices: tuple[str, ...]) -> Callable[[str, str], Do]:
-    def read(choice: str, given: str) -> Do:
-        if choice not in choices:
-            raise ValueError(f"unknown {name} {choice!r}; choose from: {', '.join(choices)}")
-        return _left_to_the_page
-
-    return read
-
-
-def _subjects(word: str, subjects: str, given: str) -> Do:
-    if not subjects:
-        raise ValueError(NO_SUBJECT.format(word=word))
-    for subject in subjects.split():
-        if problem := subject_problem(subject, is_focus=word == "focus"):
-            raise ValueError(problem)
-    return _left_to_the_page
-
-
-def _parts(names: str, given: str) -> Do:
-    if problem := parts_problem(NAME.sub("name", names).split() or [""]):
-        raise ValueError(problem)
-    return _left_to_the_page
-
-
 def _seconds(word: str) -> float:
     found = TIME.fullmatch(word)
     if found is None:
@@ -308,20 +298,12 @@ def _seconds(word: str) -> float:
 
 
 TURNS = frozenset({"kubectl", "$", *VERBS})
-WORDS: dict[str, Callable[[str, str], Do]] = {
-    "kubectl": _kubectl,
+WORDS: Words = {
     "$": _shell,
-    "file": _file,
+    "file": lambda path, given: _shell(file_command(path), given or "\n"),
+    "run": _run,
+    "settle": _settle,
     "within": _within,
     "let": _let,
-    "run": _run,
-    "speed": _speed,
-    "open": _open,
-    "level": _one_of("level", LEVELS),
-    "layout": _one_of("layout", LAYOUTS),
-    "parts": _parts,
-    "highlight": partial(_subjects, "highlight"),
-    "focus": partial(_subjects, "focus"),
-    **dict.fromkeys(VERBS, _turn),
+    **{verb: partial(_fault, verb) for verb in VERBS},
 }
-"""Command name → the function that parses its arguments and input lines."""

@@ -1,4 +1,7 @@
-"""Applies the commands of a demo script to its cluster: kubectl, faults and the clock."""
+"""Applies the commands of a script to its cluster: shell lines, faults and the clock."""
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
@@ -7,7 +10,9 @@ from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE, Tree
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.injection import dispatch
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop import control
 from core.simulator.faults import NothingToDo, UnknownTarget
 from core.terminal.kubectl.cli.arguments import Command, Manifest
@@ -16,7 +21,9 @@ from core.terminal.kubectl.cli.inputs import with_manifests
 from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 from core.terminal.kubectl.client import Client
-from core.terminal.workstation.shell_result import ShellResult
+
+if TYPE_CHECKING:
+    from core.terminal.workstation.script_shell import ScriptShell
 
 DECLINES = ("Error", "error")
 """The prefixes of output that reports an error."""
@@ -32,16 +39,14 @@ class Declined(Exception):
     """The cluster rejected a command. The message is the terminal output, which the script may expect."""
 
 
-class NonZeroExit(Declined):
-    """A command has exited with an error, and its output need not start with one of DECLINES."""
-
-
 class ClusterDriver:
     """Acts on a live cluster as the user `login`. Subclasses use virtual time."""
 
     def __init__(self, cluster: Cluster, login: str = "") -> None:
         self.cluster = cluster
         self.login = login
+        self._shell: ScriptShell | None = None
+        self._files: Tree = {}
 
     def now(self) -> float:
         """Return the cluster's virtual time."""
@@ -77,16 +82,34 @@ class ClusterDriver:
             raise Declined(printed)
         return printed
 
-    def bash(self, line: str, stdin: str, files: Tree) -> tuple[ShellResult, Tree]:
-        """Run a line on a new workstation with this home directory. Return its result, and the files afterward."""
+    def workstation(self) -> "ScriptShell":
+        """Return the workstation of the script, which starts on first use."""
+        if self._shell is None:
+            self._shell = self._create_workstation()
+            self._shell.home.add(self._files)
+        return self._shell
+
+    def reset_workstation(self, files: Tree) -> None:
+        """Give the next command a new workstation, with only these files in its home directory."""
+        if self._shell is not None:
+            self._shell.close()
+        self._shell, self._files = None, files
+
+    def home_files(self) -> Tree:
+        """Return the files in the workstation's home directory."""
+        return dict(self._files) if self._shell is None else self._shell.home.files()
+
+    def _create_workstation(self) -> "ScriptShell":
         raise NotImplementedError
 
-    def is_result_outdated(self) -> bool:
-        """Return whether `commit` would undo a change that someone has made during the last action."""
-        return False
+    def checkpoint(self) -> Checkpoint:
+        """Return the current state, with its recent history."""
+        return checkpoints.present(self.cluster)
 
-    def commit(self) -> None:
-        """Apply what the last action has deferred, in the transaction that stores its result."""
+    def reset(self, state: Checkpoint) -> None:
+        """Restore a state, with the clock paused."""
+        row = state.cluster.with_values(paused=True, speed=Cluster.read(self.cluster.pk).speed)
+        forks.reset(self.cluster, replace(state, cluster=row), by=self.login)
 
     def turn(self, verb: str, *ends: str) -> str:
         """Inject or recover from a fault, and return the result message. Raises Declined."""

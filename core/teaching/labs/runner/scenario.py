@@ -21,6 +21,7 @@ class Exchange:
     command: str
     given: list[str]
     expected: list[str]
+    is_current: bool = False  # whether its script names release 0.5.0 or a later one
 
 
 def parse(text: str) -> list[Exchange]:

@@ -2,27 +2,26 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
+from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.kube.errors import ApiError
 from core.models import Cluster, LabRun
-from core.simulator.engine.lifecycle.status import cluster_status
 from core.teaching.labs.cel_context import mark
 from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.step import StepResult, StepStatus
 from core.teaching.labs.records import Record
-from core.teaching.labs.runner.actions import ActionContext, filled
+from core.teaching.labs.runner import actions
+from core.teaching.labs.runner.actions import ActionContext, Do, Words, filled
+from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.script import ACTIONS
+from core.teaching.labs.runner.script import is_action
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.setup_runner import SETTLE
 from core.teaching.labs.solutions.editor import Editor
-from core.teaching.labs.solutions.placeholders import NAMES, Seen, named
-from core.teaching.labs.solutions.terminal import Terminal
 from core.terminal.kubectl.manifest.resources import requests_for
 from core.terminal.workstation.shell_result import ShellResult
+from core.terminal.workstation.virtual_shell import VirtualShell
 
 SEED = 1
 NODES_READY, READING = 1.0, 60.0  # virtual seconds before and after the lab's objects are created
@@ -62,14 +61,14 @@ def create_cluster(lab: Lab, name: str = "") -> VirtualCluster:
     return cluster
 
 
-class Player:
-    """Opens the first step of a lab on `cluster`. `known` has the values of `let`. Call `close` afterward."""
+class Player(ActionContext):
+    """Opens the first step of a lab on `cluster`. Call `close` afterward."""
 
     def __init__(self, lab: Lab, cluster: VirtualCluster) -> None:
+        super().__init__(cluster, mark(cluster.look()), {})
         self.lab, self.cluster = lab, cluster
-        self.known: dict[str, Any] = {}
         self._session = VirtualSession(lab, cluster)
-        self._shell = Terminal(cluster.driver, cluster.clock)
+        self._shell = VirtualShell(cluster.driver, cluster.clock)
         self.editor = Editor(self._shell.client)
 
     def close(self) -> None:
@@ -84,33 +83,28 @@ class Player:
         self._session.refresh()
         return self._session
 
-    def look(self) -> Seen:
-        """Return what placeholders are chosen from."""
-        pods = [pod["metadata"]["name"] for pod in self.cluster.all("pods", "default")]
-        return Seen(cluster_status(self.cluster.cluster), pods, self.cluster.all("services", "default"))
+    def workstation(self) -> VirtualShell:
+        """Return the student's workstation, which is not that of the set-ups."""
+        return self._shell
+
+    def run_line(self, line: str, stdin: str) -> ShellResult:
+        """Run a line in the student's bash."""
+        return super().run_line(line, stdin) if self.is_current else self._shell.enter(line, stdin)
+
+    def substitute(self, line: str) -> str:
+        """A released solution has placeholders too."""
+        return with_names(filled(line, self.known), self.cluster.look)
 
     def execute(self, exchange: Exchange) -> ShellResult:
-        """Run one of COMMANDS or ACTIONS. Raises ScriptFailed if the set-up of a step fails."""
-        try:
-            line = " ".join(self._resolve(word) for word in filled(exchange.command, self.known).split(" "))
-            word, _, argument = line.partition(" ")
-            if word in COMMANDS:
-                return COMMANDS[word](self, argument.strip(), [filled(each, self.known) for each in exchange.given])
+        """Run a command. Raises ScriptFailed if the set-up of a step fails."""
+        if exchange.command.startswith("$ ") and not exchange.is_current:  # its input continues the line
+            exchange = replace(exchange, command="\n".join([exchange.command, *exchange.given]), given=[])
+        if is_action(exchange.command):
             session = self.session
             record = session.record(session.step)
             assert record is not None, "the current step has begun"
-            context = ActionContext(self.cluster, record.began, self.known)
-            return self.cluster.perform(replace(exchange, command=line), context)
-        except (ApiError, ValueError) as error:
-            return ShellResult(str(error), 1)
-
-    def _resolve(self, word: str) -> str:
-        if word not in NAMES:
-            return word
-        try:
-            return " ".join(named([word], self.look))
-        except (LookupError, StopIteration, TypeError):
-            raise ValueError(f"nothing in the cluster matches {word} now") from None
+            self.since = record.began
+        return self.cluster.perform(exchange, self, WORDS)
 
     def shell(self, line: str) -> ShellResult:
         """Run a line in the student's terminal. Cluster time passes while it waits."""
@@ -148,12 +142,6 @@ def _answer(player: Player, argument: str, given: list[str]) -> ShellResult:
     return ShellResult(describe(result), int(result.standing == StepStatus.WRONG))
 
 
-def _kubectl(player: Player, argument: str, given: list[str]) -> ShellResult:
-    if not given:
-        return player.shell(f"kubectl {argument}")
-    return player.shell("\n".join([f"kubectl {argument} <<'END-OF-INPUT'", *given, "END-OF-INPUT"]))
-
-
 def _facts(player: Player, argument: str, given: list[str]) -> ShellResult:
     lines = [
         f"{fact.question.name}: {'right' if fact.is_met else 'wrong'}: said {fact.said}; was {fact.was}"
@@ -163,7 +151,7 @@ def _facts(player: Player, argument: str, given: list[str]) -> ShellResult:
 
 
 def _members(player: Player, argument: str, given: list[str]) -> ShellResult:
-    etcd = player.look().status["etcd"]
+    etcd = player.cluster.look().status["etcd"]
     lines = [f"{member['name']}: {member['role'] or member['state']}" for member in etcd["members"]]
     return _printed("\n".join([*lines, etcd["say"]]))
 
@@ -181,13 +169,19 @@ COMMANDS: dict[str, Callable[[Player, str, list[str]], ShellResult]] = {
     "hint": lambda player, argument, given: _printed(player.session.hint()),
     "facts": _facts,
     "members": _members,
-    "kubectl": _kubectl,
-    "$": lambda player, argument, given: player.shell("\n".join([argument, *given])),
     "apply": lambda player, argument, given: _printed(player.editor.apply("\n".join(given))),
     "edit": lambda player, argument, given: _printed(player.editor.edit(argument)),
     "save": lambda player, argument, given: _printed(player.editor.save(given)),
 }
 """The first word of a command → a function of the player, the rest of the line and the input lines."""
 
-WORDS = (*COMMANDS, *sorted(ACTIONS))
-"""Every word with which a command of a solution can start."""
+
+def _own_command(word: str, argument: str, given: str) -> Do:
+    def do(player: ActionContext) -> ShellResult:
+        assert isinstance(player, Player)
+        return COMMANDS[word](player, player.substitute(argument), filled(given, player.known).splitlines())
+
+    return do
+
+
+WORDS: Words = {**actions.WORDS, **{word: partial(_own_command, word) for word in COMMANDS}}

@@ -13,7 +13,7 @@ from core.teaching.labs.parsing.fields import find_file, text_of
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.records import has_passed
 from core.teaching.labs.runner.jobs import Note
-from core.teaching.labs.runner.script import Script, read_script
+from core.teaching.labs.runner.script import Script, read_script, written_for
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, expect
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
 from core.teaching.labs.solutions.reasons import reasons
@@ -31,14 +31,11 @@ def has_solution(folder: Path) -> bool:
     return find_file(folder, SOLUTION).exists()
 
 
-def read_solution(folder: Path) -> Script:
+def read_solution(folder: Path, release: str = "") -> Script:
     """Parse the solution of a lab. Raises BadLab."""
     text = "\n".join(line.rstrip() for line in text_of(folder / SOLUTION).splitlines())
-    script, problems = read_script(SOLUTION, text), Problems()
-    for exchange in script.commands:
-        if (word := exchange.command.partition(" ")[0]) not in WORDS:
-            advice = f"start a shell command with `$ `, or choose from: {', '.join(WORDS)}"
-            problems.append(BadLab(SOLUTION, exchange.line, f"unknown command {word!r}; {advice}"))
+    with written_for(release):
+        script, problems = read_script(SOLUTION, text), Problems()
     for number, line in enumerate(text.splitlines(), 1):
         if re.match(r">\S", line):
             problems.append(BadLab(SOLUTION, number, "a command must start with `>` and a space"))
@@ -52,7 +49,7 @@ def prove(folder: Path) -> Iterator[Note]:
         lab = read_lab(folder)
         if not has_solution(folder):
             yield from _run_setups(lab)
-        elif needs_server(solution := read_solution(folder), lab.requires):
+        elif needs_server(solution := read_solution(folder, lab.release), lab.requires):
             yield Note(NEEDS_SERVER, False)
             yield from _run_setups(lab)
         else:
@@ -72,7 +69,7 @@ def _play(lab: Lab, script: Script) -> Iterator[Note]:
                 yield Note(f"playing step {place + 1} of {len(lab.steps)}: {lab.steps[place].title}", False)
             result = player.execute(exchange)
             try:
-                expect(SOLUTION, exchange, result, player.known)
+                expect(SOLUTION, exchange, result, player.known, WORDS)
             except ScriptFailed as error:
                 if exchange.expected and SOLUTION_OUTPUT.name in lab.beginning.leniencies:
                     yield Note(str(error), False)

@@ -15,7 +15,7 @@ from core.lib.impairments import BY_VERB
 from core.simulator.faults import VERBS
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.solutions.placeholders import Seen, named
+from core.teaching.labs.runner.placeholders import Seen, named
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.scenarios import transcript
 from tests.support.teaching.labs.hands import Mouse

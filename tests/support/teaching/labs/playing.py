@@ -2,12 +2,12 @@
 
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import Script
-from core.teaching.labs.demos.virtual import POLL, DemoCluster, VirtualDemo
+from core.teaching.labs.demos.virtual import POLL, DemoCluster, VirtualDemo, VirtualPlayback
 
 
 def shown(script: Script) -> tuple[Playback, DemoCluster]:
     demo = VirtualDemo(script)
-    return Playback(demo.playback.row, script, demo.driver), demo.driver
+    return VirtualPlayback(demo.playback.row, script, demo.driver), demo.driver
 
 
 def settle(play: Playback, driver: DemoCluster) -> None:

@@ -3,9 +3,9 @@
 from core.models import Cluster
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.model.lab import Beginning
+from core.teaching.labs.runner.placeholders import named, seen_in
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runs.submissions import create_submission
-from core.teaching.labs.solutions.placeholders import named
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.scenarios import commands
@@ -35,13 +35,13 @@ class Desk(commands.Stage):
         return self.player.session
 
     def look(self):
-        return self.player.look()
+        return seen_in(self.player.cluster.look())
 
 
 def execute(desk, words, given):
     if words[0] == "begin":
         return begin(desk, [], "")
-    if words[0] in WORDS:
+    if words[0] in (*WORDS, "kubectl"):
         return desk.player.execute(Exchange(1, " ".join(words), given.splitlines(), [])).output
     return commands.execute(desk, named(words, desk.look), given)
 

@@ -36,12 +36,18 @@ def capture(demo: VirtualDemo, languages: Sequence[str]) -> Iterator[dict[str, S
     """Play the demo, and yield each scene in all languages. The cluster's start is left out. Raises DemoFailed."""
     play, recorders = demo.playback, [_Recorder(demo, code) for code in languages]
     began = last = 0.0
-    for is_final in demo.steps():
-        number = play.row.act
-        if number and (is_final or demo.wall_seconds - last >= FRAME_GAP * (last - began)):
+
+    def record_motion(is_final: bool = False) -> None:
+        nonlocal last
+        if play.row.act and (is_final or demo.wall_seconds - last >= FRAME_GAP * (last - began)):
             last = demo.wall_seconds
             for recorder in recorders:
-                recorder.record_motion(number)
+                recorder.record_motion(play.row.act)
+
+    demo.on_wait = record_motion
+    for is_final in demo.steps():
+        number = play.row.act
+        record_motion(is_final)
         if not is_final:
             continue
         scenes = {recorder.language: recorder.end_scene(number) for recorder in recorders}

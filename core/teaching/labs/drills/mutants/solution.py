@@ -15,7 +15,7 @@ from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
-WAIT = re.compile(r"(run|within|let) ")
+WAIT = re.compile(r"(run|within|let) |settle$")
 READ_ONLY = re.compile(
     r"\s*(?:ssh \S+ )?(?:sudo )?(?:sleep|cat|ls|grep|head|tail|jq|journalctl|systemctl status"
     r"|kubeadm (?:upgrade plan|certs check-expiration)"

@@ -12,7 +12,7 @@ from core.teaching.labs.drills.saving.files import Draft
 from core.teaching.labs.drills.saving.suggestions import exceptions, health_suggestions
 from core.teaching.labs.drills.steps import OTHERS_MIN
 from core.teaching.labs.parsing.variants import VARIABLE
-from core.teaching.labs.runner.virtual_cluster import ABSENT
+from core.teaching.labs.runner.comparison import ABSENT
 
 TITLE_MAX, LINE_MAX, TEXT_MAX = 80, 500, 5000  # characters
 

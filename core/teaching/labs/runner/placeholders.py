@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from core.analysis.readmodel.cluster_view import ClusterView
+
 Status = dict[str, Any]
 
 
@@ -40,3 +42,21 @@ def named(words: list[str], look: Callable[[], Seen]) -> list[str]:
         return words
     seen = look()
     return " ".join(NAMES[word](seen) if word in NAMES else word for word in words).split()
+
+
+def seen_in(view: ClusterView) -> Seen:
+    """Return what placeholders are chosen from."""
+    pods = [pod["metadata"]["name"] for pod in view.objects.all("pods", "default")]
+    return Seen(view.status, pods, view.objects.all("services", "default"))
+
+
+def with_names(line: str, look: Callable[[], ClusterView]) -> str:
+    """Replace the placeholders in a line. Raises ValueError if nothing matches one."""
+
+    def resolve(word: str) -> str:
+        try:
+            return " ".join(named([word], lambda: seen_in(look())))
+        except (LookupError, StopIteration, TypeError):
+            raise ValueError(f"nothing in the cluster matches {word} now") from None
+
+    return " ".join(map(resolve, line.split(" ")))

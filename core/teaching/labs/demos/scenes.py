@@ -1,0 +1,163 @@
+"""Runs the lines of a demo's scenes, and stores the result of each. The caller has claimed the run."""
+
+from dataclasses import asdict
+from typing import Any
+
+import orjson
+
+from core.lib.language import noted
+from core.models import Cluster, DemoRun
+from core.models.labs import COMPLETED
+from core.simulator.engine.clock import wall_time
+from core.teaching.labs.cel_context import Mark, mark
+from core.teaching.labs.demos import detours
+from core.teaching.labs.demos.commands import DEMO_WORDS
+from core.teaching.labs.demos.run_state import RunState
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.shell_state import restore_shell, save_shell
+from core.teaching.labs.runner.actions import (
+    ActionContext,
+    ActionFailed,
+    ActionPending,
+    ScriptAction,
+    filled,
+    unexpected,
+)
+from core.teaching.labs.runner.cluster_driver import DECLINES, ClusterDriver
+from core.teaching.labs.runner.scenario import Exchange
+from core.terminal.workstation.shell_result import ShellResult
+from core.terminal.workstation.task_files import decode_files, encode_files
+
+STORED_MAX = 20_000  # characters of a command's output
+
+WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
+NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
+
+
+class Interrupted(Exception):
+    """The presenter has asked for something else, or another process has claimed the run."""
+
+
+class ScenePlayer(RunState):
+    """`driver` applies the actions. In a check, wrong output stops a scene; before an audience, it is a warning."""
+
+    is_check = False
+
+    def __init__(self, row: DemoRun, script: Script, driver: ClusterDriver) -> None:
+        super().__init__(row, script)
+        self.driver = driver
+
+    def _begin_next(self, record: dict[str, Any]) -> None:
+        was_held, number = self.record().get("held"), self.row.act + 1
+        records = {**self.row.acts, str(number): {"seen": detours.position(self.driver.cluster), **record}}
+        if number == len(self.script.acts) - 1:
+            records[COMPLETED] = {}
+        if self.script.acts[number].needs_clock and (was_held or self.hold_delay is not None):
+            self._resume(number)
+        self._move(act=number, line=0, waits=None, problem="", acts=records, is_off_script=False)
+
+    def _advance(self) -> None:
+        """Run the scene's actions until one has to wait."""
+        while self.is_playing and self._next():
+            pass
+        if self.is_about_to_hold and (not self.hold_delay or self.driver.now() >= self._since().time + self.hold_delay):
+            self._hold()
+
+    def _hold(self) -> None:
+        self.driver.pace(0)
+        self._note(held=self.driver.now())
+
+    def _resume(self, scene: int) -> None:
+        """Give the clock the speed that it has at the start of `scene`."""
+        speed = self.script.speed_before(scene)
+        self.driver.pace(Cluster.read(self.row.cluster_id).speed if speed is None else speed)
+
+    def _next(self) -> bool:
+        """Try the next action, and return whether it has finished. A failed action remains the current one."""
+        action, now = self.action, self.driver.now()
+        assert action is not None, "the scene is playing"
+        since = mark(self.driver.look()) if action.turns else self._since()
+        context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
+        context.is_current = self.script.is_current
+        context.commands = "\n".join(line for line, _, _ in self.commands)
+        line, record = filled(action.typed, context.known), dict(self.record())
+        try:
+            if action.turns:
+                line = context.substitute(action.typed)
+                self._note(running=[[line, ""]])
+            result = self._attempt(action, context, record)
+            _check_storable(context.known)
+            output, problem = result.output, self._judge(action, result, context, record)
+        except ActionPending:
+            self._move(waits=self.row.waits or now)
+            return False
+        except (ActionFailed, ValueError) as error:
+            output = problem = str(error)
+        record["said"] = [*self.said, [line, output.rstrip("\n")[:STORED_MAX].replace("\0", "")]]
+        if action.turns:
+            record["seen"] = detours.position(self.driver.cluster)
+        progress = {} if problem else {"line": self.row.line + 1, "waits": None, "known": context.known}
+        self._move(**progress, problem=problem, since=asdict(since), acts={**self.row.acts, str(self.row.act): record})
+        return not problem
+
+    def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
+        """Add the workstation to `record` if the action changes it."""
+        if action.word not in ("$", "file", "kubectl"):
+            return action.attempt(context)
+        self.driver.reset_workstation(decode_files(self.row.files()))
+        try:
+            restore_shell(context, self.row.latest("shell"))
+            result = action.attempt(context)
+            state = {"files": encode_files(self.driver.home_files())}
+            if context.is_current:
+                state["shell"] = save_shell(context)
+        finally:
+            self.driver.reset_workstation({})
+        record.update({name: value for name, value in state.items() if value != self.row.latest(name)})
+        return result
+
+    def _judge(self, action: ScriptAction, result: ShellResult, context: ActionContext, record: dict[str, Any]) -> str:
+        """Return why the scene has to stop, or else add any warning to `record`."""
+        exchange = Exchange(action.line, action.typed, [], action.said.splitlines(), is_current=True)
+        message = unexpected(exchange, result, context.known, DEMO_WORDS)
+        is_serious = self.is_check or result.status
+        if context.is_current and is_serious:
+            return message
+        if not context.is_current and (problem := _released_problem(action, result)):
+            return problem
+        if message and action.turns and (context.is_current or is_serious):
+            record["warnings"] = [*record.get("warnings", ()), [action.line, message]]
+        return ""
+
+    def _since(self) -> Mark:
+        """Return the position of the script's last change, or the current position if it has made none."""
+        if not self.row.since:
+            self._move(since=asdict(mark(self.driver.look())))
+        return Mark(**self.row.since)
+
+    def _note(self, **values: Any) -> None:
+        self._move(acts={**self.row.acts, str(self.row.act): self.record() | values})
+
+    def _move(self, **changes: Any) -> None:
+        """Update the row, and renew the claim. Raises Interrupted if another process has written it."""
+        now = wall_time()
+        changes["claimed"] = now if now != self.row.claimed else now + 0.001
+        if not DemoRun.objects.filter(pk=self.row.pk, claimed=self.row.claimed).update(**changes):
+            raise Interrupted
+        for name, value in changes.items():
+            setattr(self.row, name, value)
+
+
+def _released_problem(action: ScriptAction, result: ShellResult) -> str:
+    """A released script lets a command fail if it has any expected output. After `Error`, kubectl has to fail."""
+    if result.status and not action.said:
+        return result.output.strip() or f"exit status {result.status}"
+    has_to_fail = action.word != "$" and action.said.startswith(DECLINES)
+    return WENT_THROUGH.format(typed=action.typed) if has_to_fail and not result.status else ""
+
+
+def _check_storable(known: dict[str, Any]) -> None:
+    try:
+        orjson.dumps(known)
+    except TypeError:
+        raise ActionFailed(NOT_STORABLE) from None
