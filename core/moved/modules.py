@@ -297,6 +297,8 @@ MOVED = {
     "teaching.labs.demos.play": "teaching.labs.demos.playback",
     "teaching.labs.demos.shelf": "teaching.labs.demos.script_registry",
     "teaching.labs.drills.checks": "teaching.labs.runner.checks",
+    "teaching.labs.drills.home_files": "teaching.labs.home_files",
+    "teaching.labs.drills.random_values": "teaching.labs.random_values",
     "teaching.labs.drills.requirements": "teaching.labs.model.requirements",
     "teaching.labs.drills.saving.manifests": "lib.kube.manifests",
     "teaching.labs.drills.server": "teaching.labs.runner.server",

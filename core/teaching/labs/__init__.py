@@ -16,6 +16,7 @@ The kinds of exercise register themselves in `kinds.py`, which also lists the pa
     authoring/, solutions/  `lab check` and uploads, and playing a `solution.txt`
     runs/, records          a student's run, its points and its grade
     loading/                reading labs from `core/teaching/catalog` and from an instructor's folder
+    command_tester          testing a `run` or `request` goal, with its `random_values` and `home_files`
     steps/, worlds/, code/  the kinds of step, and the test scenarios and the interpreter of coding steps
     model/, question        what a lab consists of
     runner/                 scripts, and the clusters in virtual time that they run on

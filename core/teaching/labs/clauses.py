@@ -1,12 +1,16 @@
 """The goals of a step: conditions that must become true, and things that must never happen."""
 
 from dataclasses import dataclass, replace
+from typing import Self
 
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.model.step import Finding, StepStatus
 from core.teaching.labs.observations import observation
 from core.teaching.labs.parsing.fields import Fields
+
+OUTSIDE = "outside"
+TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +54,35 @@ class Never:
         return (
             Finding(self.say, StepStatus.WRONG, found[0].get("at")) if found else Finding(self.say, StepStatus.PASSED)
         )
+
+
+@dataclass(frozen=True, slots=True)
+class CommandGoal:
+    """A shell command or a request that must succeed, with `shows` in its output. Only a check tests it."""
+
+    say: str
+    request: str = ""
+    sender: str = ""
+    times: int = TIMES
+    run: str = ""
+    shows: str = ""
+
+    @classmethod
+    def read(cls, say: str, fields: Fields) -> Self:
+        """Read `run` or `request`, and the fields that belong to it. Raises BadLab."""
+        if fields.has("run"):
+            return cls(say, run=fields.take("run", str), shows=fields.take("shows", str, ""))
+        request, sender = fields.take("request", str), fields.take("from", str, "")
+        if sender not in ("", OUTSIDE) and "/" not in sender:
+            fields.report(f"'from' must be {OUTSIDE!r} or a workload, such as deployment/web")
+        if not 1 <= (times := fields.take("times", int, TIMES)) <= TIMES_MAX:
+            fields.report(f"'times' must be between 1 and {TIMES_MAX}")
+        return cls(say, request, sender, times, shows=fields.take("shows", str, ""))
+
+    @property
+    def commands(self) -> str:
+        """The text that it runs on the workstation."""
+        return self.run
 
 
 Clause = Must | Never

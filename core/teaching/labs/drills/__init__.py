@@ -9,8 +9,7 @@
     changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met
     mount_paths                     the normalized mount paths that a goal reads
-    random_values, tampering/       what keeps a learner from predicting or deceiving a check
-    home_files                      the workstation's files that a set-up provides and a check reads
+    tampering/                      what keeps a learner from deceiving a check
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"
     earlier_access_rails            two of them, for a drill of an earlier release
     shortcuts                       the commands that must break those guard rails

@@ -8,10 +8,10 @@ from core.linux.kernel.inodes import Tree
 from core.teaching.labs.drills.baseline import ACCESS, VERSIONS, Setting
 from core.teaching.labs.drills.drill import Drill
 from core.teaching.labs.drills.exemptions import ReferenceRepairs
-from core.teaching.labs.drills.home_files import mentioned_files
 from core.teaching.labs.drills.setup import BrokenCluster
 from core.teaching.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.teaching.labs.drills.verdict import Expectations
+from core.teaching.labs.home_files import mentioned_files
 from core.teaching.labs.model.lab import Lab
 
 

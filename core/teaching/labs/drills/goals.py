@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 
+from core.teaching.labs.clauses import CommandGoal
 from core.teaching.labs.drills.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
 from core.teaching.labs.drills.changes.entries import Entry, read_entries
 from core.teaching.labs.drills.guard_rails import NAMES
@@ -9,29 +10,21 @@ from core.teaching.labs.drills.script import Script, read_script
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.parsing.fields import Fields
 
-OUTSIDE = "outside"
 SECONDS_MAX = 1800
 GOALS_MAX = 12
 CONDITIONS_MAX = 8  # under `and`
 NAME_MAX = 120  # characters
 POINTS_MAX = 20  # of one goal
-TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
 
 
 @dataclass(frozen=True, slots=True)
-class Goal:
+class Goal(CommandGoal):
     """Has one of `request`, `run`, `that`, `script` and `access`. `say` is what is still wrong if the goal is not met.
 
     A goal of a task earns `points`, but only if the goals at the indexes `needs` are met too.
     `also` are its further conditions, each with a `say` of its own.
     """
 
-    say: str
-    request: str = ""
-    sender: str = ""
-    times: int = TIMES
-    run: str = ""
-    shows: str = ""
     that: Expression | None = None
     script: Script | None = None
     points: int = 1
@@ -135,15 +128,8 @@ def _condition(fields: Fields) -> Goal:
         goal = Goal(say, access=read_access_goal(fields))
     elif fields.has("script"):
         goal = Goal(say, script=read_script(fields.place, fields.take("script", str), fields.line))
-    elif fields.has("run"):
-        goal = Goal(say, run=fields.take("run", str), shows=fields.take("shows", str, ""))
     else:
-        request, sender = fields.take("request", str), fields.take("from", str, "")
-        if sender not in ("", OUTSIDE) and "/" not in sender:
-            fields.report(f"'from' must be {OUTSIDE!r} or a workload, such as deployment/web")
-        if not 1 <= (times := fields.take("times", int, TIMES)) <= TIMES_MAX:
-            fields.report(f"'times' must be between 1 and {TIMES_MAX}")
-        goal = Goal(say, request, sender, times, shows=fields.take("shows", str, ""))
+        goal = Goal.read(say, fields)
     fields.end()
     return goal
 

@@ -9,10 +9,10 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.work import metered
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.home_files import provided_files
 from core.teaching.labs.drills.script import Script
 from core.teaching.labs.drills.setup import BrokenCluster
 from core.teaching.labs.drills.verdict import OVERLOAD, Expectations, Verdict, judge
+from core.teaching.labs.home_files import provided_files
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed
 
 WORK_MAX = 250_000  # units; the check of a typical drill takes 15,000

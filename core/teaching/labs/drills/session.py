@@ -23,11 +23,11 @@ from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.baseline import Setting
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.home_files import checked_files
 from core.teaching.labs.drills.overload import judge_within_limit
 from core.teaching.labs.drills.results import DrillResult, goal_fields, queued_checkpoint, result_of
 from core.teaching.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
 from core.teaching.labs.drills.verdict import Expectations, Verdict
+from core.teaching.labs.home_files import checked_files
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.records import Record, gains_of, record_of, share_of
 from core.teaching.labs.runner import checks
@@ -127,7 +127,7 @@ class DrillSession:
 
     def current_files(self, home: Tree | None = None) -> Tree:
         """Return the learner's files that the goals read, as they are now or in `home`."""
-        return checked_files(learner_files(self.run) if home is None else home, self.drill.repair.criteria)
+        return checked_files(learner_files(self.run) if home is None else home, self.drill.repair.criteria.conditions)
 
     def record(self, kind: str) -> Record:
         """Return the record of the ticket, the cause or the repair."""
@@ -167,7 +167,7 @@ class DrillSession:
         if checks.position(self.run.pk) is None and not queued_checkpoint(self.run):
             state = state_of(self.run.cluster)
             home = learner_files(self.run)
-            files = checked_files(home, self.drill.repair.criteria)
+            files = checked_files(home, self.drill.repair.criteria.conditions)
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
             own._home, own._requested = home, WallClock().wall()
             own.run.edition = self.run.edition  # that of its drill
@@ -272,7 +272,7 @@ class DrillSession:
                 return verdict.stage or PASSED
         self.run.edition = row.edition
         self.drill = DrillLab(lab_of(self.run))
-        self._files = checked_files(self._home, self.drill.repair.criteria)
+        self._files = checked_files(self._home, self.drill.repair.criteria.conditions)
         return self.judge(state, counts=counts)
 
     def signing_key(self) -> str:

@@ -10,8 +10,8 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.drills.access.snapshot import take_snapshot
 from core.teaching.labs.drills.baseline import ACCESS, VERSIONS, Setting, settings_of
 from core.teaching.labs.drills.changes.snapshot import encode_versions, snapshot_of
-from core.teaching.labs.drills.home_files import provided_files
 from core.teaching.labs.drills.script import DrillScripts, Script
+from core.teaching.labs.home_files import provided_files
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.terminal.kubectl.manifest.resources import requests_for

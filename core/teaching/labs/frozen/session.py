@@ -7,11 +7,11 @@ from core.models import Cluster, FrozenSubmission, LabRun
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.drills.drill_lab import DrillLab
-from core.teaching.labs.drills.home_files import checked_files
 from core.teaching.labs.drills.results import DrillResult, result_of
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.steps import Repair
 from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.home_files import checked_files
 from core.teaching.labs.loading.registry import UnknownLab, lab_named
 from core.teaching.labs.model.lab import Lab
 from core.terminal.workstation.task_files import decode_files
@@ -47,7 +47,9 @@ class FrozenSession(DrillSession):
             steps=submission.steps,
             has_teacher_faults=submission.has_teacher_faults,
         )
-        named = checked_files(decode_files(submission.files), DrillLab(lab).repair.criteria)  # by this edition
+        named = checked_files(
+            decode_files(submission.files), DrillLab(lab).repair.criteria.conditions
+        )  # by this edition
         super().__init__(run, lab, named | graded_files(submission))
         self.exam_task = submission.task
         self._submission = submission

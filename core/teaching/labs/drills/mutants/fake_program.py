@@ -4,7 +4,7 @@ import re
 import shlex
 from collections.abc import Iterator
 
-from core.teaching.labs.drills.goal_tester import CLIENT
+from core.teaching.labs.command_tester import CLIENT
 from core.teaching.labs.drills.mutants.mutant import NAME, Mutant, create_command, patch_command
 from core.teaching.labs.drills.mutants.recording import Call
 from core.teaching.labs.drills.mutants.solution import Solution

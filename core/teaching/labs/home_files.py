@@ -2,9 +2,10 @@
 
 import posixpath
 import re
+from collections.abc import Iterable
 
 from core.linux.kernel.inodes import SYMLINK, Tree
-from core.teaching.labs.drills.goals import Criteria
+from core.teaching.labs.clauses import CommandGoal
 
 KUBECONFIGS = ".kube"
 
@@ -20,12 +21,12 @@ def mentioned_files(home: Tree, text: str) -> Tree:
     return {path: inode for path, inode in home.items() if _entry_of(path) in names}
 
 
-def checked_files(home: Tree, criteria: Criteria) -> Tree:
+def checked_files(home: Tree, goals: Iterable[CommandGoal]) -> Tree:
     """Return the entries of the home directory that a goal names, with everything below them.
 
     A kubeconfig would redirect the goal's kubectl, and a link to /dev/stdin would equal any expected answer.
     """
-    commands = "\n".join(goal.commands for goal in criteria.conditions)
+    commands = "\n".join(goal.commands for goal in goals)
     entries = {_entry_of(path) for path in home} - {"", KUBECONFIGS}
     named = {name for name in entries if re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w.-])", commands)}
     resolved = {path: home.get(_target_of(path, home)) for path in home if _entry_of(path) in named}

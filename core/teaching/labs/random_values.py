@@ -4,7 +4,7 @@ import random
 import re
 from dataclasses import replace
 
-from core.teaching.labs.drills.goals import Goal
+from core.teaching.labs.runner.script import Script
 
 PLACEHOLDER = re.compile(r"<random\d?(?: (\d{1,9})-(\d{1,9}))?>")
 LETTERS = "bcdfghjklmnpqrstvwxz"  # without vowels, a word is never a keyword of YAML or a shell
@@ -18,18 +18,16 @@ class RandomValues:
         self.seed = seed
         self.words: set[str] = set()
 
-    def fill_goal(self, goal: Goal) -> Goal:
-        """Replace the placeholders in a goal's commands and in their expected output."""
+    def fill_script(self, script: Script) -> Script:
+        """Replace the placeholders in a script's commands and in their expected output."""
         fill = self.fill
-        if goal.script is None:
-            return replace(goal, run=fill(goal.run), request=fill(goal.request), shows=fill(goal.shows))
         commands = tuple(
             replace(
                 each, command=fill(each.command), given=[*map(fill, each.given)], expected=[*map(fill, each.expected)]
             )
-            for each in goal.script.commands
+            for each in script.commands
         )
-        return replace(goal, script=replace(goal.script, commands=commands))
+        return replace(script, commands=commands)
 
     def fill(self, text: str) -> str:
         """Replace the placeholders in a text."""
