@@ -56,6 +56,7 @@ class CelContext:
     is_invariant  whether the expression is a `never` goal
     draw          which fault of a diagnose step this is, from 0
     inputs        collects what the expressions read
+    checked       what the last check found for each command goal, as in `Record.reasons`; None if it passed the step
     """
 
     view: ClusterView
@@ -66,6 +67,7 @@ class CelContext:
     is_invariant: bool = False
     draw: int = 0
     inputs: Inputs = field(default_factory=Inputs)
+    checked: Mapping[str, list[Any]] | None = field(default_factory=dict)
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""

@@ -1,5 +1,6 @@
 """The goals of a step: conditions that must become true, and things that must never happen."""
 
+import re
 from dataclasses import dataclass, replace
 from typing import Self
 
@@ -85,14 +86,33 @@ class CommandGoal:
         return self.run
 
 
-Clause = Must | Never
+@dataclass(frozen=True, slots=True)
+class CheckedGoal(CommandGoal):
+    """A command goal of a lab's step. `key` is its index there."""
+
+    key: str = ""
+
+    def check(self, context: CelContext) -> Finding:
+        """Return what the last check found."""
+        is_met, output = (True, "") if context.checked is None else context.checked.get(self.key, (False, ""))
+        return Finding(self.say, StepStatus.PASSED if is_met else StepStatus.OPEN, output=output)
 
 
-def read_clause(fields: Fields) -> Clause:
-    """`say`, and either `never` or `that` with an optional `unreachable`. Raises BadLab."""
+Clause = Must | Never | CheckedGoal
+
+
+def read_clause(fields: Fields, index: int = 0) -> Clause:
+    """`say`, and one of `never`, `run`, `request`, and `that` with an optional `unreachable`. Raises BadLab."""
     say = fields.take("say", str)
     clause: Clause
-    if fields.has("never"):
+    if fields.has("run") or fields.has("request"):
+        count = sum(map(fields.has, ("that", "never", "run", "request")))
+        clause = replace(CheckedGoal.read(say, fields), key=str(index))
+        if count > 1 or not (clause.run or clause.request).strip():
+            raise fields.wrong("a goal needs exactly one of 'that', 'never', 'run' and 'request', with a value")
+        if missing := re.search(r"(?:^|[\n;&|(]) *(helm|git) ", clause.run):
+            fields.report(f"a check cannot run {missing[1]}; test its result with kubectl", "run")
+    elif fields.has("never"):
         clause = Never(say, fields.expression("never"))
     else:
         that = fields.expression("that")

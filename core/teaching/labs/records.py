@@ -25,10 +25,12 @@ class Record:
     offered  of a drill's diagnosis: the objects to choose from
     follows_repair  of a drill's diagnosis: its choices are hidden until the repair has passed or is abandoned
     is_abandoned    of a drill's repair: the learner has given it up to see those choices
-    verdict  of a drill's repair: the stage of the last check, followed by its problems
+    verdict  of a drill's repair: the stage of the last check, followed by its problems;
+             of a lab's step: not empty while the last check has no result
     met      of a drill's repair: whether each goal earned its points in the last check
     failures of a drill's repair: the index of each failed goal → a list that starts with the stage
-    reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence
+    reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence;
+             of a lab's step: the key of each command goal → whether the last check found it met, and a sentence
     notes    of a drill's repair: the harmless leftovers that the last check has found
     baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
     earned   of a task's goals: the points of the best check, of `maximum`

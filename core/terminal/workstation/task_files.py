@@ -123,7 +123,7 @@ def _home_of(run: LabRun) -> int | None:
         return exam_home.pk
     if (work := AssignmentWork.owning(run.cluster_id)) is not None:
         return existing_home(work)
-    attached = Home.objects.filter(pk=run.steps[TICKET].get("home"), exam=None).first()
+    attached = Home.objects.filter(pk=run.steps.get(TICKET, {}).get("home"), exam=None).first()
     return attached.pk if attached else home_of_user(run.cluster.owner)
 
 

@@ -54,7 +54,7 @@ def _lab_report(submission: FrozenSubmission, lab: Lab, findings: Findings) -> J
             continue
         verdict = _step_verdict(submission, lab, step)
         goals = findings.get(step.id) or _stored_findings(step, is_met=verdict["met"])
-        verdict["goals"] = [_goal(say(each.say), each.standing, retold(each.reason)) for each in goals]
+        verdict["goals"] = [_goal(say(each.say), each.standing, retold(each.reason or each.output)) for each in goals]
         verdicts.append(verdict | {"text": say(step.text)})
     return {"title": say(lab.title), "verdicts": verdicts}
 

@@ -53,6 +53,7 @@ class Finding:
     told: tuple[TraceLine, ...] = ()
     reason: str = field(default="", compare=False)
     is_for_author: bool = False  # it can quote the lab's source, so the students of a class do not see it
+    output: str = ""  # a `noted` sentence about what a command or a request returned in the last check
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,9 +19,11 @@ from core.teaching.labs.model.step import StepResult
 from core.teaching.labs.pages.feedback import Measurement, measurements, with_useful_reasons
 from core.teaching.labs.pages.page import page_of
 from core.teaching.labs.records import Fact
+from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.lab_run import LabSession, is_revealed
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps import Predict
+from core.teaching.labs.steps.act import command_goals
 
 ANNOUNCED_MAX = 5  # actions
 RUNS_MAX = 1024  # in the cache
@@ -38,14 +40,21 @@ class StepState:
     facts: list[Fact]
     teacher_faults: list[str]
     measurements: tuple[Measurement, ...] = ()
+    check_position: int | None = None
 
 
 def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
     panel = page_of(session.lab).panel(session)
+    position = None
+    if command_goals(session.step):
+        position = checks.position(session.run.pk)
+        if not session.is_read_only:
+            session.run.refresh_from_db(fields=["steps"])  # a check may just have ended
+        session.inputs.is_volatile |= position is not None or bool(session.run.steps[session.step.id].get("verdict"))
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
     verdict = with_useful_reasons(session, verdict)
-    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict))
+    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position)
 
 
 def announced_faults(session: LabSession) -> list[str]:

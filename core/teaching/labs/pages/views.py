@@ -47,13 +47,14 @@ from core.teaching.labs.parsing.pictures import picture_urls
 from core.teaching.labs.parsing.text import html
 from core.teaching.labs.records import Fact, has_passed
 from core.teaching.labs.runner import jobs
-from core.teaching.labs.runs import submissions
+from core.teaching.labs.runs import goal_checks, submissions
 from core.teaching.labs.runs.first_try import first_try_of
 from core.teaching.labs.runs.lab_run import CheckpointGone, LabSession
 from core.teaching.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
 from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
 from core.teaching.labs.steps import Diagnose
+from core.teaching.labs.steps.act import command_goals
 from core.web.common.access import staff
 from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.found import cluster_named
@@ -272,7 +273,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     question = getattr(session.step, "question", None)
     say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
-    if any(step.setup for step in session.lab.steps):
+    if any(step.setup or command_goals(step) for step in session.lab.steps):
         jobs.prepare()
     return {
         "cluster": session.run.cluster,
@@ -283,6 +284,8 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "hidden_controls": _hidden_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
         "measurements": state.measurements,
+        "can_check": session.can_check,
+        "check_position": state.check_position,
         "record": record,
         "game_day": state.panel,
         "question": question,
@@ -388,6 +391,7 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
     "to": _to,
     "hint": lambda session, _: session.hint(),
     "over": lambda session, _: session.start_over(),
+    "check": lambda session, _: goal_checks.request_check(session),
 }
 """The student's actions, by the last segment of their URL."""
 

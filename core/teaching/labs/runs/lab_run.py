@@ -34,6 +34,7 @@ from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.result import hidden_parts
 from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
+from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.steps.broken import broken_result
 from core.teaching.labs.steps.order import Arrange
 
@@ -113,9 +114,6 @@ class LabSession:
         self.inputs.is_volatile |= type(self.step) not in EXPRESSION_STEPS
         if (result := self._without_judging(record)) is not None:
             return result
-        if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
-            self._veil()
-            return self.step.blocked(self.lab.title_of(self.step.after))
         context = self.cel_context(self.run.step, self.cluster_view)
         try:
             verdict = self.step.judge(context, record.given)
@@ -129,13 +127,13 @@ class LabSession:
                 return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
             if not record.has_earlier_pass:
                 record = replace(record, gains=[[earned, 1.0]])
-            self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self._here(), sent=context.sent))
+            self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self.here(), sent=context.sent))
             self.lock_predictions()
         self._veil()
         return verdict
 
     def _without_judging(self, record: Record) -> StepResult | None:
-        """Return the result of a step whose own set-up has failed, or whose goals a later set-up could meet or break."""
+        """Return the result of a step that is blocked by its failed set-up, by a later set-up or by an earlier step."""
         if self.step.setup and record.setup_error:
             details = [] if self.step.setup.is_hidden else [SETUP_ERROR.format(problem=record.setup_error)]
             return StepResult(StepStatus.OPEN, tuple(Finding(say, StepStatus.WRONG) for say in (NOT_SET_UP, *details)))
@@ -143,7 +141,16 @@ class LabSession:
         if isinstance(self.step, ActStep | Diagnose) and any(setup_runner.is_applied(self.run, each) for each in later):
             is_passed = record.passed is not None
             return StepResult.over(() if is_passed else (Finding(CHANGED_LATER, StepStatus.OPEN),))
+        if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
+            self._veil()
+            return self.step.blocked(self.lab.title_of(self.step.after))
         return None
+
+    @property
+    def can_check(self) -> bool:
+        """Whether a check could pass the step."""
+        is_needed = bool(command_goals(self.step)) and self._own().passed is None
+        return is_needed and not self.is_read_only and self._without_judging(self._own()) is None
 
     def answer(self, text: str) -> StepResult:
         """Store an answer and judge the step. Raises BadAnswer."""
@@ -275,7 +282,7 @@ class LabSession:
                 self.refresh()
                 context = self.cel_context(place, self.cluster_view)
                 self._keep(
-                    step, replace(record, truth=step.question.known(context), judged=self._here(), sent=context.sent)
+                    step, replace(record, truth=step.question.known(context), judged=self.here(), sent=context.sent)
                 )
 
     def _has_gone_on(self, place: int, record: Record) -> bool:
@@ -302,7 +309,7 @@ class LabSession:
         assert record is not None, "a step where somebody is has begun"
         return record
 
-    def _here(self) -> Mark:
+    def here(self) -> Mark:
         """Return the current position in the history, which includes everything that was just read."""
         row = Cluster.read(self.run.cluster.pk)
         return Mark(self.cluster_view.now, row.revision, row.journal_seq)
@@ -316,7 +323,8 @@ class LabSession:
                 answers[question.name] = kept.given
         first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
         teacher = self.teacher_faults(view)
-        return CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
+        context = CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
+        return replace(context, checked=first.reasons if first.passed is None else None)
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""

@@ -1,12 +1,15 @@
 """Performs the commands of a solution as a student would, on a cluster in virtual time."""
 
+import operator
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import Cluster, LabRun
 from core.teaching.labs.cel_context import mark
+from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.step import StepResult, StepStatus
 from core.teaching.labs.records import Record
@@ -16,6 +19,7 @@ from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import is_action
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
+from core.teaching.labs.runs.goal_checks import StepCheck
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.setup_runner import SETTLE
 from core.teaching.labs.solutions.editor import Editor
@@ -33,8 +37,16 @@ class VirtualSession(LabSession):
     """A lab run that only moves forward, and runs set-ups in its own cluster. A failed one raises ScriptFailed."""
 
     def __init__(self, lab: Lab, cluster: VirtualCluster) -> None:
-        self._cluster = cluster
+        self._cluster, self.home_files = cluster, cluster.home_files
         super().__init__(LabRun.objects.create(cluster=cluster.cluster, lab=lab.name), lab, self._view)
+
+    def judge(self) -> StepResult:
+        """Check the step first, if it has command goals."""
+        if self.can_check:
+            with suppress(BadExpression):  # the result reports it
+                StepCheck(self, self._cluster.state(), self.home_files()).finish(operator.call)
+            self.run.refresh_from_db(fields=["steps"])
+        return super().judge()
 
     def _view(self, cluster: Cluster) -> ClusterView:
         return replace(ClusterView.for_judging(cluster), now=self._cluster.now())
@@ -69,6 +81,7 @@ class Player(ActionContext):
         self.lab, self.cluster = lab, cluster
         self._session = VirtualSession(lab, cluster)
         self._shell = VirtualShell(cluster.driver, cluster.clock)
+        self._session.home_files = self._shell.home.files
         self.editor = Editor(self._shell.client)
 
     def close(self) -> None:

@@ -6,6 +6,7 @@ from core.teaching.labs.clauses import Must
 from core.teaching.labs.expressions import BadExpression, Expression, NotYet
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
+from core.teaching.labs.steps.act import command_goals
 
 
 def reasons(session: LabSession, place: int) -> Iterator[str]:
@@ -15,6 +16,7 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     expressions: list[Expression] = []
     if isinstance(step, ActStep):
         expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
+        yield from (f"{goal.say} {output}" for goal in command_goals(step) if (output := goal.check(context).output))
     elif question:
         expressions = [each for each in (question.when, question.truth) if each]
     for expression in expressions:

@@ -5,11 +5,12 @@ from typing import Any, ClassVar
 
 from core.lib.language import Quote, phrase
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import Clause, Must, read_clause
+from core.teaching.labs.clauses import CheckedGoal, Clause, Never, read_clause
 from core.teaching.labs.model.step import Finding, Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
 
 PREREQUISITE = phrase("Go back and pass “{title}” first.")
+UNCHECKED = phrase("After you make your changes, select Check my work.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,9 +34,11 @@ class ActStep(Step):
 
     def judge(self, context: CelContext, given: Any) -> StepResult:
         """Clause by clause. An unbroken `never` stays open until the goals are reached, because it can still break."""
-        checked = [(isinstance(clause, Must), clause.check(context)) for clause in self.wants]
+        checked = [(not isinstance(clause, Never), clause.check(context)) for clause in self.wants]
         if self.setup and self.setup.is_hidden:  # the student has to find out what it has changed
             checked = [(is_goal, replace(finding, reason="")) for is_goal, finding in checked]
+        if command_goals(self) and context.checked is not None:  # an old result must not complete the step
+            checked.append((True, Finding(UNCHECKED, StepStatus.OPEN)))
         is_reached = all(finding.standing == StepStatus.PASSED for is_goal, finding in checked if is_goal)
         return StepResult.over(
             tuple(
@@ -67,6 +70,11 @@ class Make(ActStep):
         return {"manifest": fields.take("manifest", str, ""), **_goals(fields)}
 
 
+def command_goals(step: Step) -> list[CheckedGoal]:
+    """Return the goals of a step that need a check."""
+    return [goal for goal in step.wants if isinstance(goal, CheckedGoal)] if isinstance(step, ActStep) else []
+
+
 def _goals(fields: Fields) -> dict[str, Any]:
-    wants = tuple(read_clause(clause) for clause in fields.inner("wants"))
+    wants = tuple(read_clause(clause, index) for index, clause in enumerate(fields.inner("wants")))
     return {"wants": wants, "after": fields.take("after", str, "")}
