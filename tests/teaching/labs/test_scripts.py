@@ -13,6 +13,7 @@ from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_script
 from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.parsing.fields import BadLab
 from core.teaching.labs.parsing.presentation import Presentation
+from tests.support.machine import eventually
 from tests.support.teaching.labs.playing import settle, shown
 
 pytestmark = pytest.mark.long
@@ -198,7 +199,6 @@ WRONG: dict[str, tuple[tuple[str, str], str]] = {
     "a cluster that cannot be": (("--members 1", "--members 99"), "short.txt:4: etcd must have 1 to 7 members"),
     "an invalid pause": (("--members 1", "--pause-scenes 1"), "short.txt:4: --pause-scenes must be yes or no"),
     "an unknown part": (("> kubectl", "> parts"), "short.txt:8: scene 2: unknown part 'create'"),
-    "an unknown word": (("> kubectl", "> dance"), "short.txt:8: scene 2: unknown action 'dance'"),
     "a wrong expression": (("objects.configmaps", "things"), "short.txt:11: scene 3: column"),
     "no time": (("within 2s", "within soon"), "short.txt:11: scene 3: 'soon' is not a duration"),
     "a name of nothing": (("# Fourth.", "# {leader} leads."), "short.txt:14: scene 4: 'leader' is not defined"),
@@ -231,7 +231,8 @@ def test_showing_is_begun_from_the_home_page_and_survives_a_reload(client: Any) 
     address = client.post("/scripts/election/").headers["Location"]
     assert address == "/clusters/election/showing/?big=yes"
     assert client.post("/clusters/election/showing/do/skip", {"act": "0"}).status_code == 200
-    DemoRun.objects.update(line=len(demo_scripts()[0].acts[1].actions))  # its wait has ended
+    eventually(lambda: DemoRun.objects.filter(request="", busy=False).exists(), 60)
+    DemoRun.objects.update(act=1, line=len(demo_scripts()[0].acts[1].actions))
     page = client.get(address).content.decode()
     assert 'data-act="1"' in page
     assert "the leader sends a <strong>heartbeat</strong>" in page

@@ -1,0 +1,158 @@
+"""Detours, jumps and crashes. The live cases have no workers, so only the API server acts."""
+
+import threading
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+
+from core.models import Cluster, DemoRun, SavedCheckpoint
+from core.simulator.engine.history import checkpoints
+from core.teaching.labs.demos.live import LiveDriver, LivePlayback
+from core.teaching.labs.demos.script import parse_script
+from core.teaching.labs.demos.views import start_demo
+from tests.support.machine import eventually
+from tests.support.teaching.labs.playing import settle, shown
+from tests.support.teaching.labs.script_lines import demo_text
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+SCENES = [f"> echo {name} >> log; kubectl create configmap {name}\n> cat log\n> run 2s" for name in "abcd"]
+RELEASED = "--release 0.4.0"
+
+
+def begin(scenes=SCENES, **options):
+    play, driver = shown(parse_script(Path("moves.txt"), demo_text(*scenes, **options)))
+    settle(play, driver)
+    return play, driver
+
+
+def names(play):
+    found = (each["metadata"]["name"] for each in play.driver.look().objects.all("configmaps", "default"))
+    return "".join(sorted(name for name in found if len(name) == 1))
+
+
+def go_on(play):
+    play.go_on(play.row.act)
+    settle(play, play.driver)
+
+
+def change(play):
+    play.driver.kubectl("kubectl create configmap x", "")
+    play.follow()
+
+
+@pytest.mark.parametrize("disturb", [change, lambda play: play.driver.turn("kill", "scheduler")])
+def test_change_resumes_the_clock(disturb):
+    play, driver = begin()
+    assert (driver.speed, play.is_off_script) == (0, False)
+    disturb(play)
+    play.follow()
+    assert (driver.speed, play.is_off_script) == (5, True)
+
+
+def test_next_scene_starts_from_the_script_and_the_detour_is_a_checkpoint():
+    play, driver = begin()
+    change(play)
+    go_on(play)
+    assert (names(play), play.has_returned, play.can_return) == ("ab", True, False)
+    driver.reset(checkpoints.opened(SavedCheckpoint.objects.get(about="Your detour in scene 1")))
+    assert names(play) == "ax"
+
+
+def test_detour_stops_a_running_scene_which_then_plays_once():
+    play, _ = begin()
+    play.go_on(0)
+    change(play)
+    assert not play.is_waiting
+    go_on(play)
+    assert (play.caption, names(play), play.commands[1][1]) == ("Scene 2.", "ab", "a\nb")
+
+
+def test_time_that_the_presenter_lets_pass_is_undone():
+    play, driver = begin()
+    held = driver.now()
+    driver.run(100)
+    play.return_to_script()
+    assert driver.now() == held
+
+
+def test_released_script_keeps_changes_until_you_return():
+    waits = "> within 60s objects.configmaps.exists(c, c.metadata.name == 'x')"
+    play, driver = begin([SCENES[0], waits, SCENES[1]], options=RELEASED)
+    play.go_on(0)
+    change(play)
+    settle(play, driver)
+    go_on(play)
+    assert (names(play), play.can_return) == ("abx", True)
+    play.go_back(2)
+    assert (names(play), play.can_return) == ("ax", True)
+    go_on(play)
+    play.return_to_script()
+    assert (play.caption, names(play), play.can_return) == ("Scene 3.", "ab", False)
+
+
+def test_presenter_switches_pausing_unless_the_script_decides():
+    for options, speed in ((RELEASED, 1), ("--pause-scenes yes", 0)):
+        play, driver = begin(options=options)
+        play.set_pausing(False)
+        assert driver.speed == speed
+
+
+def test_scene_without_its_checkpoint_is_played_again():
+    play, _ = begin()
+    play.jump(3)
+    SavedCheckpoint.objects.filter(pk__gt=play.record(0)["kept"]).delete()
+    play.go_back(3)
+    assert (play.caption, names(play), play.problem) == ("Scene 3.", "abc", "")
+
+
+def test_audience_sees_no_expression():
+    play, _ = begin(["> within 1s objects.pods.size() == 9"])
+    assert (play.problem, play.commands) == ("Scene 1 did not reach the expected state within 1s (line 6).", [])
+
+
+def test_no_line_takes_effect_twice_after_a_crash():
+    play, driver = begin()
+    with patch("core.teaching.labs.demos.scenes.save_shell", side_effect=SystemExit), pytest.raises(SystemExit):
+        play.go_on(0)
+    play.follow()
+    assert play.said == [], "the run is still claimed"
+    DemoRun.objects.update(claimed=0)
+    settle(play, driver)
+    assert [output for _, output, _ in play.commands] == ["configmap/b created", "a\nb"]
+
+
+def live(*scenes):
+    script = parse_script(Path("live.txt"), demo_text("> speed 0", *scenes))
+    cluster = start_demo(script)
+    play = LivePlayback(DemoRun.objects.get(), script, LiveDriver(cluster))
+    play.follow()
+    return finished(play)
+
+
+def finished(play):
+    for thread in threading.enumerate():
+        if thread.name == "demo":
+            thread.join()
+    play.row.refresh_from_db()
+    assert not play.row.problem
+    return play
+
+
+def test_live_line_does_not_replace_the_cluster_and_a_jump_keeps_the_shell():
+    play = live(*(f"> N=${{N}}{name}; kubectl create configmap {name} >/dev/null; echo $N" for name in "abcd"))
+    play.go_on(0)
+    assert (names(finished(play)), play.row.cluster.journal.filter(kind="continued").count()) == ("a", 0)
+    for scene in (4, 2, 3):
+        play.jump(scene)
+        assert names(finished(play)) == play.commands[0][1] == "abcd"[:scene]
+    assert Cluster.read(play.row.cluster_id).paused
+
+
+def test_skip_interrupts_a_live_line():
+    play = live("> kubectl create configmap a; sleep 300; echo done")
+    play.go_on(0)
+    eventually(lambda: play.follow() or "configmap/a created" in str(play.commands))
+    play.skip(1)
+    assert finished(play).commands[0][1] == "configmap/a created\ndone"

@@ -1,0 +1,100 @@
+"""The same lines in a set-up, a solution and a demo."""
+
+from pathlib import Path
+from textwrap import indent
+
+import pytest
+
+from core.teaching.labs.demos.script import parse_script
+from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
+from core.teaching.labs.drills.script import read_scripts
+from core.teaching.labs.drills.worked_repair import worked_repair
+from core.teaching.labs.solutions.proofs import prove
+from core.terminal.workstation import script_shell
+from tests.support.teaching.labs.script_lines import FAILING, PASSING, demo_text
+from tests.support.teaching.labs.solved_lab import CARD, write_lab
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
+
+
+def lab_problems(folder, release):
+    (folder / "lab.yaml").write_text(f"{CARD}release: {release}\n")
+    return "\n".join(note.text for note in prove(folder) if note.is_problem)
+
+
+def in_setup(folder, lines, release="0.5.0"):
+    return lab_problems(write_lab(folder, "", STEP.format(f"setup: |\n{indent(lines, '  ')}\n")), release)
+
+
+def in_solution(folder, lines, release="0.5.0"):
+    return lab_problems(write_lab(folder, lines, STEP.format("")), release)
+
+
+def in_demo(folder, lines, release="0.5.0"):
+    with VirtualDemo(parse_script(Path("a.txt"), demo_text(lines, options=f"--release {release}"))) as demo:
+        try:
+            list(demo.steps())
+        except DemoFailed as error:
+            return str(error)
+        return "".join(f"warning: {each}" for each in demo.warnings)
+
+
+everywhere = pytest.mark.parametrize("problems", [in_setup, in_solution, in_demo])
+
+
+@everywhere
+@pytest.mark.parametrize("lines", PASSING.values(), ids=PASSING)
+def test_line_works(tmp_path, problems, lines):
+    assert problems(tmp_path, lines) == ""
+
+
+@everywhere
+@pytest.mark.parametrize(("lines", "message"), FAILING.values(), ids=FAILING)
+def test_line_fails(tmp_path, problems, lines, message):
+    found = problems(tmp_path, lines)
+    assert found.startswith(("lesson.md:5: ", "solution.txt:1: ", "a.txt:6: scene 1: "))
+    assert message in found
+
+
+def test_line_that_only_computes_ends_at_a_limit(tmp_path, monkeypatch):
+    monkeypatch.setattr(script_shell, "CPU_MAX", 0.5)
+    assert "the limit of 0.5 s of processor time" in in_demo(tmp_path, "> yes | wc -l")
+
+
+def test_demo_refuses_what_it_cannot_keep_or_wait_for(tmp_path):
+    assert "in the background" in in_demo(tmp_path, "> sleep 100 &")
+    assert "at most 600 s" in in_demo(tmp_path, "> within 99999s false")
+
+
+@everywhere
+def test_released_script_accepts_each_spelling(tmp_path, problems):
+    assert problems(tmp_path, f"{PASSING['with and without a prompt']}\n{PASSING['a file']}", "0.4.0") == ""
+
+
+@pytest.mark.parametrize(
+    ("problems", "lines"),
+    [
+        (in_setup, "> A=1\n> echo [$A] LEADER\n[] LEADER"),
+        (in_setup, "> echo fine; ls none\nfine"),
+        (in_solution, "> $ A=1\n| B=2\n> $ echo $A$B\n12"),
+        (in_demo, "> $ A=1\n> $ echo [$A]\n[]"),
+        (in_demo, "> kubectl create deployment a --image=none\n> kubectl rollout status deployment/a\nWaiting"),
+    ],
+)
+def test_released_script_keeps_its_meaning(tmp_path, problems, lines):
+    assert problems(tmp_path, lines, "0.4.0") == ""
+    assert problems(tmp_path, lines) != ""
+
+
+@pytest.mark.parametrize("name", ["wrong output", "a mistyped program"])
+def test_released_demo_gets_a_warning(tmp_path, name):
+    assert in_demo(tmp_path, FAILING[name][0], "0.4.0").startswith("warning: a.txt:6: scene 1: ")
+
+
+def test_worked_repair_has_only_lines_that_the_terminal_accepts():
+    scripts = read_scripts("== repair: a\n> file a.yaml\n| a: 1\n> $ kubectl apply -f a.yaml\n> settle")
+    *typed, wait = worked_repair(scripts).splitlines()
+    assert typed == ["cat > a.yaml <<'EOF'", "a: 1", "EOF", "kubectl apply -f a.yaml"]
+    assert wait.startswith("# Wait")
