@@ -1,5 +1,6 @@
 // @ts-check
 // The only script in the markup of a recording. It unpacks the other files (core/web/dashboard/recording), and runs them from blob: URLs.
+// A host's content security policy can block any step, so the markup shows only a notice until the player starts.
 {
   const { nonce, dataset } = /** @type {HTMLScriptElement} */ (document.currentScript);
 
@@ -13,8 +14,8 @@
     return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'))).json();
   };
 
-  const start = async () => {
-    const { files, styles, scripts, content } = await unpack();
+  /** @param {{ files: Record<string, string>, styles: string, scripts: string[], content: unknown }} payload */
+  const start = async ({ files, styles, scripts, content }) => {
     /** @type {Record<string, string>} */
     const imports = {};
     for (const [path, text] of Object.entries(files)) {
@@ -25,6 +26,7 @@
     Object.assign(globalThis, { recording: content, recordingStyles: files[styles] });
     add('script', { type: 'importmap', nonce, textContent: JSON.stringify({ imports }) });
     await new Promise((onload, onerror) => add('link', { rel: 'stylesheet', href: imports[styles], onload, onerror }));
+    document.body.replaceChildren(...(document.getElementById('player-markup')?.childNodes ?? []));
     for (const path of scripts) await import(imports[path]);
   };
 
@@ -33,10 +35,14 @@
     // An open document in a frame delays the `load` event, so that a program that prints the page waits for its content.
     const frame = document.head.appendChild(document.createElement('iframe'));
     frame.contentDocument?.open();
+    const notice = document.getElementById('not-loaded');
+    let payload;
     try {
-      await start();
+      payload = await unpack();
+      await start(payload);
     } catch (error) {
-      document.body.textContent = dataset.message ?? '';
+      document.querySelector('link[rel=stylesheet]')?.remove();
+      document.body.replaceChildren(payload && notice ? notice : (dataset.message ?? ''));
       throw error;
     } finally {
       document.documentElement.style.opacity = '';

@@ -236,3 +236,26 @@ def test_file_has_a_warning_about_its_size(folder: Path) -> None:
     assert 'name="warning"' not in (folder / "long.html").read_text()
     assert "some scenes have no motion" in (folder / "small.html").read_text()
     assert "even without motion" in (folder / "large.html").read_text()
+
+
+def test_policy_of_a_host_leaves_only_the_title_and_advice(folder: Path) -> None:
+    def visit(policy: str, body: str) -> Page:
+        page = browser.new_page()
+        headers = {"Content-Type": "text/html", "Content-Security-Policy": policy}
+        page.route("http://127.0.0.1/**", lambda route: route.fulfill(body=body, headers=headers))
+        page.goto("http://127.0.0.1/watch.html")
+        return page
+
+    text = (folder / "watch.html").read_text()
+    blocking = "script-src 'self'", "script-src 'unsafe-inline'", "default-src 'self' 'unsafe-inline' data:", "sandbox"
+    documented = "default-src data:; script-src 'unsafe-inline' blob:; style-src blob:"
+    advice = re.compile(r"^Watch\s+This recording cannot play here\. Download the file[^.]+\.$")
+    with chromium() as browser:
+        for policy in blocking:
+            page = visit(policy, text)
+            assert advice.match(page.inner_text("body")), policy
+            assert page.locator("svg:visible, button:visible").count() == 0
+        expect(visit(documented, text).locator("#caption .say")).to_have_text("Watch the Pod start.", timeout=60_000)
+        expect(visit(documented, text.replace('"payload">', '"payload">AAAA')).locator("body")).to_contain_text(
+            "damaged"
+        )
