@@ -152,6 +152,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Copy this text:": "Kopiere diesen Text:",
 "copied": "kopiert",
 "copied: {text}": "kopiert: {text}",
+"Checking the script…": "Das Skript wird geprüft…",
 "Creating the recording…": "Die Aufzeichnung wird erstellt …",
 "Nothing was saved: {why}.": "Es wurde nichts gespeichert: {why}.",
 "Saved {name} ({size} MB).": "{name} wurde gespeichert ({size} MB).",

@@ -35,13 +35,13 @@ class Command(ClusterCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", metavar="ACTION")
         export = verbs.add_parser("export", help="Write a demo as one HTML file. This needs no running instance.")
-        export.add_argument("script", metavar="NAME|FILE", help="name of a built-in demo, or a demo script")
+        export.add_argument("script", metavar="NAME|FILE", help="name of a demo, or a demo script")
         export.add_argument("out", type=Path, metavar="OUT.html", help="the file to write")
         export.add_argument("--language", choices=LANGUAGES, default=ENGLISH, help="language of the page (default: en)")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options.get("verb"):
-            self.export(script_path(options["script"]), options["out"], options["language"])
+            self.export(options["script"], options["out"], options["language"])
             return
         create_if_missing(self.stdout.write)
         first = Cluster.objects.order_by("pk").values_list("name", flat=True).first()
@@ -52,12 +52,16 @@ class Command(ClusterCommand):
             self.stdout.write(f"break:   {full_command()} fault {first} kill etcd-0")
         self.stdout.flush()
 
-    def export(self, path: Path, out: Path, language: str) -> None:
+    def export(self, name: str, out: Path, language: str) -> None:
         from core.teaching.labs.demos.jobs import KIND, play_script  # it would delay the start of an instance
+        from core.teaching.labs.demos.script_registry import script_file, script_files
 
         def report(scene: int) -> None:
             self.stderr.write(f"{path.name}: scene {scene} is done", style_func=str)
 
+        path = script_file(name)
+        if not path.is_file():
+            raise CommandError(f"{name} is neither a file nor a demo; choose from: {', '.join(script_files())}")
         if out.suffix.lower() not in (".html", ".htm") or (out.exists() and out.samefile(path)):
             raise CommandError(f"cannot write {out}: the output must be an .html file, and not the script itself")
         if not out.parent.is_dir():
@@ -68,16 +72,6 @@ class Command(ClusterCommand):
         for warning in re.findall(r'<meta name="warning"\s+content="([^"]*)"', page.decode()):
             self.stderr.write(f"{path.name}: warning: {unescape(warning)}")
         self.stdout.write(f"wrote {out} ({len(page) / 1e6:.1f} MB)")
-
-
-def script_path(name: str) -> Path:
-    """Return the file of a built-in demo, or else `name` as a path. Raises CommandError."""
-    from core.teaching.labs.demos.script_registry import script_files  # it would delay the start of an instance
-
-    built_in = script_files()
-    if name not in built_in and not Path(name).is_file():
-        raise CommandError(f"{name} is neither a file nor a built-in demo; choose from: {', '.join(built_in)}")
-    return built_in.get(name, Path(name))
 
 
 def create_if_missing(report: Callable[[str], object]) -> None:

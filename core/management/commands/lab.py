@@ -19,10 +19,12 @@ from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.concepts import concept_problems
 from core.teaching.labs.authoring.unread_files import unread_in_folder
+from core.teaching.labs.demos import script_registry
 from core.teaching.labs.demos.jobs import KIND, play_script
 from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, checked_scripts, load_script, scripts_beside
+from core.teaching.labs.loading.demo_files import scripts_in
 from core.teaching.labs.loading.loader import CARD, lab_name, source_texts
-from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
+from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders, list_exercises
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.parsing.fields import BadLab, find_file
 from core.teaching.labs.parsing.translations import FILES, Translations, updated
@@ -44,7 +46,7 @@ class Command(ClusterCommand):
             "labs",
             nargs="*",
             metavar="LAB",
-            help="name or folder of a lab, or a demo script (default: validate all built-in ones, and play none)",
+            help="name or path of a lab or demo, or a folder of them (default: validate all built-in ones, and play none)",
         )
         messages = verbs.add_parser("messages", help="Create or update a lab's translation file.")
         messages.add_argument(
@@ -69,8 +71,9 @@ class Command(ClusterCommand):
 
     def check_labs(self, options: Any) -> None:
         names = options["labs"] or [*(path.name for path in builtin_folders()), SCRIPTS]
-        if faults := sum(not self._is_valid(folder_of(name), plays=bool(options["labs"])) for name in names):
-            raise CommandError(f"{faults} of {len(names)} failed the check")
+        paths = [path for name in names for path in _contents(folder_of(name))]
+        if faults := sum(not self._is_valid(path, plays=bool(options["labs"])) for path in paths):
+            raise CommandError(f"{faults} of {len(paths)} failed the check")
 
     def _is_valid(self, folder: Path, *, plays: bool) -> bool:
         """Print every problem of a lab, or that it has none. Only built-in labs must mention their concepts."""
@@ -84,7 +87,8 @@ class Command(ClusterCommand):
             problems = found.problems
         elif is_script(folder):
             try:
-                play_script(JobClient(KIND), folder, None, lambda scene: None)
+                for warning in play_script(JobClient(KIND), folder, None, lambda scene: None).decode().splitlines():
+                    self.stderr.write(f"warning: {warning}", style_func=str)
             except JobFailed as error:
                 self.stdout.write(str(error))
                 return False
@@ -167,15 +171,23 @@ def _leniency_lines(lab: Lab, names: frozenset[str]) -> Iterator[str]:
         yield f"{CARD} names no release; for today's behavior, add `release: {CURRENT_RELEASE}`"
 
 
+def _contents(path: Path) -> list[Path]:
+    """Return the labs and demo scripts in a folder of them, or else the path itself."""
+    if path == SHIPPED or find_file(path, CARD).exists():
+        return [path]
+    return [*list_exercises(path, ""), *scripts_in(path)] or [path]
+
+
 def is_script(path: Path) -> bool:
     """Return whether an argument names a demo script instead of a lab's folder."""
     return path.suffix.lower() == ".txt" and not path.is_dir()
 
 
 def folder_of(name: str) -> Path:
-    """Return the folder of a built-in lab, drill or game day, or of the demo scripts, or else `name` as a path."""
+    """Return the folder of a built-in exercise or of the demo scripts, an existing path, or the script of a demo."""
     if name == SCRIPTS:
         return SHIPPED
     built_in = (path for home in (CATALOGUE, DRILLS, GAME_DAYS) for path in find_files(home, "*").values())
     found = [path for path in built_in if name in (path.name, lab_name(path))]
-    return found[0] if found else Path(name)
+    path = found[0] if found else Path(name)
+    return path if path.exists() else script_registry.script_file(name)

@@ -85,7 +85,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--data", metavar="FOLDER", help=f"folder for the database and all other state (default: {DATA_IN_HELP})"
         )
-        parser.add_argument("--labs", metavar="FOLDER", help="folder that contains your own labs")
+        parser.add_argument("--labs", metavar="FOLDER", help="folder that contains your own labs and demo scripts")
         parser.add_argument("--images", metavar="FOLDER", help="folder with image descriptions for every new cluster")
         parser.add_argument(
             "--role",

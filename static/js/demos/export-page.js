@@ -1,5 +1,5 @@
 // @ts-check
-// Downloads the export of a demo. That takes seconds, so its form shows the progress, and then the result.
+// Downloads the export of a demo. An export or a check takes seconds, so its form shows the progress.
 import { showJobPosition } from '../job-position.js';
 import { decimal, tr } from '../language.js';
 
@@ -27,18 +27,21 @@ async function download(form) {
 /** @param {boolean} value */
 function setExporting(value) {
   isExporting = value;
-  for (const form of forms) form.querySelector('button')?.setAttribute('aria-disabled', String(value));
+  for (const button of document.querySelectorAll('[data-export] button')) button.ariaDisabled = String(value);
 }
 
 for (const form of forms) {
   const status = /** @type {HTMLElement} */ (form.parentElement?.querySelector('[role=status]'));
   form.addEventListener('submit', async (event) => {
-    event.preventDefault();
+    const isPresenting = event.submitter?.hasAttribute('formaction');
+    if (isExporting || !isPresenting) event.preventDefault();
     if (isExporting) return;
-    setExporting(true);
+    event.stopPropagation(); // or the page would show the progress twice
     const progress = document.createElement('span');
-    status.replaceChildren(tr('Creating the recording…'), ' ', progress);
+    status.replaceChildren(isPresenting ? tr('Checking the script…') : tr('Creating the recording…'), ' ', progress);
     showJobPosition(() => progress.isConnected, progress);
+    if (isPresenting) return addEventListener('pagehide', () => status.replaceChildren());
+    setExporting(true);
     const failed = tr('The server did not send the recording. Reload the page and try again.');
     status.textContent = await download(form).catch(() => failed);
     setExporting(false);

@@ -48,7 +48,7 @@ def test_export_button_saves_a_file_or_shows_the_error(
     (tmp_path / "My Talk.txt").write_text(script, encoding="utf-8-sig", newline="\r\n")
     page = browser.new_page()
     page.goto(f"http://127.0.0.1:{empty_machine.port}/demos/")
-    button, status = page.locator("#own-script button"), page.locator("#own-script [role=status]")
+    button, status = page.locator("#own-script button", has_text="Export"), page.locator("#own-script [role=status]")
     page.get_by_label("Demo script").set_input_files(tmp_path / "bad.txt")
     button.click()
     expect(status).to_contain_text("Nothing was saved: bad.txt:10: scene 2", timeout=PATIENCE)
@@ -58,5 +58,23 @@ def test_export_button_saves_a_file_or_shows_the_error(
     expect(status).to_contain_text("Scene 1: an export ignores `layout`. Scene 1: the panel is left out")
     download.value.save_as(tmp_path / download.value.suggested_filename)
     page.goto((tmp_path / "my-talk.html").as_uri())
+    expect(page.locator("#caption .say")).to_have_text("One.", timeout=PATIENCE)
+    page.close()
+
+
+def test_present_button_opens_the_demo_or_shows_the_error(
+    empty_machine: Machine, browser: Browser, tmp_path: Path
+) -> None:
+    def present(text: str) -> None:
+        (tmp_path / "My Demo (2).txt").write_text(text)
+        page.get_by_label("Demo script").set_input_files(tmp_path / "My Demo (2).txt")
+        page.get_by_role("button", name="Present", exact=True).click(timeout=PATIENCE)
+
+    script = "# Größe\n# About\n\n> cluster --members 1 --workers 1\n\n# One.\n"
+    page = browser.new_page(viewport={"width": 1366, "height": 650})
+    page.goto(f"http://127.0.0.1:{empty_machine.port}/demos/")
+    present(f"{script}\n> kubectl get pod none\n# Two.\n")
+    expect(page.get_by_text("my-demo-2.txt:8: scene 2")).to_be_in_viewport(timeout=PATIENCE)
+    present(script)
     expect(page.locator("#caption .say")).to_have_text("One.", timeout=PATIENCE)
     page.close()

@@ -10,8 +10,10 @@ from core.kubernetes.runtime.descriptions.parser import KEY
 from core.lib.language import marked, tr
 from core.simulator.engine.archives import user_files
 from core.simulator.engine.files import intended_name
+from core.teaching.labs.loading.demo_files import has_script_name
 from core.teaching.labs.loading.loader import CARD
 from core.teaching.labs.loading.registry import PARTS
+from core.teaching.labs.parsing.translations import FILES
 
 WARNINGS_MAX, SHOWN_MAX = 10, 200  # files, and characters of a path
 UNREAD = marked("The file {path} is not read. To use it, save it as {name} in the lab’s folder.")
@@ -32,8 +34,10 @@ def unread_in_folder(folder: Path) -> list[str]:
 def _warnings(names: Iterable[str]) -> list[str]:
     paths = [PurePosixPath(name) for name in names]
     labs = {path.parent for path in paths if path.name.lower() == CARD}
+    scripts = [path for path in paths if has_script_name(path) and labs.isdisjoint(path.parents)]
+    demo_translations = {path.with_name(name) for path in scripts for name in FILES.values()}
     warnings = []
-    for path in paths:
+    for path in (each for each in paths if each not in demo_translations):
         name = intended_name(path.name[:SHOWN_MAX])
         name = "image.NAME.toml" if name == KEY else name
         if _is_part(name) and not (path.parent in labs and _is_part(path.name)):

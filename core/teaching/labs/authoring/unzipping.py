@@ -1,7 +1,7 @@
 """Finds the labs in a zip archive: any folder with a `lab.yaml` or a `lesson.md`, at any depth, or the archive itself.
 
-Only a picture keeps its path below the lab's folder. Sizes are counted during unpacking, because an archive can
-misreport them.
+Demo scripts can be in any other folder. Only a picture keeps its path below the lab's folder. Sizes are counted
+during unpacking, because an archive can misreport them.
 """
 
 import io
@@ -14,10 +14,12 @@ from typing import IO
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase
 from core.simulator.engine.archives import METHODS, ZIP_ERRORS, user_files
+from core.teaching.labs.loading.demo_files import has_script_name, looks_like_script, script_stem
 from core.teaching.labs.loading.loader import CARD, LESSON, folder_slug
 from core.teaching.labs.loading.registry import BAD_NAME, NAME, PARTS
 from core.teaching.labs.parsing.fields import BYTES_MAX
 from core.teaching.labs.parsing.pictures import PICTURE_MAX, SUFFIXES, comparable
+from core.teaching.labs.parsing.translations import FILES
 
 PACKED_MAX = 4 * 1024 * 1024
 UNPACKED_MAX = 4 * 1024 * 1024
@@ -41,9 +43,12 @@ NO_FILE = phrase("{name!r} is a link, a device or encrypted; only regular files 
 BAD_METHOD = phrase("{name!r} uses an unsupported compression method; create the zip file with Deflate")
 NO_PART = phrase("{name!r} is not a lab file; a lab's folder can contain {parts}, pictures and solutions (.txt)")
 BOTH = phrase("{name!r} occurs twice in the zip file")
-NOTHING = phrase("the zip file contains no lab; a lab is a folder with {card} and {lesson}", card=CARD, lesson=LESSON)
+NOTHING = phrase(
+    "the file contains no lab (a folder with lab.yaml and lesson.md) and no demo script (with `> cluster`)"
+)
 
 Members = list[tuple[PurePosixPath, zipfile.ZipInfo]]
+Selection = dict[PurePosixPath, zipfile.ZipInfo]
 
 
 class BadPack(ValueError):
@@ -58,14 +63,19 @@ def lab_files(file: IO[bytes], default_name: str, problems: list[str]) -> dict[P
     """Return the content of each lab's files by `LAB/FILE`, and add an error to `problems` for each file that is refused.
 
     A lab at the top of the archive, or in a folder whose name has no Latin letter or digit, is called `default_name`.
-    Raises BadPack if the archive as a whole is refused.
+    Demo scripts and their translations have no `LAB/`. Raises BadPack if the archive as a whole is refused.
     """
     data = file.read(PACKED_MAX + 1)
     if len(data) > PACKED_MAX:
         raise BadPack(PACKED_TOO_LARGE)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            return _extract(archive, _select(_members(archive), default_name, problems), problems)
+            members = _members(archive)
+            folders = {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
+            demos = _select_demos(archive, [each for each in members if folders.isdisjoint(each[0].parents)])
+            if not (folders or demos) or len(folders) > LABS_MAX:
+                raise BadPack(TOO_MANY_LABS if folders else NOTHING)
+            return _extract(archive, _select(members, folders, default_name, problems) | demos, problems)
     except BadPack:
         raise
     except ZIP_ERRORS:
@@ -80,12 +90,25 @@ def _members(archive: zipfile.ZipFile) -> Members:
     return [(PurePosixPath(path), info) for path, info in members]
 
 
-def _select(members: Members, default_name: str, problems: list[str]) -> dict[PurePosixPath, zipfile.ZipInfo]:
+def _select_demos(archive: zipfile.ZipFile, members: Members) -> Selection:
+    """Map a file name to each demo script, and to the translations beside it."""
+    readable = [(path, info) for path, info in members if not _refusal("", path.name.lower(), info)]
+    scripts = {path for path, info in readable if has_script_name(path) and looks_like_script(archive.open(info))}
+    if len(scripts) > FILES_MAX:
+        raise BadPack(TOO_MANY_FILES)
+    folders = {path.parent for path in scripts}
+    selected: Selection = {}
+    for path, info in readable:
+        if path in scripts or (path.parent in folders and path.name.lower() in FILES.values()):
+            place = PurePosixPath(script_stem(path) + path.suffix.lower())
+            if selected.setdefault(place, info) is not info:
+                raise BadPack(BOTH.format(name=str(place)))
+    return selected
+
+
+def _select(members: Members, folders: set[PurePosixPath], default_name: str, problems: list[str]) -> Selection:
     """Map `LAB/FILE` to the member that holds it. Skip files outside every lab, and all but pictures in subfolders."""
-    folders = {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
-    if not folders or len(folders) > LABS_MAX:
-        raise BadPack(TOO_MANY_LABS if folders else NOTHING)
-    selected: dict[PurePosixPath, zipfile.ZipInfo] = {}
+    selected: Selection = {}
     for path, info in members:
         searched = path.parents if _is_picture(path) else [path.parent]
         folder = next((each for each in searched if each in folders), None)
@@ -121,9 +144,7 @@ def _refusal(shown: str, name: str, info: zipfile.ZipInfo) -> str:
     return NAME_TOO_LONG.format(name=shown, most=FILE_NAME_MAX) if len(name.encode()) > FILE_NAME_MAX else ""
 
 
-def _extract(
-    archive: zipfile.ZipFile, selected: dict[PurePosixPath, zipfile.ZipInfo], problems: list[str]
-) -> dict[PurePosixPath, bytes]:
+def _extract(archive: zipfile.ZipFile, selected: Selection, problems: list[str]) -> dict[PurePosixPath, bytes]:
     files, left = {}, UNPACKED_MAX
     for place, info in selected.items():
         most = PICTURE_MAX if _is_picture(place) else BYTES_MAX

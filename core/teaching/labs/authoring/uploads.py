@@ -1,4 +1,4 @@
-"""Installs the labs of an uploaded zip. Either all of them are kept, or none.
+"""Installs the labs and demos of an uploaded zip. Either all of them are kept, or none.
 
 Each lab gets the same checks as in `lab check`, and is then started once. `unzipping.py` finds the files in the archive.
 """
@@ -9,7 +9,7 @@ import shutil
 import tempfile
 import unicodedata
 import zipfile
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import IO
@@ -18,6 +18,8 @@ from core.lib.language import phrase
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
+from core.teaching.labs.demos.script_registry import NAME_TAKEN, added_files, load_script, script_files
+from core.teaching.labs.loading.demo_files import script_name, scripts_in
 from core.teaching.labs.loading.loader import CARD, PLACE, folder_slug, lab_name, read_lab
 from core.teaching.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
 from core.teaching.labs.loading.release_guess import Guess
@@ -45,6 +47,7 @@ NAME_MAX = 40
 WOULD_DELETE = phrase(
     "this zip would delete {labs} from the upload {name!r}; rename the zip, or remove that upload first"
 )
+DemoCheck = Callable[[Path], object]  # its exception stops the upload
 
 
 def name_of(file_name: str) -> str:
@@ -53,8 +56,8 @@ def name_of(file_name: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
 
 
-def install(file: IO[bytes], name: str, *, may_delete: bool = True) -> list[Lab]:
-    """Keep the labs of the zip called `name`, and replace those of an earlier zip of that name.
+def install(file: IO[bytes], name: str, *, may_delete: bool = True, check_demo: DemoCheck = load_script) -> list[Lab]:
+    """Keep the labs and demos of the zip called `name`, and replace those of an earlier zip of that name.
 
     Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
     """
@@ -65,13 +68,21 @@ def install(file: IO[bytes], name: str, *, may_delete: bool = True) -> list[Lab]
         fresh = Path(folder) / name
         labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"), replaces=uploads_folder() / name)
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
-        if not may_delete and (lost := before - {lab.name for lab in labs}):
+        lost = before - {lab.name for lab in labs}
+        lost |= set(map(script_name, scripts_in(uploads_folder() / name))) - set(map(script_name, scripts_in(fresh)))
+        if lost and not may_delete:
             raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
         there = [*({*lab_catalog().labs, *drill_catalog().labs} - before), *(lab.name for lab in labs)]
         if taken := {lab.name for lab in labs if there.count(lab.name) > 1}:
             raise BadPack(*(TWICE.format(name=each) for each in sorted(taken)))
         for lab in labs:
             try_out(lab)
+        for path in scripts_in(fresh):
+            demo = script_name(path)
+            others = [each for each in added_files(demo) if each.parent != uploads_folder() / name]
+            if demo in script_files() or others + scripts_in(fresh, demo) != [path]:
+                raise BadPack(NAME_TAKEN.format(file=path.name, name=demo))
+            check_demo(path)
         _replace(uploads_folder() / name, fresh, Path(folder) / ".replaced")
     return labs
 
@@ -120,10 +131,11 @@ def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: P
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
     earlier = {lab_name(path): path for path in replaces.glob("*")} if replaces else {}
-    for fresh in folder.iterdir():
+    labs = sorted(filter(Path.is_dir, folder.iterdir()))
+    for fresh in labs:
         if lab_name(fresh) in earlier:
             _keep_leniencies(earlier[lab_name(fresh)], fresh)
-    checked = {path.name: check_lab(path, is_upload=True) for path in sorted(folder.iterdir())}
+    checked = {path.name: check_lab(path, is_upload=True) for path in labs}
     problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
     if problems:
         raise BadPack(*problems)

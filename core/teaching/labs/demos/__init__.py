@@ -3,7 +3,7 @@
 A script has the syntax and the actions of `core.teaching.labs.runner`. Its comments are the captions, and blank lines
 separate the scenes. To add a demo, add a text file to `core/teaching/catalog/demos/`.
 
-    script, script_registry     parsing a script, and the built-in ones
+    script, script_registry     parsing a script, and finding the built-in and added ones
     commands                    the commands that only demos have
     run_state, views            the progress of a demo, and its page
     scenes, shell_state         running the lines of a scene

@@ -12,12 +12,12 @@ KIND = "demo"
 
 
 def play_script(client: JobClient, path: Path, language: str | None, on_scene: Callable[[int], object]) -> bytes:
-    """Return the exported page. Without a language, only check that the script plays. Raises JobFailed."""
+    """Return the exported page. Without a language, return the warnings, one on each line. Raises JobFailed."""
     return client.file(lambda: (path.absolute(), language), on_scene)
 
 
 def run_job(path: Path, language: str | None) -> bytes | JobFailed:
-    """In a job: send the number of each scene, and return the page or the script's error."""
+    """In a job: send the number of each scene, and return the result or the script's error."""
     from core.teaching.labs.demos.export.page import export_demo  # on first use, because it imports every view
     from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
 

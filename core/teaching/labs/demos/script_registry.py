@@ -1,32 +1,37 @@
-"""The built-in demo scripts, which the home page offers."""
+"""The demo scripts: the built-in ones, those in an instructor's folder (`up --labs DIR`), and the uploaded ones."""
 
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 
-from django.http import Http404
+from django.http import Http404, HttpRequest
 
-from core.lib.language import tr
+from core.lib.language import phrase, tr
 from core.moved.folders import find_files, locations
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
-from core.teaching.labs.parsing.fields import BadLab
-from core.teaching.labs.parsing.translations import Text, read_translations, said_in
+from core.teaching.labs.loading.demo_files import script_name, scripts_in
+from core.teaching.labs.loading.loader import lab_name
+from core.teaching.labs.loading.private_uploads import check_visible
+from core.teaching.labs.loading.registry import added_homes, modified
+from core.teaching.labs.parsing.fields import BadLab, find_file
+from core.teaching.labs.parsing.translations import FILES, Text, read_translations, said_in
 
 SHIPPED = CATALOG / "demos"
 ORDER = ("election", "quorum", "rollout", "node", "packet")
 """The order on the home page. Other scripts follow alphabetically."""
+NAME_TAKEN = phrase("{file}: a demo named {name!r} already exists; rename the file")
 
 
 class UnknownScript(Http404):
-    """The script does not exist. The message lists the available ones."""
+    """The script does not exist or is invalid. The message lists no uploads, which can be private."""
 
 
 def offered() -> list[Script]:
-    """Return the scripts, with titles and descriptions in the reader's language."""
+    """Return the built-in scripts, with titles and descriptions in the reader's language."""
     return [replace(each, title=said_in(each.title, each), about=said_in(each.about, each)) for each in demo_scripts()]
 
 
@@ -39,7 +44,7 @@ def by_topic() -> list[tuple[str, list[Script]]]:
 
 
 def load_script(path: Path) -> Script:
-    """Read a script for a check or an export, with the translations in its folder. Raises BadLab."""
+    """Read a script strictly, with the translations in its folder. Raises BadLab."""
     script = read_script(path, is_strict=True)
     folder = SHIPPED if path.parent in locations(SHIPPED) else path.parent
     return replace(script, translations=read_translations(folder, captions_of([script])))
@@ -47,7 +52,7 @@ def load_script(path: Path) -> Script:
 
 def scripts_beside(path: Path) -> list[Script]:
     """Return a script and the valid ones in its folder, which share its translations. Raises BadLab."""
-    others = sorted(set(path.parent.glob("*.txt")) - {path})
+    others = sorted(set(scripts_in(path.parent)) - {path})
     return [read_script(path), *_valid_scripts(others)]
 
 
@@ -66,7 +71,7 @@ def script_files() -> dict[str, Path]:
 
 @cache
 def demo_scripts() -> tuple[Script, ...]:
-    """Return the valid scripts in order. They are part of the program, so each process reads them once."""
+    """Return the valid built-in scripts in order. They are part of the program, so each process reads them once."""
     files = script_files()
     names = sorted(files)
     names.sort(key=lambda name: ORDER.index(name) if name in ORDER else len(ORDER))
@@ -93,9 +98,47 @@ def captions_of(scripts: Iterable[Script]) -> list[Text]:
     ]
 
 
-def script_named(name: str) -> Script:
-    """Return one script. Raises UnknownScript."""
+def added_files(name: str | None = None) -> list[Path]:
+    """Return the scripts that are not built in, or only those with this name."""
+    return [path for home in added_homes() for path in scripts_in(home, name)]
+
+
+def script_file(name: str) -> Path:
+    """Return the file of a built-in or added demo, even if it is invalid, or else `name` as a path."""
+    return script_files().get(name) or next(iter(added_files(name)), Path(name))
+
+
+def read_added(paths: Iterable[Path]) -> tuple[list[Script], list[str]]:
+    """Return the valid scripts as their files are now, and the errors. A name belongs to its first file."""
+    scripts: list[Script] = []
+    problems: list[str] = []
+    for path in paths:
+        if script_file(script_name(path)) != path:
+            problems.append(NAME_TAKEN.format(file=path.name, name=script_name(path)))
+            continue
+        files = [path, *(find_file(path.parent, name) for name in FILES.values())]
+        try:
+            scripts.append(_read_added(path, tuple(modified(str(file)) for file in files)))
+            problems += map(str, scripts[-1].translations.problems[:1])
+        except BadLab as error:
+            problems.append(str(error))
+    return scripts, list(dict.fromkeys(problems))
+
+
+@lru_cache(256)
+def _read_added(path: Path, times: tuple[int, ...]) -> Script:
+    """`times` is part of the cache key, so a changed script is read again."""
+    return replace(load_script(path), name=script_name(path))
+
+
+def script_named(name: str, request: HttpRequest | None = None) -> Script:
+    """Return one script. Raises UnknownScript, or UnknownLab if it is hidden from the sender of `request`."""
     found = {script.name: script for script in demo_scripts()}
-    if name not in found:
+    if name in found:
+        return found[name]
+    added, _ = read_added(added_files(name))
+    if not added:
         raise UnknownScript(tr("unknown demo script {name!r}; choose from: {names}", name=name, names=", ".join(found)))
-    return found[name]
+    if request:
+        check_visible(request, lab_name(Path(added[0].file)))
+    return added[0]

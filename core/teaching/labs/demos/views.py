@@ -12,20 +12,23 @@ from django.utils.safestring import SafeString
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
-from core.lib.language import retold
+from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import SEED, Script
-from core.teaching.labs.demos.script_registry import by_topic, script_named
+from core.teaching.labs.demos.script_registry import UnknownScript, added_files, by_topic, read_added, script_named
+from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.parsing.text import html
 from core.teaching.labs.runner import jobs
 from core.teaching.labs.runner.actions import TURNS
 from core.teaching.labs.runs.progress import key_of
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
 from core.web.dashboard import gallery
 from core.web.dashboard.actions import person
@@ -38,14 +41,24 @@ TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
 @require_GET
 def demo_list(request: HttpRequest) -> HttpResponse:
     """List the demos."""
-    return render(request, "labs/demos.html", {"groups": by_topic()})
+    return list_page(request)
+
+
+def list_page(request: HttpRequest, status: int = HTTPStatus.OK, **context: object) -> HttpResponse:
+    """Render the Demos page. The added demos that the visitor may see come first."""
+    files = added_files()
+    shown = visible(request, {path.name: path for path in files})
+    added, context["broken"] = read_added(path for path in files if path.name in shown)
+    own = [(tr("Custom demos"), added)] if added else []
+    context |= {"groups": own + by_topic(), "can_teach": Permission.TEACH in visitor_of(request).rights()}
+    return render(request, "labs/demos.html", context, status=status)
 
 
 @require_POST
 def begin(request: HttpRequest, script: str) -> HttpResponse:
     """Start a demo in a new cluster, and redirect to its page in large type."""
     try:
-        cluster = start_demo(script_named(script))
+        cluster = start_demo(script_named(script, request))
     except BadCluster as error:
         return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", HTTPStatus.CONFLICT)
     return redirect(f"{reverse('showing', args=[cluster.name])}?big=yes")
@@ -63,16 +76,22 @@ def start_demo(script: Script) -> Cluster:
 def demo_page(request: HttpRequest, name: str) -> HttpResponse:
     """Show the dashboard of a running demo, with the caption below it."""
     cluster = cluster_named(name)
-    play = play_in(request, cluster)
+    try:
+        play = play_in(request, cluster)
+    except UnknownScript:
+        return list_page(request, HTTPStatus.NOT_FOUND, outdated=cluster.showing, is_missing=True)
     if play.is_outdated:
-        return render(request, "labs/demos.html", {"groups": by_topic(), "outdated": play.row})
+        return list_page(request, outdated=play.row)
     return render(request, "labs/showing.html", context_of(request, cluster) | _caption(request, play))
 
 
 @require_POST
 def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
     """Go on, go back, skip, or only see how far it is; answered with the caption. `act` is the one that the page is at."""
-    play = play_in(request, cluster_named(name))
+    try:
+        play = play_in(request, cluster_named(name))
+    except UnknownScript:
+        return HttpResponse(status=HTTPStatus.CONFLICT)
     form = SceneActionForm(request.POST)
     if deed not in ACTIONS:
         raise Http404(f"unknown action {deed!r}; choose from: {', '.join(ACTIONS)}")

@@ -215,8 +215,8 @@ def _original_folders(ending: str, *, has_added: bool) -> Iterator[Path]:
 
 
 def _added_folders(ending: str) -> Iterator[Path]:
-    for home in _added_homes():
-        yield from _folders_in(Path(home), ending)
+    for home in added_homes():
+        yield from _folders_in(home, ending)
 
 
 def builtin_folders(ending: str = "") -> list[Path]:
@@ -229,12 +229,13 @@ def _folders_in(home: Path, ending: str) -> list[Path]:
     """Return the exercises in a folder, followed by the others in its earlier locations."""
     found: dict[str, Path] = {}
     for location in locations(home):
-        for folder in _list_exercises(location, ending):
+        for folder in list_exercises(location, ending):
             found.setdefault(folder.name, folder)
     return list(found.values())
 
 
-def _list_exercises(home: Path, ending: str) -> list[Path]:
+def list_exercises(home: Path, ending: str) -> list[Path]:
+    """Return the subfolders that have a `lab.yaml`, and whose names have this `ending`."""
     try:
         names = os.listdir(home)
     except OSError:
@@ -243,8 +244,9 @@ def _list_exercises(home: Path, ending: str) -> list[Path]:
     return [path for path in found if os.access(f"{path}/{CARD}", os.F_OK) or find_file(path, CARD).exists()]
 
 
-def _added_homes() -> Iterator[Path]:
-    yield from settings.LABS
+def added_homes() -> Iterator[Path]:
+    """Yield the instructor's folders, and the folder of each upload."""
+    yield from map(Path, settings.LABS)
     yield from sorted(path for path in uploads_folder().glob("[!.]*") if path.is_dir())
 
 
@@ -259,11 +261,12 @@ def _written(folder: Path) -> tuple[int, ...]:
     by_lowercase = {name.lower(): name for name in reversed(names)}  # as `find_file` chooses
     files = [part if part in names else by_lowercase.get(part) for part in PARTS]
     files += [name for name in names if name_in(name)]
-    times = [_modified(f"{folder}/{name}") if name else 0 for name in files]
-    return (*times, *(_modified(path) for path, _, _ in listings))
+    times = [modified(f"{folder}/{name}") if name else 0 for name in files]
+    return (*times, *(modified(path) for path, _, _ in listings))
 
 
-def _modified(path: str) -> int:
+def modified(path: str) -> int:
+    """Return the modification time of a file, or 0 if it is missing."""
     try:
         return os.stat(path).st_mtime_ns
     except OSError:

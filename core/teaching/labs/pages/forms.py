@@ -49,13 +49,14 @@ class SceneActionForm(forms.Form):
 
 
 class UploadForm(forms.Form):
-    """Either a zip file of labs to install, or in `remove` the name of an earlier upload to delete."""
+    """A file to install (`labs`), a demo to present (`file`), or in `remove` the name of an upload to delete."""
 
     labs = forms.FileField(required=False, allow_empty_file=True)
+    file = forms.FileField(required=False, allow_empty_file=True)
     remove = forms.Field(required=False)
 
     def clean(self) -> dict[str, Any]:
-        """Raise ValidationError if both fields are missing."""
-        if self.cleaned_data["remove"] is None and self.cleaned_data.get("labs") is None:
-            raise forms.ValidationError("send `labs` or `remove`")
+        """Raise ValidationError if all fields are missing."""
+        if all(value is None for value in self.cleaned_data.values()):
+            raise forms.ValidationError("send `labs`, `file` or `remove`")
         return self.cleaned_data

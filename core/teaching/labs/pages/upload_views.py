@@ -1,7 +1,11 @@
-"""The page on which an instructor uploads, downloads and removes custom labs, and sees their errors."""
+"""The page on which an instructor uploads, downloads and removes custom labs and demos, and sees their errors."""
 
+import io
+from functools import partial
 from http import HTTPStatus
 from itertools import islice
+from pathlib import Path
+from typing import IO
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
@@ -10,28 +14,33 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
 from core.lib.kube.leniencies import Leniency, leniencies_named
-from core.lib.language import phrase, tr
+from core.lib.language import phrase, retold, tr
+from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.authoring.checking import upload_warnings
 from core.teaching.labs.authoring.ownership import install_as, remove_as, role_of
 from core.teaching.labs.authoring.unread_files import unread_in_zip
-from core.teaching.labs.authoring.uploads import BadPack, export
+from core.teaching.labs.authoring.uploads import BadPack, export, zipped
+from core.teaching.labs.demos import views as demos
+from core.teaching.labs.demos.export_view import play_for
+from core.teaching.labs.loading.demo_files import script_name, script_stem
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.loading.registry import added_labs, drill_catalog, lab_catalog, uploads_folder
-from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.pages.forms import UploadForm
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
+from core.web.common.pages import waits_for_job
 
 WARNINGS_MAX = 20
 NO_FILE = phrase("choose a zip file first")
 NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
 
 
+@waits_for_job
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
 def labs(request: HttpRequest) -> HttpResponse:
-    """List the uploaded labs. A POST installs the zip file `labs`, or deletes the upload that `remove` names."""
+    """List the uploaded labs. A POST installs `labs`, presents the demo `file`, or deletes the upload `remove`."""
     problems: tuple[str, ...] = ()
     status, user = HTTPStatus.OK, visitor_of(request).user
     if request.method == "POST":
@@ -41,15 +50,20 @@ def labs(request: HttpRequest) -> HttpResponse:
                 raise BadPack(NO_FILE)
             if (name := form.cleaned_data["remove"]) is not None:
                 remove_as(user, name)
+            elif demo := form.cleaned_data["file"]:
+                _install(request, demo.file, Path(demo.name))
+                if messages.get_messages(request) or not demo.name.lower().endswith(".txt"):
+                    return redirect("demos")
+                return demos.begin(request, script_name(Path(demo.name)))
             else:
-                _warn(request, install_as(user, form.cleaned_data["labs"].file, form.cleaned_data["labs"].name))
-                for warning in unread_in_zip(form.cleaned_data["labs"].file):
-                    messages.warning(request, warning)
+                _install(request, form.cleaned_data["labs"].file, Path(form.cleaned_data["labs"].name))
             return redirect("own-labs")
         except BadPack as error:
             problems, status = error.problems, HTTPStatus.BAD_REQUEST
         except OSError as error:
             problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
+    if "file" in request.FILES:
+        return demos.list_page(request, status, problems=problems)
     drills, packs = drill_catalog().labs, []
     for pack in sorted(uploads_folder().glob("[!.]*")):
         if not (role := role_of(user, pack.name)):
@@ -61,10 +75,24 @@ def labs(request: HttpRequest) -> HttpResponse:
     return render(request, "labs/own.html", context | {"lenient": _leniencies(request)}, status=status)
 
 
-def _warn(request: HttpRequest, installed: list[Lab]) -> None:
+def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
+    if path.suffix.lower() == ".txt":
+        file = io.BytesIO(zipped({f"{script_stem(path)}.txt": file.read()}))
+        path = Path(f"demo-{script_stem(path)}.zip")  # so that week-1.txt does not replace week-1.zip
+    installed = install_as(visitor_of(request).user, file, path.name, partial(_play, request))
     problems = (f"{lab.name}/{problem}" for lab in installed for problem in upload_warnings(lab))
     for problem in islice(problems, WARNINGS_MAX):
         messages.warning(request, tr("Uploaded with a problem: {problem}", problem=problem))
+    for warning in unread_in_zip(file):
+        messages.warning(request, warning)
+
+
+def _play(request: HttpRequest, script: Path) -> None:
+    try:
+        for warning in play_for(request, script).decode().splitlines()[:WARNINGS_MAX]:
+            messages.warning(request, tr("Warning: {problem}", problem=warning))
+    except JobFailed as error:
+        raise BadPack(retold(str(error))) from None
 
 
 def _leniencies(request: HttpRequest) -> dict[str, list[Leniency]]:

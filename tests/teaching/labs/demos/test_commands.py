@@ -49,7 +49,7 @@ def test_failed_export_changes_no_file(script, tmp_path):
     for out, message in errors.items():
         with pytest.raises(CommandError, match=message):
             call_command("demo", "export", script, tmp_path / out)
-    with pytest.raises(CommandError, match="neither a file nor a built-in demo"):
+    with pytest.raises(CommandError, match="neither a file nor a demo"):
         call_command("demo", "export", "none", tmp_path / "a.html")
     assert ((tmp_path / "a.html").read_text(), script.read_text()) == ("earlier", BROKEN)
 

@@ -1,0 +1,126 @@
+"""Demos in an instructor's folder and in uploads."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.core.management import CommandError, call_command
+
+from core.models import Cluster, DemoRun, Upload
+from core.simulator.engine.creation import clusters
+from core.teaching.labs.demos.script_registry import added_files, offered, script_named
+from core.teaching.labs.loading.demo_files import script_name
+from core.teaching.labs.loading.registry import lab_names, uploads_folder
+from tests.support.hostile.packs import SOUND
+from tests.support.teaching.classroom.staff import login, upload
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+SCRIPT = "# My title\n# About.\n\n> cluster --members 1 --workers 0\n\n# First.\n\n> kubectl get ns\n# Second.\n"
+FAILING = SCRIPT.replace("get ns", "get pod none")
+GERMAN = 'msgid "My title"\nmsgstr "Mein Titel"\n'
+
+
+@pytest.fixture(autouse=True)
+def without_uploads():
+    yield
+    shutil.rmtree(uploads_folder(), ignore_errors=True)
+
+
+@pytest.fixture
+def folder(settings, tmp_path):
+    settings.LABS = [tmp_path]
+    for name in ("01 My Demo.TXT", "solution.txt", "scripts.txt", "._hidden.txt"):
+        (tmp_path / name).write_text(SCRIPT)
+    (tmp_path / "notes.txt").write_text("You wrote:\n> cluster is down\n")
+    return tmp_path
+
+
+def present(browser, text=SCRIPT, name="talk.txt", encoding="utf-8"):
+    return browser.post("/own-labs/", {"file": SimpleUploadedFile(name, text.encode(encoding))})
+
+
+def test_folder_is_listed_as_its_files_are_now(client, folder):
+    (path,) = added_files()
+    assert "/scripts/my-demo/" in client.get("/demos/").text
+    assert "My title" not in client.get("/learn/").text + str([script.title for script in offered()])
+    (folder / "de.po").write_text(GERMAN)
+    assert "Mein Titel" in client.get("/demos/", headers={"Accept-Language": "de"}).text
+    path.write_text(SCRIPT.replace("cluster", "clustr"))
+    (folder / "node.txt").write_text(SCRIPT)
+    page = client.get("/demos/").text
+    assert "01 My Demo.TXT:4: " in page
+    assert "node.txt: a demo named" in page
+    assert "My title" not in page
+
+
+def test_commands_find_a_demo_by_name_and_by_folder(folder, capsys):
+    call_command("demo", "export", "my-demo", folder / "out.html")
+    call_command("lab", "check", "my-demo")
+    (folder / "bad.txt").write_text(FAILING)
+    with pytest.raises(CommandError, match="1 of 2 failed"):
+        call_command("lab", "check", folder)
+    assert "01 My Demo.TXT: OK, 2 scenes\n" * 2 + "bad.txt:8: scene 2: " in capsys.readouterr().out
+
+
+def test_run_outlasts_its_script(client):
+    page = present(client, name="Größe (2).txt", encoding="utf-16").url
+    assert "My title" in client.get(page).text
+    assert "grosse-2.txt:8: scene 2: " in present(client, FAILING, "Größe (2).txt").text
+    assert "Start the new version" not in client.get(page).text
+    present(client, SCRIPT.replace("get ns", "get sa"), "Größe (2).txt")
+    assert "Start the new version" in client.get(page).text
+    client.post("/own-labs/", {"remove": "demo-grosse-2"})
+    assert "was removed" in client.get(page).text
+    assert client.post("/clusters/grosse-2/showing/do/on", {"act": 0}).status_code == 409
+    clusters.delete(Cluster.objects.get(name="grosse-2-2"))
+    assert {client.get(path).status_code for path in ("/", "/learn/", "/demos/", "/clusters/grosse-2/")} == {200}
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "error"),
+    [
+        ("Rollout.txt", SCRIPT, "already exists; rename the file"),
+        ("a.txt", "", "no demo script"),
+        ("solution.txt", SCRIPT, "no demo script"),
+        ("a.txt", SCRIPT + "# ä", "a.txt:10: the file is not UTF-8"),
+        ("a.txt", SCRIPT + "#" * 300_000, "256 KiB"),
+    ],
+    ids=["built-in", "empty", "reserved", "encoding", "size"],
+)
+def test_refused_script_leaves_nothing(name, text, error):
+    response = present(login("grace"), text, name, "cp1252")
+    assert (response.status_code, error in response.text) == (400, True)
+    assert (added_files(), Upload.objects.count(), DemoRun.objects.count()) == ([], 0, 0)
+
+
+def test_different_files_get_different_names():
+    stems = ("演示", "Демо", "a" * 50 + "1", "a" * 50 + "2")
+    assert len({script_name(Path(f"{stem}.txt")) for stem in stems}) == len(stems)
+
+
+def test_upload_is_private_until_its_owner_shares_it(settings):
+    settings.IS_SHARED = True
+    owner, colleague, member = login("grace"), login("colleague"), login("member", teaches=False)
+    assert [present(each).status_code for each in (member, owner, colleague)] == [403, 302, 400]
+    assert "/own-labs/" not in member.get("/demos/").text
+    for browser in (colleague, member):
+        assert "My title" not in browser.get("/demos/").text
+        assert browser.post("/scripts/talk/").status_code == 404
+        assert browser.post("/demos/export", {"script": "talk"}).status_code == 404
+    owner.post("/own-labs/demo-talk/staff/", {"role-grace": "owner"})
+    assert member.post("/scripts/talk/").status_code == 302
+
+
+def test_lab_form_takes_demos():
+    owner = login("grace")
+    demos = {"talks/One.txt": SCRIPT, "talks/de.po": GERMAN, "talks/notes.txt": "Notes"}
+    assert "two.txt:8: scene 2" in upload(owner, {"two.txt": FAILING}).text
+    assert upload(owner, SOUND | demos).status_code == 302
+    assert "is not read" not in owner.get("/own-labs/").text
+    assert script_named("one").translations.texts["de"]["My title"] == "Mein Titel"
+    assert "would delete one" in upload(owner, SOUND).text
+    owner.post("/own-labs/", {"labs": SimpleUploadedFile("mine.txt", SCRIPT.encode())})
+    assert [path.name for path in added_files()] == ["mine.txt", "one.txt"]
+    assert "mine" in lab_names()
