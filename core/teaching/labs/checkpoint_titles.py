@@ -4,9 +4,11 @@ Such a checkpoint stores the id of its step, or the name of its scene. The Check
 calls this module through a hook.
 """
 
+from functools import partial
+
 from core.lib.language import Phrase, retold
 from core.models import Cluster
-from core.teaching.labs.demos.script_registry import demo_scripts
+from core.teaching.labs.demos.script_registry import added_files, demo_scripts, read_added
 from core.teaching.labs.loading.registry import lab_catalog
 
 
@@ -15,10 +17,11 @@ def with_titles_of(text: str, cluster: Cluster) -> str:
     if not isinstance(text, Phrase):
         return text
     lab = lab_catalog().labs.get(cluster.run.lab) if hasattr(cluster, "run") else None
-    return text.said((lambda step_id: lab.translations.say(lab.title_of(step_id))) if lab else _act)
+    return text.said((lambda step_id: lab.translations.say(lab.title_of(step_id))) if lab else partial(_act, cluster))
 
 
-def _act(name: str) -> str:
-    """Translate a scene name such as `Leader election, 3`. All demo scripts share one set of translations."""
+def _act(cluster: Cluster, name: str) -> str:
+    """Translate a scene name such as `Leader election, 3`. The built-in scripts share one set of translations."""
     title, comma, number = name.rpartition(", ")
-    return demo_scripts()[0].translations.say(title) + comma + number if comma else retold(name)
+    added, _ = read_added(added_files(cluster.showing.script) if hasattr(cluster, "showing") else ())
+    return (added or demo_scripts())[0].translations.say(title) + comma + number if comma else retold(name)
