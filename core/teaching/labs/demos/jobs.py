@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from pathlib import Path
+from textwrap import shorten
 
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed, send_result
@@ -9,6 +10,7 @@ from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.parsing.fields import BadLab
 
 KIND = "demo"
+WARNING_MAX = 400  # characters
 
 
 def play_script(client: JobClient, path: Path, language: str | None, on_scene: Callable[[int], object]) -> bytes:
@@ -31,6 +33,6 @@ def run_job(path: Path, language: str | None) -> bytes | JobFailed:
         with VirtualDemo(script) as demo:
             for _ in filter(None, demo.steps()):
                 send(demo.playback.row.act + 1)
+            return "\n".join(shorten(warning, WARNING_MAX) for warning in demo.warnings).encode()
     except (BadLab, DemoFailed) as error:
         return JobFailed(str(error))
-    return b""

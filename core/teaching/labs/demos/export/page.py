@@ -33,19 +33,19 @@ def export_demo(
             if progress:
                 progress(number, len(script.acts))
         scenes = masked(scenes, demo.driver.cluster, script)
-        return {code: _file(script, code, scenes[code], home) for code in languages}
+        return {code: _file(demo, code, scenes[code], home) for code in languages}
 
 
-def _file(script: Script, language: str, scenes: list[Any], home: str) -> bytes:
+def _file(demo: VirtualDemo, language: str, scenes: list[Any], home: str) -> bytes:
     """While the file is too large, the scene with the most motion loses it."""
     with speaking(language), translation.override(language):
         context: dict[str, Any] = {
             "cluster": {"name": "demo"},
-            "demo_title": script.translations.say(script.title),
+            "demo_title": demo.script.translations.say(demo.script.title),
             "home": home,
         }
         context["menu_template"] = "recording/demo_menu.html"
-        context["warnings"] = list(scene_warnings(script, scenes))
+        context["warnings"] = list(scene_warnings(demo, scenes))
         while True:
             page = standalone_page("recording/demo.html", context, {"scenes": scenes}, ENTRY, STYLES)
             if len(page) <= BYTES_MAX or context.get("is_too_large"):
