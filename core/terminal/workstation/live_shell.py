@@ -28,7 +28,8 @@ class LiveShell(ScriptShell):
 
     def __init__(self, cluster: Cluster, login: str, pause: Callable[[float], None]) -> None:
         super().__init__(cluster, node_names(cluster), VirtualLoop(time.monotonic))
-        self._cluster, self._login, self._pause = cluster, login, pause
+        self._cluster, self.login, self._pause = cluster, login, pause
+        self._connecting = 0
         self._budget, self._charged = TokenBucket(BURST_SECONDS), time.thread_time()
 
     def close(self) -> None:
@@ -40,10 +41,20 @@ class LiveShell(ScriptShell):
 
     async def open_stream(self, target: Target) -> Connection:
         """Open a stream into the cluster. Raises ApiError."""
-        return await open_stream_as(self._cluster, self._login, target)
+        self._connecting += 1
+        try:
+            return await open_stream_as(self._cluster, self.login, target)
+        finally:
+            self._connecting -= 1
+
+    def _step(self) -> bool:
+        """Connecting counts as progress, so that `kubectl port-forward &` listens before the next line."""
+        if self._connecting:
+            self._let_time_pass()
+        return super()._step() or bool(self._connecting)
 
     def _backend(self, process: Program) -> Backend:
-        return LiveBackend(process, self._login)
+        return LiveBackend(process, self)
 
     def _now(self) -> float:
         return WallClock().now(Cluster.read(self._cluster.pk))
@@ -59,15 +70,19 @@ class LiveShell(ScriptShell):
 
 
 class LiveBackend(Backend):
-    """Connects the built-in kubectl to the cluster, as the user `login`."""
+    """Connects the built-in kubectl to the shell's cluster."""
 
-    def __init__(self, process: Program, login: str) -> None:
+    def __init__(self, process: Program, shell: LiveShell) -> None:
         super().__init__(process)
-        self._login = login
+        self._shell = shell
 
     def client(self) -> Client:
         """Return the user's client. Raises ApiError."""
-        return Client.of(self.process.cluster, self._login, is_insecure=self.is_insecure)
+        return Client.of(self.process.cluster, self._shell.login, is_insecure=self.is_insecure)
+
+    async def open(self, target: Target) -> Connection:
+        """Open a stream to a container. Raises ApiError."""
+        return await self._shell.open_stream(target)
 
     @asynccontextmanager
     async def changes(self, client: Client) -> AsyncIterator[Callable[[], Awaitable[None]]]:
