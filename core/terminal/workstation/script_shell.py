@@ -21,6 +21,7 @@ from core.linux.kernel.errors import Signal
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster
 from core.terminal.kubectl.cli import builtin, main
+from core.terminal.kubectl.cli.arguments import Command
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.running import TIMED_OUT, report_failure
@@ -56,6 +57,7 @@ class ScriptShell(ABC):
         self.on_wait: Callable[[], object] = lambda: None
         self.output = ""  # of the command that waits
         self.limit = ""
+        self.kubectl_commands: list[Command] = []
         self._kernel = WorkstationKernel(spec_of(self.home.mount(), CLIENTS, nodes))
         self._loop, self.runner = loop, VirtualRunner(loop)
         limits = asyncio.Semaphore(CLIENTS_MAX), TokenBucket(CLIENTS_BURST)
@@ -207,7 +209,9 @@ class ScriptShell(ABC):
             command = parse_command(process.args)
             if not command.verb or command.verb in main.LOCAL:
                 return await main.builtin_kubectl(process)
-            return await builtin.run(process, await main.resolve(process, command), self._backend(process))
+            command = await main.resolve(process, command)
+            self.kubectl_commands.append(command)
+            return await builtin.run(process, command, self._backend(process))
 
         status = 1
         try:

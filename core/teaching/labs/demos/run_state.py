@@ -18,6 +18,7 @@ from core.journal.events import UNTOLD
 from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun, JournalEntry
 from core.simulator.engine.injection.dispatch import VERBS
+from core.teaching.labs.demos.picture import presentation_of
 from core.teaching.labs.demos.script import DemoScene, Script
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.runner.actions import ScriptAction
@@ -124,7 +125,12 @@ class RunState:
     @property
     def presentation(self) -> Presentation:
         """How the page shows the scene."""
-        return self.script.presentation(self.row.act, self.row.known)
+        return self.presentation_at(self.row.act)
+
+    def presentation_at(self, scene: int) -> Presentation:
+        """Return how the page shows a scene, as far as the demo has played."""
+        touched = {number: self.record(number).get("touched", ()) for number in range(self.row.act + 1)}
+        return presentation_of(self.script, scene, self.row.known, touched)
 
     @property
     def said(self) -> list[list[str]]:

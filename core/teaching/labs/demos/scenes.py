@@ -15,6 +15,7 @@ from core.teaching.labs.demos.commands import DEMO_WORDS
 from core.teaching.labs.demos.run_state import RunState
 from core.teaching.labs.demos.script import Script
 from core.teaching.labs.demos.shell_state import restore_shell, save_shell
+from core.teaching.labs.demos.touched import touched_by_fault, touched_by_line
 from core.teaching.labs.runner.actions import (
     ActionContext,
     ActionFailed,
@@ -101,15 +102,22 @@ class ScenePlayer(RunState):
         return not problem
 
     def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
-        """Add the workstation to `record` if the action changes it."""
+        """Add the workstation to `record` if the action changes it, and the subjects that it touches."""
+        touched = record["touched"] = list(record.get("touched", ()))
         if action.word not in ("$", "file", "kubectl"):
+            touched += touched_by_fault(context.substitute(action.argument)) if action.turns else []
             return action.attempt(context)
         self.driver.reset_workstation(decode_files(self.row.files()))
         try:
             restore_shell(context, self.row.latest("shell"))
+            earlier = len(context.workstation().kubectl_commands) if context.is_current else 0
             result = action.attempt(context)
             state = {"files": encode_files(self.driver.home_files())}
             if context.is_current:
+                commands = context.workstation().kubectl_commands[earlier:]
+                if action.turns:
+                    line = filled(action.typed, context.known)
+                    touched += touched_by_line(self.driver.look(), context.since, line, commands)
                 state["shell"] = save_shell(context)
         finally:
             self.driver.reset_workstation({})

@@ -28,6 +28,7 @@ from core.lib.language import decimal
 from core.lib.releases import is_at_least, release_error
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.teaching.labs.demos.commands import DEMO_WORDS, RELEASED_DEMO_WORDS
+from core.teaching.labs.demos.picture import presentation_of
 from core.teaching.labs.demos.releases import has_new_term, is_new_command
 from core.teaching.labs.loading.loader import read_objects
 from core.teaching.labs.model.lab import Beginning
@@ -45,7 +46,6 @@ PAUSE_OPTION = "--pause-scenes"
 RELEASE_OPTION = "--release"
 FIRST_WITH_PAUSES = "0.3.0"
 OPTIONS = (*SHAPE, PAUSE_OPTION, RELEASE_OPTION)
-FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
 FIRST_SPEED = 5.0
 WAITS = ("within", "run", "settle")
 LETTERS = 17.0  # that an audience reads in a second
@@ -154,25 +154,8 @@ class Script:
         return None
 
     def presentation(self, scene: int, known: dict[str, Any]) -> Presentation:
-        """Return how the page shows a scene. A level or layout lasts until the next one; highlights last one scene."""
-        layouts, levels = (
-            [argument for act in self.acts[: scene + 1] for argument in act.arguments(word)]
-            for word in ("layout", "level")
-        )
-        highlight = filled(" ".join(self.acts[scene].arguments("highlight")), known).split()
-        last = next(
-            (act for act in self.acts[scene::-1] if act.arguments("parts") or act.arguments("level")), self.acts[0]
-        )
-        parts = filled(" ".join(last.arguments("parts")[-1:]), known).split()
-        focus = filled(" ".join(self.acts[scene].arguments("focus")), known).split()
-        commands = "\n".join(action.typed for action in self.acts[scene].actions if action.typed.startswith("kubectl "))
-        return Presentation(
-            layouts[-1] if layouts else "",
-            levels[-1] if levels else FIRST_LEVEL,
-            tuple(highlight),
-            tuple(parts),
-            tuple(focus),
-        ).with_default_focus(commands)
+        """Return how the page shows a scene before any command has run."""
+        return presentation_of(self, scene, known, {})
 
 
 def read_script(path: Path, *, is_strict: bool = False) -> Script:

@@ -123,4 +123,4 @@ class _Recorder:
         return Cluster.read(self.demo.driver.cluster.pk)
 
     def _presentation(self, number: int) -> Presentation:
-        return self.demo.script.presentation(number, self.demo.playback.row.known)
+        return self.demo.playback.presentation_at(number)
