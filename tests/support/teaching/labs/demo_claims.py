@@ -1,0 +1,89 @@
+"""Checks that a finished scene of a built-in demo shows what its caption claims.
+
+`drawn/NAME.yaml` maps words of a caption to a text, or a list of texts, that the scene's picture must contain. After
+`! `, the picture must not contain it. A cell of the Access view reads `ROW -> COLUMN: EXTENT TEXT CAUSE`.
+For the part `etcd`, see `etcd_lines`.
+"""
+
+from collections.abc import Iterator
+
+import yaml
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.instance.paths import ROOT
+from core.lib.kube.pods import is_ready
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script_registry import SHIPPED
+from core.teaching.labs.demos.virtual import DemoCluster
+from core.teaching.labs.parsing.presentation import Presentation
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.inspect.raft import logs
+from core.web.dashboard.matrices.model import Filters
+from core.web.dashboard.matrices.selection import MATRICES, matrix_of
+from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.rendering import detail_of, html_of
+from tests.support.teaching.labs.pictures import text_of
+
+NAMES = sorted(path.stem for path in SHIPPED.glob("*.txt"))
+DRAWN = {path.stem: path for path in (ROOT / "tests/teaching/labs/demos/drawn").iterdir()}
+LINGER = 12  # seconds that a presenter stays on a scene
+
+
+def drawn_in(name: str) -> dict[str, str | list[str]]:
+    return yaml.safe_load(DRAWN[name].read_text()) if name in DRAWN else {}
+
+
+def scene_problems(play: Playback, driver: DemoCluster, drawn: dict[str, str | list[str]]) -> Iterator[str]:
+    scene = play.presentation
+    yield from filter(None, (play.row.problem, play.warning))
+    if "{" in play.caption:
+        yield "has a name without a value"
+    for part in filter(DETAIL.fullmatch, scene.parts):
+        if not detail_of(driver.look(), part).groups:
+            yield f"opens {part}, which is empty"
+    if driver.speed:
+        before = readiness_and_leader(driver.look())
+        driver.run(LINGER * driver.speed)
+        if readiness_and_leader(driver.look()) != before:
+            yield "changes while the presenter speaks"
+    picture = picture_of(driver.look(), scene)
+    for texts in (texts for words, texts in drawn.items() if words in play.caption):
+        for text in texts if isinstance(texts, list) else [texts]:
+            if (text.removeprefix("! ") in picture) == text.startswith("! "):
+                yield f"does not match {text!r}:\n{picture}"
+
+
+def readiness_and_leader(view: ClusterView) -> object:
+    return [is_ready(pod) for pod in view.objects.all("pods", "default")], view.status["etcd"]["leader"]
+
+
+def etcd_lines(view: ClusterView) -> Iterator[str]:
+    """Yield the states of each member's newest log cells, its terms, its timer, and the messages in flight."""
+    for message in view.status["etcd"]["in_flight"]:
+        yield f"{message['from']} -> {message['to']} {message['type']}{' rejected' * message['reject']}."
+    members = view.status["etcd"]["members"]
+    for member in members:
+        name = member["name"]
+        yield from (f"{name} cell {cell.state}" for cell in logs.cells(member, members, logs.indexes(members)))
+        yield f"{name} terms {[term for term, _, _ in member['runs']]}"
+        yield f"{name} in term {member['term']}."
+        if timer := member["timer"]:
+            yield f"{name} timer {'reset' if timer.get('left') == timer['of'] else 'running'} of {timer['of']:.1f}"
+
+
+def picture_of(view: ClusterView, scene: Presentation) -> str:
+    texts = [html_of(detail_of(view, part)) for part in scene.parts]
+    if "etcd" in scene.parts:
+        texts += etcd_lines(view)
+    if scene.level == "application":
+        texts.append(text_of(document_of(view, Query(scene.focus))))
+    elif scene.level == "traffic":
+        texts.append(text_of(traffic_map(view, scene.focus)))
+    elif scene.level in MATRICES:
+        matrix = matrix_of(view, scene.level, Filters())
+        for row, indexes in zip(matrix.rows, matrix.grid, strict=True):
+            for column, index in zip(matrix.columns, indexes, strict=True):
+                cell = matrix.cells[index]
+                texts.append(f"{row.name} -> {column.name}: {cell.extent} {cell.text} {cell.cause}")
+    return "\n".join(texts)
