@@ -1,6 +1,6 @@
 """Uploads the shipped exercises of each release as a teacher would, and plays them: `make check-exercises`.
 
-It reads the exercises from the Git history, and uses a temporary data folder.
+It also plays their demos. It reads both from the Git history, and uses a temporary data folder.
 """
 
 import io
@@ -22,6 +22,7 @@ COMMITS = tuple(releases.COMMITS.values())[1:]  # the first preview has no exerc
 UPLOAD = "released"
 SUFFIX = "-x"  # an upload cannot have the name of a built-in exercise
 SEED = 1
+DEMO_FOLDERS = ("core/labs/scripts/shipped", "core/labs/demos/shipped", "core/teaching/catalog/demos")
 
 
 def git(*arguments: str) -> bytes:
@@ -33,6 +34,28 @@ def shipped_folders(commit: str) -> list[Path]:
     """Return the folders of a commit's labs, drills, tasks and game days."""
     paths = git("ls-tree", "-r", "--name-only", commit, "core").decode().splitlines()
     return [path.parent for path in map(Path, paths) if path.name == "lab.yaml"]
+
+
+def shipped_demos(commit: str) -> list[Path]:
+    """Return the scripts of a commit's demos."""
+    paths = git("ls-tree", "-r", "--name-only", commit, *DEMO_FOLDERS).decode().splitlines()
+    return [path for path in map(Path, paths) if path.suffix == ".txt"]
+
+
+def demo_problems(name: str, text: bytes) -> Iterator[str]:
+    """Play a demo script in virtual time, and yield what fails."""
+    from core.teaching.labs.demos.script import read_script
+    from core.teaching.labs.demos.virtual import DemoFailed, VirtualDemo
+    from core.teaching.labs.parsing.fields import BadLab
+
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder, name)
+        path.write_bytes(text)
+        try:
+            with VirtualDemo(read_script(path)) as demo:
+                list(demo.steps())
+        except (BadLab, DemoFailed) as error:
+            yield str(error)
 
 
 def problems_of(archive: bytes) -> Iterator[str]:
@@ -59,11 +82,14 @@ def problems_of(archive: bytes) -> Iterator[str]:
     yield from (note.text for note in notes if note.is_problem)
 
 
-def check(commit: str, folder: Path) -> bool:
-    """Print the result of one exercise, and return whether it works."""
-    archive = git("archive", "--format=zip", f"--prefix={folder.name}{SUFFIX}/", f"{commit}:{folder}")
-    problems = list(problems_of(archive))
-    print(f"{commit} {folder.name}: {'FAILED' if problems else 'OK'}", *problems, sep="\n  ", flush=True)
+def check(commit: str, path: Path) -> bool:
+    """Print the result of one exercise or demo, and return whether it works."""
+    if path.suffix == ".txt":
+        problems = list(demo_problems(path.name, git("show", f"{commit}:{path}")))
+    else:
+        archive = git("archive", "--format=zip", f"--prefix={path.name}{SUFFIX}/", f"{commit}:{path}")
+        problems = list(problems_of(archive))
+    print(f"{commit} {path.name}: {'FAILED' if problems else 'OK'}", *problems, sep="\n  ", flush=True)
     return not problems
 
 
@@ -71,9 +97,11 @@ def main() -> int:
     """Return 1 if an exercise fails."""
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("commits", nargs="*", default=COMMITS, help="released commits (default: all)")
-    parser.add_argument("--only", nargs="+", default=[""], metavar="TEXT", help="a part of a folder's path")
+    parser.add_argument("--only", nargs="+", default=[""], metavar="TEXT", help="a part of a path; .txt for demos")
     options = parser.parse_args()
-    exercises = [(commit, folder) for commit in options.commits for folder in shipped_folders(commit)]
+    exercises = [
+        (commit, path) for commit in options.commits for path in shipped_folders(commit) + shipped_demos(commit)
+    ]
     selected = [(commit, folder) for commit, folder in exercises if any(text in str(folder) for text in options.only)]
     if not selected:
         parser.error("no exercise matches")
