@@ -13,7 +13,7 @@ from core.moved.folders import find_files, locations
 from core.teaching.catalog import CATALOG
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
-from core.teaching.labs.loading.demo_files import script_name, scripts_in
+from core.teaching.labs.loading.demo_files import has_script_name, script_name, scripts_in
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.private_uploads import check_visible
 from core.teaching.labs.loading.registry import added_homes, modified
@@ -52,7 +52,7 @@ def load_script(path: Path) -> Script:
 
 def scripts_beside(path: Path) -> list[Script]:
     """Return a script and the valid ones in its folder, which share its translations. Raises BadLab."""
-    others = sorted(set(scripts_in(path.parent)) - {path})
+    others = sorted(set(filter(has_script_name, path.parent.glob("*"))) - {path})
     return [read_script(path), *_valid_scripts(others)]
 
 

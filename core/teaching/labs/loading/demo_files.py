@@ -11,8 +11,8 @@ from core.teaching.labs.loading.release_guess import SCRIPT_FILES
 
 STEM_MAX = 35  # characters, so that `demo-STEM` fits into the name of an upload
 HEAD_SIZE = 8192  # bytes
-SIGNATURE = re.compile(rb"[\r\n]> cluster +--|\A[^\w#]*(?:#[^\r\n]*[\r\n]\s*){2,}>")
-"""A `cluster` line, or a title and a description before a command. A script with a mistake still has one of them."""
+SIGNATURE = re.compile(rb"(?im)(?:^|\r)\W{0,4}>\W{0,4}(?:cluster\W{0,8}(?:--|$)|clu\w+\W+(?:members|workers|release) )")
+"""A `cluster` line, even a mistyped one. Solutions and set-ups have none."""
 
 
 def script_stem(path: PurePath) -> str:

@@ -116,7 +116,7 @@ def test_upload_is_private_until_its_owner_shares_it(settings):
 
 def test_lab_form_takes_demos():
     owner = login("grace")
-    demos = {"talks/One.txt": SCRIPT, "talks/de.po": GERMAN, "talks/notes.txt": "Notes"}
+    demos = {"talks/One.txt": SCRIPT, "talks/de.po": GERMAN, "answers.txt": "# A\n# B\n\n> kubectl get ns"}
     assert "two.txt:8: scene 2" in upload(owner, {"two.txt": FAILING}).text
     assert upload(owner, SOUND | demos).status_code == 302
     assert "is not read" not in owner.get("/own-labs/").text
