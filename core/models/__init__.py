@@ -30,7 +30,7 @@ from core.models.campus import Identity, IdentityProvider, OutgoingScore, Resour
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Assignment, AssignmentWork, Classroom, Course, Enrollment, OtherCluster, Student, Week
 from core.models.cluster import Cluster, RoleState
-from core.models.commands import StudentCommand
+from core.models.commands import StudentCommand, UserCommand
 from core.models.drills import DrillEvent, Exam, ExamTask
 from core.models.etcd import ClusterObject, EtcdMember, Revision
 from core.models.failures import Failure
@@ -149,6 +149,7 @@ __all__ = [
     "StudentCommand",
     "StudentHome",
     "Upload",
+    "UserCommand",
     "VerifiedLogin",
     "ViewLink",
     "VolumeContent",

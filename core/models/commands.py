@@ -1,8 +1,9 @@
-"""The server's log of what students enter in the terminal."""
+"""The server's log of what students and other users enter in the terminal."""
 
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
 
 
 class StudentCommand(models.Model):
@@ -11,6 +12,24 @@ class StudentCommand(models.Model):
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
     time = models.FloatField(help_text="wall-clock seconds")
     text = models.TextField()
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"command {self.pk} in cluster {self.cluster_id}"
+
+
+class UserCommand(models.Model):
+    """A command of a user who is not a student. Only that user's *Save as demo* reads it."""
+
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
+    home = models.ForeignKey("Home", on_delete=models.CASCADE, related_name="+")
+    time = models.FloatField(help_text="virtual seconds")
+    seq = models.BigIntegerField(help_text="number of the newest journal entry")
+    text = models.TextField()
+    directory = models.TextField(help_text="the working directory")
+    files = JSONField(default=dict, help_text="the home files that it names: path → text, or null if it is not stored")
 
     class Meta:
         ordering = ["pk"]

@@ -33,6 +33,7 @@ class Kind:
 _EXERCISE = "core.teaching.labs.runner.jobs.run_job"
 _APPLICATION = "core.teaching.labs.game_days.own_application.measuring.measure"
 _DEMO = "core.teaching.labs.demos.jobs.run_job"
+_SAVE_DEMO = "core.teaching.labs.demos.saving.jobs.run_job"
 _FIX = "core.analysis.incidents.fixes.search.search"
 _RECORDING = "core.web.dashboard.recording.jobs.run_job"
 _WARM_EXERCISES = "core.teaching.labs.runner.jobs.warm_up"
@@ -49,6 +50,7 @@ KINDS = {
     "replay": Kind("core.web.reports.work.recording", 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True, is_awaited=True),
     "recording": Kind(_RECORDING, 2, _WARM_PAGES, REPORT_CPU_MAX, can_refuse=True, is_awaited=True),
     "demo": Kind(_DEMO, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
+    "save-demo": Kind(_SAVE_DEMO, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
     "proofs": Kind(_EXERCISE, 2, _WARM_EXERCISES, PROOFS_CPU_MAX, is_awaited=True),
     "game-day-report": Kind(_APPLICATION, 3, _WARM_SCHEMAS, REPORT_CPU_MAX),
     "report": Kind("core.web.reports.work.report", 4, _WARM_SCHEMAS, REPORT_CPU_MAX, can_refuse=True),

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from contextvars import copy_context
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from django.db import DatabaseError, close_old_connections
@@ -38,6 +38,7 @@ from core.terminal.workstation.programs import PROGRAMS, run_client
 from core.terminal.workstation.runner import Runner, Stopped
 from core.terminal.workstation.ssh.session import open_session
 from core.terminal.workstation.tty import Tty
+from core.terminal.workstation.user_log import with_user_entry
 
 logger = logging.getLogger(__name__)
 
@@ -192,9 +193,16 @@ class Workstation:
             is_writable = not is_home_locked(self.home_id, line.wall)
         if files and is_writable and self._home.add_to_history(files, text, is_continuation=is_continuation):
             line = replace(line, history_text=from_text(text))
-        if line.history_text is not None or line.log_text is not None:
+        with suppress(DatabaseError, Cluster.DoesNotExist):
+            if line.log_text is None and (is_continuation or text.strip()) and self._is_of_user:
+                line = with_user_entry(line, text, files.cwd if files else "/", self._home.files())
+        if line.history_text is not None or line.log_text is not None or line.user_entry:
             pending_lines.add(line)
             self._has_new_lines = self._needs_batch = True
+
+    @cached_property
+    def _is_of_user(self) -> bool:
+        return Home.objects.filter(pk=self.home_id, students=None, exam=None).exists()
 
     def _is_prompt_held(self) -> bool:
         is_held = self._is_exam and bool(pending_lines.own(self.home_id))

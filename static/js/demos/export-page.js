@@ -19,6 +19,7 @@ async function download(form) {
   const page = await response.blob();
   const href = URL.createObjectURL(page);
   Object.assign(document.createElement('a'), { href, download: name }).click();
+  if (form.dataset.saved) return form.dataset.saved;
   const { head } = new DOMParser().parseFromString(await page.text(), 'text/html');
   const warnings = [...head.querySelectorAll('meta[name=warning]')].map((meta) => meta.getAttribute('content'));
   return [tr('Saved {name} ({size} MB).', { name, size: decimal(page.size / 1e6, 1) }), ...warnings].join(' ');
@@ -38,7 +39,8 @@ for (const form of forms) {
     if (isExporting) return;
     event.stopPropagation(); // or the page would show the progress twice
     const progress = document.createElement('span');
-    status.replaceChildren(isPresenting ? tr('Checking the script…') : tr('Creating the recording…'), ' ', progress);
+    const busy = isPresenting ? tr('Checking the script…') : tr('Creating the recording…');
+    status.replaceChildren(form.dataset.busy ?? busy, ' ', progress);
     showJobPosition(() => progress.isConnected, progress);
     if (isPresenting) return addEventListener('pagehide', () => status.replaceChildren());
     setExporting(true);

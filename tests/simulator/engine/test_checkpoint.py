@@ -20,6 +20,7 @@ from core.models import (
     RoleState,
     SavedCheckpoint,
     StudentCommand,
+    UserCommand,
     ViewLink,
     WebhookCall,
 )
@@ -43,6 +44,7 @@ COPIES_GET_THEIR_OWN = (
     DemoRun,
     AssignmentWork,
     StudentCommand,
+    UserCommand,
     ViewLink,
     AuditBatch,
     ResilienceRun,

@@ -64,6 +64,7 @@ from core.models import (
     StudentCommand,
     StudentHome,
     Upload,
+    UserCommand,
     VerifiedLogin,
     ViewLink,
     VolumeContent,
@@ -192,7 +193,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         - CAMPUS
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
-        - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
+        - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, UserCommand, Vote}
     )
 
 

@@ -253,7 +253,8 @@ def _beginning(place: str, wanted: Exchange, shape: dict[str, Any]) -> Beginning
         check_shape(*size, layout=shape["--layout"])
     except (BadCluster, ValueError) as error:
         raise BadLab(place, wanted.line, str(error)) from None
-    return Beginning(*size, read_objects(place, "\n".join(wanted.given), wanted.line + 1), shape["--layout"])
+    manifest = "" if all(line.startswith("#") for line in wanted.given) else "\n".join(wanted.given)
+    return Beginning(*size, read_objects(place, manifest, wanted.line + 1), shape["--layout"])
 
 
 def _act(place: str, number: int, paragraph: list[Exchange], is_strict: bool) -> DemoScene:

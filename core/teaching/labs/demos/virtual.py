@@ -168,7 +168,7 @@ class VirtualDemo:
         found = ((line, number, text) for number, record in records for line, text in record.get("warnings", ()))
         return [str(scene_error(self.script.file, *each)) for each in found]
 
-    def steps(self) -> Iterator[bool]:
+    def steps(self, *, ignores_errors: bool = False) -> Iterator[bool]:
         """Play all scenes. After each poll, yield whether the scene has ended. Raises DemoFailed."""
         play = self.playback
         play.follow()
@@ -176,7 +176,7 @@ class VirtualDemo:
             while play.is_waiting or play.is_about_to_hold:
                 yield False
                 self.poll()
-            if play.row.problem:
+            if play.row.problem and not ignores_errors:
                 raise self._failure(play.row.problem)
             yield True
             play.go_on(scene)

@@ -36,15 +36,15 @@ END = r"(?![\w-]|\.\w)"
 
 def masked(content: Any, cluster: Cluster, script: Script) -> Any:
     """Return JSON `content` with masks. Call it after the script has been played on the cluster."""
-    return Masker(cluster, script).walk(content)
+    records = DemoRun.objects.get(cluster=cluster).acts.values()
+    commands = [each for record in records for each in record.get("said", ())]
+    return Masker(cluster, script, commands).walk(content)
 
 
 class Masker:
     """Knows the confidential values of one demo."""
 
-    def __init__(self, cluster: Cluster, script: Script) -> None:
-        records = DemoRun.objects.get(cluster=cluster).acts.values()
-        commands = [each for record in records for each in record.get("said", ())]
+    def __init__(self, cluster: Cluster, script: Script, commands: list[list[str]]) -> None:
         entries = set(entries_of(cluster, script, commands))
         values = {form for _, value in entries for form in forms_of(value) if form.strip("|>-")}
         object_keys = Revision.objects.filter(cluster=cluster).values_list("key", flat=True)
@@ -82,7 +82,7 @@ class Masker:
             result = TAG_AND_TEXT.sub(lambda found: self._element(found, field), self.as_markdown.sub(HIDDEN, plain))
             return text if result == plain else result
         is_text = field in (*TEXT_FIELDS, "value", "title") or (field != "class" and (" " in text or "=" in text))
-        return _mask(text, self.words, self.in_text) if is_text else _mask(text, self.distinctive, CREDENTIALS)
+        return mask_text(text, self.words, self.in_text) if is_text else mask_text(text, self.distinctive, CREDENTIALS)
 
     def _element(self, found: re.Match[str], field: str) -> str:
         def attribute(pair: re.Match[str]) -> str:
@@ -92,10 +92,10 @@ class Masker:
         patterns = [*self.in_text, self.in_captions] if field == "caption" else [*self.in_text]
         if tag.startswith(("<samp", "<pre")):
             patterns.append(self.in_output)
-        return ATTRIBUTE.sub(attribute, tag) + _escaped(_mask(unescape(text), self.words, patterns), text)
+        return ATTRIBUTE.sub(attribute, tag) + _escaped(mask_text(unescape(text), self.words, patterns), text)
 
 
-def _mask(text: str, values: Iterable[str], patterns: Iterable[re.Pattern[str]]) -> str:
+def mask_text(text: str, values: Iterable[str], patterns: Iterable[re.Pattern[str]]) -> str:
     """Mask the values, and what the patterns recognize by its context."""
     text = masking.masked(text, values)
     for pattern in patterns:

@@ -69,6 +69,12 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     return render(request, "drills/save.html", context, status=HTTPStatus.BAD_REQUEST if form.errors else HTTPStatus.OK)
 
 
+def hidden_fault_refusal(cluster: Cluster) -> str:
+    """Return a message if saving the cluster would reveal the cause of an exercise."""
+    is_hidden = hidden_in(cluster.pk) or (hasattr(cluster, "run") and is_drill(cluster.run))
+    return tr("This cluster hides a fault of a lab or a drill, so you cannot save it.") if is_hidden else ""
+
+
 def _refusal(request: HttpRequest, cluster: Cluster, reason: str, status: HTTPStatus) -> HttpResponse:
     return render(request, "drills/save.html", {"cluster": cluster, "refusal": reason}, status=status)
 
@@ -78,8 +84,8 @@ def _captured(request: HttpRequest, cluster: Cluster) -> Capture | str:
     try:
         if request.method == "POST":
             return Capture(**signing.loads(request.POST.get("captured", ""), salt=SALT))
-        if hidden_in(cluster.pk) or (hasattr(cluster, "run") and is_drill(cluster.run)):
-            return tr("This cluster hides a fault of a lab or a drill, so you cannot save it.")
+        if refusal := hidden_fault_refusal(cluster):
+            return refusal
         found = jobs.call(capture, state_of(cluster))
     except signing.BadSignature:
         return tr("This form is no longer valid. Open it again from the cluster's menu.")

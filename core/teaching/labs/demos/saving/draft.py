@@ -1,0 +1,65 @@
+"""Writes the text of a saved demo."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+import yaml
+
+from core.lib.language import tr
+from core.lib.releases import CURRENT_RELEASE
+from core.teaching.labs.drills.saving.capture import Capture
+
+FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|\{my[a-z]+\}){1,70}(?!\S)")  # with the variables of `names.py`
+
+
+@dataclass(slots=True)
+class Scene:
+    """A command of the script, with the hidden commands around it. The further lines of a command are its input."""
+
+    command: str
+    before: list[str] = field(default_factory=list)
+    after: list[str] = field(default_factory=list)
+    fallbacks: dict[str, list[str]] = field(default_factory=dict)  # what replaces a command of `before` if it fails
+    was_retried: bool = False
+    error: str = ""  # the expected output, if the command fails
+    omission: str = ""  # why the script does not include the command
+
+    @property
+    def summary(self) -> str:
+        """The start of the command, without anything that a caption would interpret."""
+        start = found[0] if (found := FIRST_WORDS.match(self.command)) else ""
+        return start if start == self.command else f"{start} …".lstrip()
+
+
+def script_text(start: Capture, scenes: list[Scene], notes: list[str]) -> str:
+    """Return the script. What it omits is listed in comments of its manifest, which no audience sees."""
+    notes = [*(f"{scene.summary}: {scene.omission}" for scene in scenes if scene.omission), *notes]
+    comments = "".join(f"# {tr('Not included: {what}', what=note)}\n" for note in dict.fromkeys(notes))
+    shape = f"--members {start.members} --workers {start.workers} --profile {start.profile} --layout {start.layout}"
+    manifest = yaml.safe_dump_all(start.objects, sort_keys=False)
+    head = f"# {tr('My demo')}\n# {tr('Saved from the commands and faults of a cluster.')}\n"
+    return "\n".join(
+        [head, _lines(f"cluster {shape} --release {CURRENT_RELEASE}\n{comments}{manifest}"), *_scenes(scenes)]
+    )
+
+
+def _scenes(scenes: list[Scene]) -> Iterator[str]:
+    """The next scene takes over the files, names and waits of an omitted one."""
+    pending: list[str] = []
+    for scene in scenes:
+        pending += scene.before
+        if scene.omission:
+            pending += scene.after
+            continue
+        caption = (
+            tr("`{command}` fails.", command=scene.summary)
+            if scene.error
+            else tr("Run `{command}`.", command=scene.summary)
+        )
+        yield f"{_lines(*pending, scene.command)}{scene.error}{_lines(*scene.after)}# {caption}\n"
+        pending = []
+
+
+def _lines(*commands: str) -> str:
+    return "".join("> " + "\n| ".join(command.splitlines()) + "\n" for command in commands)

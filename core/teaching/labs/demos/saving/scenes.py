@@ -1,0 +1,108 @@
+"""Makes scenes of the logged commands and the journal's faults, from the cluster's last reset on."""
+
+import re
+import shlex
+from collections.abc import Iterator
+from math import ceil, inf
+from typing import NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events import Continued, DrainChanged, Intervened
+from core.lib.language import tr
+from core.models import Cluster, UserCommand
+from core.simulator.engine.history.past import earliest
+from core.teaching.labs.attribution import INSTANT
+from core.teaching.labs.demos.commands import DEMO_WORDS
+from core.teaching.labs.demos.saving.draft import Scene
+from core.teaching.labs.demos.saving.names import replace_names
+from core.teaching.labs.runner.actions import PATH
+from core.terminal.workstation.image import HOME
+
+WAIT_MIN, WAIT_MAX = 30, 600  # cluster seconds; a scene waits for less by itself
+ON_NODE = re.compile(r"([\w.-]+)# (.*)", re.DOTALL)
+HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? *["']?(\w+)""")
+NAVIGATION = re.compile(r"#.*|clear|exit|logout|history|PS1=.*|ssh \S+|sudo (-i|su( -)?)|cd( [^;&|]*)?")
+INTERACTIVE = re.compile(
+    r"(^|[;&|] *)(sudo )?(vim?|nano|less|more|watch|top|fg|(ba)?sh$|while (true|:)|ping (?!.*-c))\b"
+    r"|\b(kubectl|k) (.* )?(edit |attach |get .* (-w|--watch)\b|(port-forward|proxy)[^&]*$)"
+    r"|\b(logs|tail|journalctl) ([^|;&]* )?(-fu?|--follow)\b| -(it|ti) (.*\b(ba)?sh$|(?!.*-- ))"
+)
+
+
+class Step(NamedTuple):
+    """A scene, with the journal position and the virtual time just before it."""
+
+    seq: float
+    time: float
+    scene: Scene
+
+
+def steps_of(cluster: Cluster, commands: list[UserCommand]) -> list[Step]:
+    """Return the steps in order, as far back as the cluster's history reaches."""
+    reset = cluster.journal.filter(kind=Continued.kind).values_list("seq", flat=True).last() or 0
+    since = earliest(cluster)
+    steps = [*_commands([each for each in commands if each.seq >= reset and each.time >= since])]
+    for entry in cluster.journal.filter(kind__in=(Intervened.kind, DrainChanged.kind), seq__gt=reset, time__gte=since):
+        if entry.kind == Intervened.kind:
+            fault = " ".join(entry.data.get(name, "") for name in ("verb", "target", "peer"))
+            steps.append(Step(entry.seq - 0.5, entry.time, Scene(fault.strip())))
+        elif entry.data["how"] == "begun":
+            steps.append(Step(entry.seq - 0.5, entry.time, Scene(f"drain node/{entry.data['node']}")))
+    steps = [step._replace(time=max(since, step.time - INSTANT)) for step in sorted(steps, key=lambda step: step.seq)]
+    included = [step for step in steps if not step.scene.omission]
+    variables: dict[str, str] = {}
+    for step, end in zip(included, [*(each.time for each in included[1:]), inf], strict=False):
+        replace_names(step.scene, ClusterView.at(cluster, step.time), variables)
+        step.scene.after = _wait(cluster, step.time, end)
+    return steps
+
+
+def _commands(commands: list[UserCommand]) -> Iterator[Step]:
+    written: dict[str, str | None] = {}
+    directory, on_node = HOME, ""  # the script's working directory, and the `cd` commands of an SSH session
+    rows = iter(commands)
+    for row in rows:
+        remote = ON_NODE.fullmatch(row.text)
+        line = (remote[2] if remote else row.text).strip()
+        if NAVIGATION.fullmatch(line):
+            on_node = f"{on_node}{line}; " if remote and line.startswith("cd") else ""
+            continue
+        line = re.sub(r"^kubens (?=\w)", "kubectl config set-context --current --namespace ", line)
+        end = HERE_DOCUMENT.search(line)
+        while remote and end and not line.endswith(f"\n{end[1]}") and (more := next(rows, None)):
+            line += "\n" + more.text.partition("# ")[2]  # a node reports each line by itself
+        command = f"ssh {remote[1]} {shlex.quote(on_node + line)}" if remote else line
+        if INTERACTIVE.search(line.partition("\n")[0]):
+            yield Step(row.seq, row.time, Scene(command, omission=tr("it is interactive or does not end")))
+            continue
+        scene = Scene(f"$ {command}" if command.split()[0] in DEMO_WORDS else command)
+        for path, text in sorted(row.files.items() - written.items()):
+            if text is None or "PRIVATE KEY-----" in text or not PATH.fullmatch(path):
+                yield Step(row.seq, row.time, Scene(path, omission=tr("a script cannot contain this file")))
+            else:
+                path = f"{HOME}/{path}"
+                directory = _change_directory(
+                    scene, directory, row.directory if path.startswith(f"{row.directory}/") else HOME
+                )
+                path = path.removeprefix(f"{directory}/")
+                scene.before += [f"file {path}\n{text}", *[f"chmod +x {path}"] * text.startswith("#!")]
+        written |= row.files
+        if not remote:
+            directory = _change_directory(scene, directory, row.directory)
+        if re.search(r"\b(cd|pushd|popd)\b", line) and not remote:
+            directory = ""  # unknown
+        yield Step(row.seq, row.time, scene)
+
+
+def _change_directory(scene: Scene, old: str, new: str) -> str:
+    if new != old:
+        scene.before.append("cd" if new == HOME else "mkdir -p {0} && cd {0}".format(shlex.quote(new)))
+    return new
+
+
+def _wait(cluster: Cluster, start: float, end: float) -> list[str]:
+    """Return the commands that wait for a late effect, such as the eviction of Pods from a lost node."""
+    writes = cluster.revisions.filter(resource="pods", time__gt=start, time__lt=min(end, start + WAIT_MAX))
+    effects = writes.filter(version=1) | writes.filter(value__contains='"DisruptionTarget"')
+    seconds = max(effects.values_list("time", flat=True), default=start) - start
+    return ["speed 30", f"run {ceil(seconds)}s", "speed 5", "settle"] if seconds > WAIT_MIN else []

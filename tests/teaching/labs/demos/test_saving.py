@@ -1,0 +1,191 @@
+"""Save as demo, from a terminal session to a script that plays."""
+
+from base64 import b64encode
+
+import pytest
+from django.core.management import call_command
+
+from core.models import Cluster, LabRun, StudentCommand, UserCommand
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.engine.lifecycle.status import etcd_status
+from core.simulator.faults import act
+from core.teaching.labs.demos.saving.scenes import INTERACTIVE
+from core.teaching.labs.demos.script import read_script
+from core.teaching.labs.demos.virtual import VirtualDemo
+from core.terminal.workstation import user_log
+from core.terminal.workstation.home import home_of_user
+from tests.support.terminal.workstation.learner import learner_at
+from tests.support.web.dashboard.hand import kubectl
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+SETTINGS = "apiVersion: v1\nkind: ConfigMap\n\n# a comment\nmetadata: {name: settings}\ndata: {color: %s}\n"
+
+
+def enter(world, shell, *lines):
+    for line in lines:
+        wait(world, 5)
+        shell.run(line)
+
+
+def wait(world, seconds):
+    world.run(seconds)
+    Cluster.objects.filter(pk=world.cluster.pk).update(paused=True, clock_base=world.now)
+
+
+def save(client, world):
+    wait(world, 5)
+    return client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
+
+
+def played(response, tmp_path):
+    """Return the commands of the saved script with their output."""
+    assert response.status_code == 200, response.text
+    (path := tmp_path / "saved.txt").write_text(response.text)
+    call_command("lab", "check", str(path))
+    with VirtualDemo(read_script(path)) as demo:
+        return [each[:2] for _ in filter(None, demo.steps()) for each in demo.playback.commands]
+
+
+def omissions(response):
+    return [line.partition("Not included: ")[2] for line in response.text.splitlines() if "Not included" in line]
+
+
+@pytest.mark.long
+def test_messy_session_plays_again(client, tmp_path):
+    world = World(members=3, workers=2, seed=7)
+    kubectl(world, "create deployment web --image=nginx:1.27")
+    wait(world, 30)
+    with learner_at(world) as shell:
+        enter(world, shell, "kubctl get pods", "kubectl get pdos", "kubectl get pod none", "echo a | grep b")
+        enter(world, shell, "helm version", "mkdir app", "cd app")
+        for color in ("red", "blue"):
+            enter(world, shell, "vi settings.yaml")
+            shell.save(SETTINGS % color)
+            enter(world, shell, "kubectl apply -f settings.yaml", "kubectl get cm settings -o jsonpath={.data.color}")
+        enter(world, shell, f"kubectl apply -f - <<EOF\n{SETTINGS % 'green'}EOF", "kubectl expose deploy web --port=80")
+        kubectl(world, "create configmap outside")
+        enter(world, shell, f"kubectl delete pod {world.all('pods', 'default')[0]['metadata']['name']}")
+        wait(world, 20)
+        node = world.all("pods", "default")[0]["spec"]["nodeName"]
+        address = world.get("services", "default", "web")["spec"]["clusterIP"]
+        enter(
+            world, shell, f"ssh {node}", "cd /etc", "pwd", f"curl -s {address}", "cat <<EOF", "on node", "EOF", "exit"
+        )
+        shell.run("kubectl get pods -w", until="web-")
+        shell.interrupt()
+        for target in (etcd_status(world.cluster)["leader"], f"node/{node}"):
+            wait(world, 10)
+            act(world.cluster, "kill", target, now=world.clock.now)
+        wait(world, 380)
+        enter(world, shell, "kubectl get pods")
+    response = save(client, world)
+    outputs = [output.strip() for _, output in played(response, tmp_path)]
+    assert [each for each in outputs if each in ("red", "blue", "/etc", "on node")] == [
+        "red",
+        "blue",
+        "/etc",
+        "on node",
+    ]
+    assert outputs.count("configmap/settings configured") == 2
+    for text in ('pods "none" not found', '" deleted', "Welcome to nginx"):
+        assert text in "".join(outputs)
+    assert sorted(row.split()[2] for row in outputs[-1].splitlines()[1:]) == ["Running", "Terminating"]
+    assert "roles[m] == 'leader')[0]\n> kill {mymember}" in response.text
+    assert [each.partition(":")[0] for each in omissions(response)] == [
+        *("kubctl get pods", "kubectl get pdos", "helm version", "vi settings.yaml", "kubectl get pods -w"),
+        "a change to configmaps/default/outside that no scene repeats",
+    ]
+
+
+@pytest.mark.long
+def test_script_has_no_secret_value(client, tmp_path):
+    world = World(members=1, workers=1)
+    kubectl(world, "create secret generic initial --from-literal=key=hunter-0")
+    encoded = b64encode(b"hunter-1").decode()
+    wait(world, 5)
+    with learner_at(world) as shell:
+        shell.run("vi key.txt")
+        shell.save("hunter-2\n")
+        enter(
+            world,
+            shell,
+            "kubectl create secret generic file --from-file=key.txt",
+            f"kubectl apply -f - <<E\napiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\ndata:\n  key: {encoded}\nE",
+            "kubectl create secret generic words --from-literal=a=secret --from-literal=b=nginx --from-literal=c=x7z",
+            "kubectl create secret generic words --from-literal=rejected=hunter-3",
+            "kubectl create secret docker-registry pull --docker-username=me --docker-password=hunter-4",
+            "kubectl run web --image=nginx --env=DB_PASSWORD=hunter-5",
+            "export API_TOKEN='a hunter-6'",
+            "ecko hunter-0",
+            "wc -l ~/.kube/config",
+            "kubectl get secret a -o jsonpath={.data.key} | base64 -d",
+            "kubectl get secrets,pods",
+        )
+    response = save(client, world)
+    *_, (_, value), (_, table) = played(response, tmp_path)
+    assert not [
+        text for text in ("hunter", encoded[:8], "x7z", "=secret", "b=nginx", "file .kube") if text in response.text
+    ]
+    assert (value, table.count("secret/"), "Running" in table) == ("REDACTED", 5, True)
+
+
+@pytest.mark.long
+def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_user_model):
+    world = World(members=1, workers=0)
+    assert "no command or fault" in save(client, world).text
+    state = take(world.cluster)
+    with learner_at(world) as shell:
+        enter(world, shell, "echo undone")
+        forks.reset(world.cluster, state)
+        shell.run("echo kept")
+        shell.run("typo")  # the manifest then has only a comment
+    with learner_at(world, home=home_of_user(django_user_model.objects.create_user("other"))) as shell:
+        shell.run("echo other")
+    response = client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
+    assert [output for _, output in played(response, tmp_path)] == ["kept"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("has_checkpoint", [True, False])
+def test_healthy_kubeadm_cluster_needs_no_set_up(client, has_checkpoint):
+    world = World(members=1, workers=1, layout="kubeadm", profile="classroom")
+    wait(world, 40)
+    world.cluster.checkpoints.all().delete()
+    if has_checkpoint:
+        checkpoints.keep(world.cluster, checkpoints.Why.BEGUN)
+    with learner_at(world) as shell:
+        enter(world, shell, "kubectl get nodes")
+    assert save(client, world).text.endswith("0.5.0\n\n> kubectl get nodes\n# Run `kubectl get nodes`.\n")
+
+
+def test_log_keeps_the_newest_commands(monkeypatch):
+    monkeypatch.setattr(user_log, "COMMANDS_MAX", 2)
+    with learner_at(World(members=1, workers=0)) as shell:
+        shell.run("echo 1 > a.txt; echo 2 > .b.txt; printf '\\0' > c.txt; echo 3 > d")
+        shell.run("ls . *.txt")
+    assert [row.files for row in UserCommand.objects.all()] == [{}, {"a.txt": "1\n", "c.txt": None}]
+    assert not StudentCommand.objects.exists()
+
+
+def test_interactive_commands_are_recognized():
+    omitted = ["k edit deploy web", "kubectl exec -it web -- sh", "kubectl logs -f web", "kubectl port-forward web 80"]
+    included = ["kubectl exec -it web -- ls", "kubectl apply -f a", "kubectl port-forward web 80 &", "kubectl top pods"]
+    assert list(filter(INTERACTIVE.search, omitted + included)) == omitted
+
+
+def test_saving_needs_an_instructor_and_no_hidden_fault(client, settings, django_user_model):
+    cluster = World(members=1, workers=0).cluster
+    url = f"/clusters/{cluster.name}/save-as-demo/"
+    assert url in client.get(f"/clusters/{cluster.name}/").text
+    assert "Download the script" in client.get(url).text
+    run = LabRun.objects.create(cluster=cluster, fog={"scheduler": "hidden"})
+    assert "hides a fault" in client.post(url).context["refusal"]
+    run.delete()
+    settings.IS_SHARED = True
+    client.force_login(owner := django_user_model.objects.create_user("owner"))
+    Cluster.objects.update(owner=owner)
+    response = client.post(url)
+    assert (response.status_code, response.context["refusal"]) == (403, "Only an instructor can save a demo.")
