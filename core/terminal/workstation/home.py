@@ -135,6 +135,7 @@ class HomeDirectory:
         """`defaults` appear where no file is stored, and are stored once they change."""
         self.id, self._defaults = home_id, defaults or {}
         self._tree = IndexedTree({"/": OWN_DIRECTORY})
+        self._overlay: Tree = {}
         self._revision: int | None = None
         self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
         self.has_changes = False
@@ -161,6 +162,12 @@ class HomeDirectory:
                 self._tree.pop(path)
                 self.has_changes = True
         self.add(files)
+
+    def set_overlay(self, files: Tree) -> None:
+        """From the next reload, show `files` in place of the stored ones. Changes at their paths are never stored."""
+        own = ("/", HISTORY, *self._defaults)
+        self._overlay = {path: inode for path, inode in files.items() if path not in own}
+        self._revision = None
 
     def add_to_history(self, files: FileSystem, text: str, *, is_continuation: bool) -> bool:
         """Add a line in memory, and return whether a batch has to store it, because `save` will not."""
@@ -206,6 +213,9 @@ class HomeDirectory:
             if tree[parent_of(path)].kind == DIRECTORY:
                 tree.setdefault(path, inode)
         self._tree, self._revision = IndexedTree(tree), revision
+        self.add(self._overlay)
+        self._tree.previous.clear()
+        self.has_changes = False
 
     def discard_changes(self) -> None:
         """Return to the stored files."""
@@ -216,6 +226,7 @@ class HomeDirectory:
         """Store the files that have changed."""
         if not self.has_changes:
             return
+        self._overlay = {path: self._tree.get(path, inode) for path, inode in self._overlay.items()}
         paths = self._changed_paths()
         with transaction.atomic():
             home = Home.objects.filter(pk=self.id)
@@ -234,7 +245,7 @@ class HomeDirectory:
         for path, previous in self._tree.previous.items():
             for inode in (previous, self._tree.get(path)):
                 paths.update(child_of(path, name) for name in children_of(inode))
-        return sorted(paths)
+        return sorted(paths - self._overlay.keys())
 
     def _needs_row(self, path: str) -> bool:
         from_kit = children_of(self._tree.get(parent_of(path))).get(path.rpartition("/")[2])

@@ -16,7 +16,7 @@ from core.lib.language import language, marked, speaking, tr
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.network.addresses import WEB_HOST
-from core.models import Cluster, Component, Home
+from core.models import Cluster, Component, DemoRun, Home
 from core.models.exam_pause import TASK_INFIX, is_exam_task, is_home_locked, is_in_locked_exam
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -37,6 +37,7 @@ from core.terminal.workstation.process import Attachment, ClientProcess, Host
 from core.terminal.workstation.programs import PROGRAMS, run_client
 from core.terminal.workstation.runner import Runner, Stopped
 from core.terminal.workstation.ssh.session import open_session
+from core.terminal.workstation.task_files import decode_files
 from core.terminal.workstation.tty import Tty
 from core.terminal.workstation.user_log import with_user_entry
 
@@ -66,6 +67,7 @@ class Workstation:
         self.attachments: dict[Tty, Attachment] = {}
         self.client_starts = TokenBucket(CLIENTS_BURST)
         self._home = HomeDirectory(home_id, kubeconfig_files(cluster, login))
+        self._scene: tuple[object, ...] | None = ()  # the scene whose files are shown; None outside a demo
         self._hosts: HostsFile | None = None
         self.downloads = Downloads(cluster)
         kit = kit_mount(lambda: self.downloads.kit)
@@ -126,9 +128,17 @@ class Workstation:
         """Take in the changes that the learner has made in other clusters. Call this in a slice."""
         if self._home.has_changes:  # reloading would have to store them first
             return
-        error = self._use_database(self._home.reload)
+        error = self._use_database(self._reload_files)
         if self._hosts is None and not error:
             self._hosts = HostsFile(self._kernel.task.overlay, self.cluster.name)
+
+    def _reload_files(self) -> None:
+        demo = None if self._scene is None else DemoRun.objects.filter(cluster=self.cluster).first()
+        scene = (demo.act, demo.files()) if demo else None
+        if demo and scene != self._scene:
+            self._home.set_overlay(decode_files(demo.files()))
+        self._scene = scene
+        self._home.reload()
 
     def save_home(self) -> str:
         """Store the changed files, and return why that failed, or nothing. The runner calls this between slices."""

@@ -3,10 +3,12 @@
 import pytest
 from django.db import OperationalError
 
-from core.models import Exam, Home, HomeFile, StudentHome
+from core.linux.kernel.inodes import FILE, Inode
+from core.models import DemoRun, Exam, Home, HomeFile, StudentHome
 from core.teaching.classroom import assignments, courses, roster, runs
-from core.terminal.workstation.home import HomeDirectory
+from core.terminal.workstation.home import OWN_DIRECTORY, HomeDirectory
 from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+from core.terminal.workstation.task_files import encode_files
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
@@ -29,6 +31,24 @@ def test_files_are_stored_before_their_output_and_shared_between_clusters():
         )
         assert one.run("ls -d ?; kubectl get pods").out == "e\nNo resources found in only-in-one namespace.\n"
         assert (stored("/d/Ã¤"), stored("/e/Ã¤")) == ([], [b"\xff\0x"])
+
+
+def test_files_of_a_demo_follow_its_scene_and_leave_the_stored_files_alone():
+    first = {"/app": Inode(FILE, "first\n", 0o644)}
+    second = {"/app": Inode(FILE, "second\n", 0o644), "/base": OWN_DIRECTORY, "/base/a": first["/app"]}
+    world = World("shown", workers=0)
+    scenes = {"0": {"files": encode_files(first)}, "1": {"files": encode_files(second)}}
+    DemoRun.objects.create(cluster=world.cluster, script="any", acts=scenes)
+    with learner_at(world) as demo, learner_at(World("other", workers=0)) as other:
+        other.run("echo own > app")
+        assert demo.run("cat app; echo edited > app").out == "first\n"
+        assert other.run("cat app; touch note").out == "own\n"
+        assert demo.run("cat app note").out == "edited\n"
+        DemoRun.objects.update(act=1)
+        assert demo.run("cat app base/a; mv app copy").out == "second\nfirst\n"
+        DemoRun.objects.update(act=0)
+        assert demo.run("cat app; echo *").out == "first\napp copy note\n"
+        assert other.run("cat app copy; echo *").out == "own\nsecond\napp copy note\n"
 
 
 def test_a_full_home_directory_says_so_and_keeps_the_old_text():
