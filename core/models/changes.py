@@ -1,4 +1,4 @@
-"""Notifies open WebSockets, in every process, that a class or a visitor's access has changed.
+"""Notifies open WebSockets, in every process, that a class, a demo or a visitor's access has changed.
 
 A notification names only a subject, such as `class/7`. It can be lost, so each listener also reads the database on a timer.
 """
@@ -28,6 +28,7 @@ SUBJECTS: dict[str, Callable[[Any], str]] = {
     "core.Assignment": lambda row: f"class/{row.course_id}",
     "core.OwnPoll": lambda row: f"class/{row.course_id}",
     "core.Enrollment": lambda row: f"student/{row.pk}",
+    "core.DemoRun": lambda row: f"demo/{row.cluster_id}",
     "core.ViewLink": lambda row: f"link/{row.pk}",
     "auth.User": lambda row: f"user/{row.pk}",
     "sessions.Session": lambda row: session_subject(row.pk),

@@ -1,5 +1,5 @@
-// A stage script on the live stage: one key, or a presenter's remote, goes on and back. The server does what an act says and knows how
-// far it is; here its caption is shown, what it speaks of is lit, and while an act waits for something it is asked again.
+// The page of a live demo. The server plays the scenes. This module sends the presenter's actions, and shows the caption that comes back.
+// It polls while a scene runs. Otherwise, it requests the caption only when the feed reports a change.
 import { say, token } from './commands.js';
 import { KEYS, presentScene, removeLinks } from './demos/scene.js';
 import { tr } from './language.js';
@@ -7,24 +7,29 @@ import { tr } from './language.js';
 const EVERY = 400; // milliseconds between two looks at an act that waits
 const LATE = 9000; // and that a caption waits at most for the picture, which takes its time in slow motion
 const GLANCE = 2000; // and that a caption shows if the presenter moved on before it appeared
-const WRITES = 'input, textarea, select, dialog[open], [contenteditable], [role=slider], #shell';
+const WRITES = 'input, textarea, select, dialog[open], [contenteditable], [role=slider], [popover], #shell';
 const PICTURE = '#stage svg .hit'; // there arrows lead from thing to thing
 
 const box = document.getElementById('caption');
+const list = document.getElementById('scenes');
+const pausing = list.querySelector('input');
 let opened = ''; // the panel that the script opened
-let arranged = ''; // the scene whose level and layout were applied; the presenter may change them afterward
+let arranged = {}; // the data of the caption whose level and layout were applied; the presenter may change them afterward
 let isAsking = false;
 let queued = ''; // what the presenter asked for while a request or the scene was still running
+let target = ''; // the scene of a jump
+let isStale = false; // whether the feed has reported a change since the last request began
 let timer = 0;
 let seen = 0; // the newest entry of the journal that the picture has told
 let tell = null; // who waits for it
 
 const isWaiting = () => box.querySelector('.told').hasAttribute('data-waits');
+const isScriptedPanel = () => decodeURIComponent(location.hash.slice(1)) === opened;
 
 /** A caption points at its subjects with the spotlight, so it needs no links to them. */
 const unlink = (root) => root.querySelectorAll('[data-points]').forEach((link) => link.removeAttribute('href'));
 
-/** A press that comes too early takes effect as soon as it can. Only *Skip* leaves out the rest of a scene's actions. */
+/** A press that comes too early takes effect as soon as it can. */
 function press(action) {
   if (!isAsking && !(action === 'on' && isWaiting())) {
     queued = '';
@@ -40,9 +45,11 @@ function press(action) {
 async function ask(deed) {
   const caption = box.querySelector('.say').textContent;
   clearTimeout(timer);
+  timer = 0;
   isAsking = true;
+  isStale = false;
   box.setAttribute('aria-busy', 'true');
-  const body = new URLSearchParams({ act: box.querySelector('[data-act]').dataset.act });
+  const body = new URLSearchParams({ act: deed === 'jump' ? target : box.querySelector('[data-act]').dataset.act });
   try {
     const answer = await fetch(new URL(deed, new URL(box.dataset.do, location)), { method: 'POST', body, headers: { 'X-CSRFToken': token() } });
     if (answer.ok) await show(await answer.text());
@@ -77,27 +84,49 @@ document.addEventListener('told', ({ detail }) => {
   tell?.();
 });
 
-/** The picture follows the caption; what waits is looked at again. */
+/** Close what the presenter has opened. */
+function resetPanes(layout) {
+  document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout: layout || 'diagram' } }));
+  if (arranged.act && !isScriptedPanel()) location.hash = opened = '';
+}
+
+/** Arrange the page for the caption, and schedule the next request. */
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
-  const { act, layout, opens, waits, clockState } = told.dataset;
-  presentScene(told, act !== arranged);
-  if (layout && act !== arranged) document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout } }));
-  arranged = act;
-  if (queued === 'on' && told.querySelector('[role=alert]')) queued = ''; // the presenter must see that an action failed
+  const { act, level, layout, opens, waits, detour, pauses } = told.dataset;
+  presentScene(told, act !== arranged.act || level !== arranged.level || detour !== arranged.detour);
+  if (act !== arranged.act || (arranged.detour && !detour)) resetPanes(layout);
+  const isNewFailure = told.dataset.failed && !arranged.failed;
+  arranged = { ...told.dataset };
+  for (const button of list.querySelectorAll('button')) button.ariaCurrent = String(button.value === act);
+  if (pausing && !queued) pausing.checked = Boolean(pauses);
+  if (queued === 'on' && isNewFailure) queued = ''; // the presenter must see that an action failed
   if (opens !== opened && waits === undefined) {
+    if (opens || isScriptedPanel()) location.hash = opens;
     opened = opens;
-    location.hash = opens;
   }
   if (queued && !(queued === 'on' && isWaiting())) timer = setTimeout(() => press(queued), queued === 'on' && isNewCaption ? GLANCE : 0);
-  else if (isWaiting() || clockState === 'holding') timer = setTimeout(() => ask('follow'), EVERY);
+  else if (isStale || told.dataset.busy || told.dataset.clockState === 'holding') followSoon();
+}
+
+function followSoon() {
+  isStale = true;
+  if (!isAsking) timer ||= setTimeout(() => ask('follow'), EVERY);
+}
+
+for (const type of ['deed', 'feed:notice']) document.addEventListener(type, followSoon);
+document.addEventListener('feed:batch', ({ detail }) => (detail.objects?.length || detail.status) && followSoon());
+
+/** Whether the focused element needs a key. The keys of a remote also work in the terminal and in the diagram. */
+function isKeyTaken({ key, target: element, shiftKey }) {
+  if (key.startsWith('Page') && element.closest(`#shell, ${PICTURE}`)) return shiftKey; // scrolls the terminal
+  return element.closest(WRITES) || element.closest(key === ' ' ? 'button, a, summary' : PICTURE);
 }
 
 /** Before anybody else hears of the key. */
 document.addEventListener('keydown', (event) => {
   const deed = KEYS[event.key];
-  if (!deed || event.ctrlKey || event.metaKey || event.altKey || event.target.closest(WRITES)) return;
-  if (event.key === ' ' ? event.target.closest('button, a, summary') : event.target.closest(PICTURE)) return;
+  if (!deed || event.ctrlKey || event.metaKey || event.altKey || isKeyTaken(event)) return;
   event.preventDefault();
   event.stopPropagation();
   if (!event.repeat) press(deed);
@@ -108,6 +137,12 @@ box.addEventListener('click', (event) => {
   const isAccidental = turn === 'skip' && event.detail > 1; // Skip takes the place of Next during a double click
   if (turn && !isAccidental) press(turn);
 });
+
+list.querySelector('ol').addEventListener('click', (event) => {
+  target = event.target.closest('button')?.value;
+  if (target) press('jump');
+});
+pausing?.addEventListener('change', () => press(pausing.checked ? 'pause-scenes' : 'keep-running'));
 
 const inspector = document.getElementById('inspector');
 

@@ -89,7 +89,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
   },
   report: (json) => reports.receive(json),
-  notice: document.querySelector('[data-notice="step"]') && onNotice,
+  notice: document.querySelector('[data-notice="step"], #caption') && onNotice,
   link(link, examUrl) {
     if (examUrl) document.querySelector('#closed-book a').href = examUrl;
     if (page.dataset.link === link) return;

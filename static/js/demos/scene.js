@@ -14,7 +14,7 @@ export const KEYS = {
  * @param {boolean} isNew whether to apply the level and the parts, which a presenter can change afterward
  */
 export function presentScene(caption, isNew) {
-  const { level, highlight = '', focus = '', parts = '', waits } = caption.dataset;
+  const { level, highlight = '', focus = '', parts = '', waits, detour } = caption.dataset;
   /** @type {(options: any) => void} */ (present)({
     level: isNew ? level : '',
     parts: isNew ? parts.split(' ') : null,
@@ -23,7 +23,7 @@ export function presentScene(caption, isNew) {
     isDefaultFocus: !focus || focus.startsWith(highlight), // the default focus begins with the highlights
   });
   const links = [...caption.querySelectorAll('[data-points]')].map((link) => link.getAttribute('data-points'));
-  if (links.length && !highlight && waits === undefined) light(links, 'script');
+  if (links.length && !highlight && !detour && waits === undefined) light(links, 'script');
   else dim('script');
 }
 

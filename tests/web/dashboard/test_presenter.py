@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine, eventually
+from tests.support.teaching.labs.presenting import DETOUR, jump, presented, type_line, wait_for_scene
 
 pytestmark = pytest.mark.slow
 
@@ -38,6 +39,52 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     expect(caption).to_contain_text("Three etcd members store", timeout=PATIENCE)
     eventually(lambda: cluster.get(path).get("code") == 404)
     page.close()
+
+
+def test_detour_shows_the_changes_and_returning_undoes_them(empty_machine: Machine, browser: Browser) -> None:
+    with presented(browser, empty_machine, "moving-data") as page:
+        page.keyboard.press("PageDown")
+        wait_for_scene(page, 2)
+        type_line(page, "grep -i hostpath recipes.yaml; kubectl create deployment question --image=nginx")
+        expect(page.locator("#shell")).to_contain_text("hostPath", timeout=PATIENCE)
+        expect(page.locator(DETOUR)).to_contain_text("The clock is running.", timeout=PATIENCE)
+        expect(page.locator("#application-graph")).to_contain_text("question", timeout=PATIENCE)
+        expect(page.locator("#highlights .highlight")).to_have_count(0)
+        page.evaluate("location.hash = 'node/worker-2'")
+        page.locator("#inspector").get_by_role("button", name="Kill").first.click()
+        expect(page.locator("body")).to_have_attribute("data-level", "overview", timeout=PATIENCE)
+        page.get_by_role("button", name="Return to the script").click()
+        wait_for_scene(page, 2)
+        expect(page.locator("#caption")).to_contain_text("You are back in the script.")
+        expect(page.locator("body")).to_have_attribute("data-level", "application")
+        expect(page.locator(":is(#shell, #side):visible")).to_have_count(0)
+
+        page.evaluate("location.hash = 'node/worker-1'")
+        expect(page.locator("#inspector h2")).to_be_focused(timeout=PATIENCE)
+        page.locator(".top > [data-pane-toggle=terminal]").click()
+        page.locator("#shell .xterm-screen").click()
+        page.keyboard.press("PageDown")
+        wait_for_scene(page, 3)
+        expect(page.locator(":is(#shell, #side):visible")).to_have_count(0)
+        expect(page.locator("#picture")).not_to_contain_text("question")
+
+
+def test_second_window_follows_and_an_idle_page_stops_polling(empty_machine: Machine, browser: Browser) -> None:
+    with presented(browser, empty_machine, "node") as page:
+        projector = page.context.new_page()
+        projector.goto(page.url)
+        jump(page, 7)
+        for window in (page, projector):
+            wait_for_scene(window, 7)
+        page.keyboard.press("ArrowRight")  # this scene changes nothing in the cluster
+        wait_for_scene(projector, 8)
+
+        def is_idle() -> bool:
+            page.evaluate("performance.clearResourceTimings()")
+            page.wait_for_timeout(2000)
+            return not page.evaluate("performance.getEntries().some(({ name }) => name.endsWith('/follow'))")
+
+        eventually(is_idle)
 
 
 def test_export_button_saves_a_file_or_shows_the_error(

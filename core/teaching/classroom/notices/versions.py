@@ -5,11 +5,12 @@ from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet, Sum
 
-from core.models import AssignmentWork, ExamTask, LabRun, OwnPoll, Vote
+from core.models import AssignmentWork, DemoRun, ExamTask, LabRun, OwnPoll, Vote
 
 Row = dict[str, Any]
 
 RUN = "lab", "edition", "step", "steps", "fog", "has_teacher_faults", "cluster__topology"
+SCENE = "act", "line", "problem", "acts", "request", "left_at", "is_off_script", "pauses"
 TASK = "flags", "is_dropped", "awarded", "exam__ended"
 TIMER = "exam__is_paused", "exam__deadline", "exam__stopped_seconds"
 WORD = "shown", "classroom__frozen", "classroom__course__closed"
@@ -39,6 +40,7 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     """Return a value for each part of each page, which changes when the part is out of date."""
     clusters = [key.cluster_id for key in keys]
     runs = _by("cluster", LabRun.objects.filter(cluster__in=clusters), *RUN)
+    demos = _by("cluster", DemoRun.objects.filter(cluster__in=clusters), *SCENE)
     flags = Sum("exam__tasks__number", filter=Q(exam__tasks__is_flagged=True))  # a page shows those of all tasks
     tasks = _by("run__cluster", ExamTask.objects.filter(run__cluster__in=clusters).annotate(flags=flags), *TASK, *TIMER)
     own = AssignmentWork.objects.filter(pk__in=[key.work_id for key in keys if key.work_id])
@@ -51,7 +53,7 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
     versions = {}
     for key in keys:
         step: Row = dict(runs.get(key.cluster_id, {}))
-        parts: dict[str, Any] = {"step": step}
+        parts: dict[str, Any] = {"step": step, "scene": demos.get(key.cluster_id)}
         if task := tasks.get(key.cluster_id):
             step |= _only(task, TASK)
             parts["timer"] = _timer(task)

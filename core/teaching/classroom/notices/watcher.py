@@ -1,4 +1,4 @@
-"""Finds the parts of open lab pages that are out of date, for all pages of an event loop together.
+"""Finds the parts of open lab and demo pages that are out of date, for all pages of an event loop together.
 
 It compares their rows after an announced change, and every `COMPARE_SECONDS` for changes that were not announced.
 A new socket has nothing to compare with, so it gets a notice for each part. That covers a reconnection.
@@ -155,8 +155,9 @@ def watching(socket: NoticeConsumer, cluster_id: int) -> Iterator[None]:
         _watchers[loop] = Watcher()
     page = Page(socket, PageKey(cluster_id, work.pk if work else None), language())
     _watchers[loop].pages.add(page)
+    classes = [f"class/{work.enrollment.course_id}"] if work else []
     try:
-        with listening([f"class/{work.enrollment.course_id}"] if work else [], page.invalidate):
+        with listening([f"demo/{cluster_id}", *classes], page.invalidate):
             yield
     finally:
         _watchers[loop].pages.remove(page)

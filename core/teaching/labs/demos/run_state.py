@@ -18,6 +18,7 @@ from core.journal.events import UNTOLD
 from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun, JournalEntry
 from core.simulator.engine.injection.dispatch import VERBS
+from core.teaching.labs.demos import detours
 from core.teaching.labs.demos.picture import presentation_of
 from core.teaching.labs.demos.script import DemoScene, Script
 from core.teaching.labs.parsing.presentation import Presentation
@@ -124,8 +125,11 @@ class RunState:
 
     @property
     def presentation(self) -> Presentation:
-        """How the page shows the scene."""
-        return self.presentation_at(self.row.act)
+        """How the page shows the scene. During a detour, it shows the whole cluster."""
+        scripted = self.presentation_at(self.row.act)
+        if not self.is_off_script:
+            return scripted
+        return Presentation(level=detours.level(self.row.cluster, self.record().get("seen", [0, 0]), scripted.level))
 
     def presentation_at(self, scene: int) -> Presentation:
         """Return how the page shows a scene, as far as the demo has played."""

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun
+from core.models.changes import announce_change
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.teaching.labs.course.topics import DEMO
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
@@ -23,9 +24,9 @@ from core.teaching.labs.demos.script_registry import UnknownScript, added_files,
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.pages.forms import SceneActionForm
 from core.teaching.labs.pages.next_item import NextItem
-from core.teaching.labs.parsing.text import html
+from core.teaching.labs.parsing.text import displayed_text, html
 from core.teaching.labs.runner import jobs
-from core.teaching.labs.runner.actions import TURNS
+from core.teaching.labs.runner.actions import NAME
 from core.teaching.labs.runs.progress import key_of
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
@@ -82,12 +83,14 @@ def demo_page(request: HttpRequest, name: str) -> HttpResponse:
         return list_page(request, HTTPStatus.NOT_FOUND, outdated=cluster.showing, is_missing=True)
     if play.is_outdated:
         return list_page(request, outdated=play.row)
-    return render(request, "labs/showing.html", context_of(request, cluster) | _caption(request, play))
+    scenes = [NAME.sub("…", displayed_text(scene.say({}, play.script.translations))) for scene in play.script.acts]
+    context = context_of(request, cluster) | _caption(request, play)
+    return render(request, "labs/showing.html", context | {"scenes": scenes})
 
 
 @require_POST
 def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
-    """Go on, go back, skip, or only see how far it is; answered with the caption. `act` is the one that the page is at."""
+    """Apply one of `ACTIONS`, and return the caption. `act` is the scene that the page shows, or the target of a jump."""
     try:
         play = play_in(request, cluster_named(name))
     except UnknownScript:
@@ -102,6 +105,7 @@ def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
     mark_watched(play.row.cluster)  # a scene can wait for a detailed event while its tab is hidden
     jobs.prepare()
     ACTIONS[deed](play, form.cleaned_data["act"])
+    announce_change(play.row)
     return render(request, "labs/caption.html", _caption(request, play))
 
 
@@ -117,15 +121,17 @@ def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
 
 def told(play: Playback) -> dict[str, Any]:
     """Return the template context of the caption and its controls."""
+    is_playing = play.is_playing or bool(play.row.request)
     return {
         "cluster": play.row.cluster,
         "play": play,
         "title": play.script.translations.say(play.script.title),
         "caption": with_unbroken_names(html(play.caption)),
-        "shown": [(typed, said) for typed, said in play.said if typed.split()[0] in TURNS],
-        "opens": "" if play.is_waiting else play.act.opens(play.row.known),
-        "presentation": play.script.presentation(play.row.act, play.row.known),
-        "end": 0 if play.is_waiting or not play.act.actions else play.end(),
+        "is_playing": is_playing,
+        "is_running": play.is_off_script and not Cluster.read(play.row.cluster_id).paused,
+        "opens": "" if play.action or play.is_off_script else play.act.opens(play.row.known),
+        "presentation": play.presentation,
+        "end": 0 if is_playing or play.is_off_script or not play.act.actions else play.end(),
         "number": play.row.act + 1,
         "total": len(play.script.acts),
     }
@@ -143,5 +149,9 @@ ACTIONS: dict[str, Callable[[Playback, int], None]] = {
     "on": Playback.go_on,
     "back": Playback.go_back,
     "skip": Playback.skip,
+    "jump": Playback.jump,
+    "return": lambda play, _: play.return_to_script(),
+    "pause-scenes": lambda play, _: play.set_pausing(True),
+    "keep-running": lambda play, _: play.set_pausing(False),
 }
 """What the presenter can do, by the last part of its address."""

@@ -103,7 +103,7 @@ class _Recorder:
         self.motion = []
         with speaking(self.language), translation.override(self.language):
             context = told(self.demo.playback)
-            scene.caption = render_to_string("labs/caption.html", context)
+            scene.caption = render_to_string("labs/caption.html", context | {"is_exported": True})
             scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
         return scene
 
