@@ -26,6 +26,7 @@ from bench import (
     looking,
     matrices,
     pods,
+    presenting,
     real_server,
     restarting,
     shop,
@@ -65,6 +66,7 @@ GRADEBOOK = {"gradebook_s"}
 MATRICES = {"matrix_open_s"}
 BUILDS = {"build_ten_steps_s"}
 KITS = {name for name in BUDGETS if name.startswith("kit_")}
+SCENES = {name for name in BUDGETS if name.startswith("scene_")}
 WAKE = {"wake_s"}
 CUSTOM = {"custom_create_ratio"}
 SHOP_CLASS = {name for name in BUDGETS if name.startswith("shop_class_")}
@@ -89,7 +91,9 @@ INLINE = {
 }
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
 SERVED = set(BUDGETS).difference(*INLINE.values())
-PLAIN = (SERVED - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - EXAMS - REAL_SERVER - MATRICES).difference(
+PLAIN = (
+    SERVED - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - EXAMS - REAL_SERVER - MATRICES - SCENES
+).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, KITS, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
@@ -103,6 +107,7 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (PLAIN, (), _figures),
         (SEEN, (), lambda machine: browser.figures(machine, wanted)),
         (LOOKING, (), looking.figures),
+        (SCENES, ("--no-demo",), lambda machine: presenting.figures(machine, wanted or SCENES)),
         (HISTORY, ("--no-demo",), history.open_figures),
         (RECORDING, ("--no-demo",), history.recording_figures),
         (BIG, ("--no-demo",), _big_figures),
