@@ -16,6 +16,7 @@ from core.terminal.kubectl.client import Client
 from core.terminal.workstation.buckets import TokenBucket
 from core.terminal.workstation.limits import BURST_SECONDS, TOTAL_SHARE
 from core.terminal.workstation.process import Program
+from core.terminal.workstation.script_programs import run_client
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.virtual_loop import VirtualLoop
 from core.terminal.workstation.workstation import node_names
@@ -53,8 +54,8 @@ class LiveShell(ScriptShell):
             self._let_time_pass()
         return super()._step() or bool(self._connecting)
 
-    def _backend(self, process: Program) -> Backend:
-        return LiveBackend(process, self)
+    async def _run_client(self, process: Program) -> None:
+        await run_client(process, LiveBackend(process, self))
 
     def _now(self) -> float:
         return WallClock().now(Cluster.read(self._cluster.pk))

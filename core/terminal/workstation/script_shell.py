@@ -9,7 +9,6 @@ import re
 import shlex
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Coroutine
-from contextlib import suppress
 from time import thread_time
 from typing import Any, cast
 
@@ -20,24 +19,16 @@ from core.linux.kernel.encoding import from_text, to_bytes, to_text
 from core.linux.kernel.errors import Signal
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster
-from core.terminal.kubectl.cli import builtin, main
 from core.terminal.kubectl.cli.arguments import Command
-from core.terminal.kubectl.cli.grammar import parse_command
-from core.terminal.kubectl.cli.invocation import Failed
-from core.terminal.kubectl.cli.running import TIMED_OUT, report_failure
+from core.terminal.kubectl.cli.running import TIMED_OUT
 from core.terminal.workstation import network
 from core.terminal.workstation.buckets import TokenBucket
-from core.terminal.workstation.docker.main import docker
-from core.terminal.workstation.editor import NO_EDITOR
 from core.terminal.workstation.home import HomeDirectory
 from core.terminal.workstation.image import spec_of
 from core.terminal.workstation.kernel import WorkstationKernel
 from core.terminal.workstation.limits import CLIENTS_BURST, CLIENTS_MAX
 from core.terminal.workstation.process import Attachment, ClientProcess, Host, Program
 from core.terminal.workstation.shell_result import ShellResult
-from core.terminal.workstation.ssh.client import ssh
-from core.terminal.workstation.ssh.kubectl import node_kubectl
-from core.terminal.workstation.ssh.scp import scp
 from core.terminal.workstation.virtual_loop import VirtualLoop, VirtualRunner
 
 SECONDS_MAX = 600.0  # virtual seconds that a command may take
@@ -122,7 +113,7 @@ class ScriptShell(ABC):
         """Open a stream into the cluster. Raises ApiError."""
 
     @abstractmethod
-    def _backend(self, process: Program) -> builtin.Backend: ...
+    async def _run_client(self, process: Program) -> None: ...
 
     @abstractmethod
     def _now(self) -> float: ...
@@ -195,30 +186,6 @@ class ScriptShell(ABC):
         self._tasks.add(task := self._loop.create_task(coroutine))
         task.add_done_callback(self._tasks.discard)
         return task
-
-    async def _run_client(self, process: Program) -> None:
-        async def run() -> int:
-            if process.name in ("ssh", "scp"):
-                return await (ssh if process.name == "ssh" else scp)(process)
-            if process.name in ("docker", "podman") and isinstance(process, ClientProcess):
-                return await docker(process)
-            if process.name not in CLIENTS:
-                raise Failed(NO_EDITOR)
-            if process.node:
-                return await node_kubectl(process, self._backend(process))
-            command = parse_command(process.args)
-            if not command.verb or command.verb in main.LOCAL:
-                return await main.builtin_kubectl(process)
-            command = await main.resolve(process, command)
-            self.kubectl_commands.append(command)
-            return await builtin.run(process, command, self._backend(process))
-
-        status = 1
-        try:
-            with suppress(BrokenPipeError):
-                status = await report_failure(process, run())
-        finally:
-            await process.exit(status)
 
 
 class ScriptProcess(ClientProcess):

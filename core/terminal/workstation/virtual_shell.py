@@ -20,6 +20,7 @@ from core.simulator.engine.streams.kinds import Stream
 from core.terminal.kubectl.cli import builtin
 from core.terminal.kubectl.client import Client
 from core.terminal.workstation.process import Program
+from core.terminal.workstation.script_programs import run_client
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.virtual_loop import VirtualLoop
 
@@ -68,8 +69,8 @@ class VirtualShell(ScriptShell):
     def _now(self) -> float:
         return self.clock.time
 
-    def _backend(self, process: Program) -> builtin.Backend:
-        return VirtualBackend(process, self)
+    async def _run_client(self, process: Program) -> None:
+        await run_client(process, VirtualBackend(process, self))
 
 
 class VirtualBackend(builtin.Backend):

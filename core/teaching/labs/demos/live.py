@@ -11,7 +11,7 @@ from contextlib import closing, suppress
 from contextvars import copy_context
 from copy import copy
 from threading import Thread
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.db import connections
 
@@ -24,10 +24,8 @@ from core.teaching.labs.demos.scenes import STORED_MAX, Interrupted
 from core.teaching.labs.demos.virtual import WAIT_MAX, play_copy
 from core.teaching.labs.runner.actions import ActionContext, NotEnded, ScriptAction
 from core.teaching.labs.runner.cluster_driver import ClusterDriver
+from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
-
-if TYPE_CHECKING:
-    from core.terminal.workstation.live_shell import LiveShell
 
 logger = logging.getLogger(__name__)
 
@@ -40,7 +38,7 @@ class LiveDriver(ClusterDriver):
 
     pause: Callable[[float], None]
 
-    def _create_workstation(self) -> "LiveShell":
+    def _create_workstation(self) -> ScriptShell:
         from core.terminal.workstation.live_shell import LiveShell  # its kubectl would delay the start
 
         return LiveShell(self.cluster, self.login, self.pause)

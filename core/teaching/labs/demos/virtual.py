@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from core.kubernetes.apiserver.availability import outage_error, verify_certificate
 from core.kubernetes.apiserver.http.directory import Entry
@@ -22,10 +22,8 @@ from core.teaching.labs.runner.actions import ActionContext, ScriptAction
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.manifest.resources import requests_for
+from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
-
-if TYPE_CHECKING:
-    from core.terminal.workstation.virtual_shell import VirtualShell
 
 POLL = 0.4  # wall seconds between two polls of a demo's page
 WAIT_MAX, CLUSTER_SECONDS_MAX, SCENES_MAX = 600, 7200, 100
@@ -85,7 +83,7 @@ class DemoCluster(VirtualCluster):
         put_back(state, self.cluster)
         Runner.__init__(self, self.cluster, state.time, is_watched=True)
 
-    def _create_workstation(self) -> "VirtualShell":
+    def _create_workstation(self) -> ScriptShell:
         shell = super()._create_workstation()
         shell.on_wait = self.on_wait
         return shell

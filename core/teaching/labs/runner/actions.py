@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from core.lib.kube.errors import ApiError
 from core.lib.language import noted
@@ -24,10 +24,8 @@ from core.teaching.labs.runner.comparison import mismatch
 from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
+from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
-
-if TYPE_CHECKING:
-    from core.terminal.workstation.script_shell import ScriptShell
 
 PATIENCE = 10.0  # virtual seconds in which something must be sayable that is to have a name
 NAME = re.compile(r"\{([a-z]+)\}")
@@ -80,7 +78,7 @@ class ActionContext:
     status: int = 0
     is_current: bool = False
 
-    def workstation(self) -> "ScriptShell":
+    def workstation(self) -> ScriptShell:
         """Return the script's workstation."""
         return self.driver.workstation()
 

@@ -1,7 +1,6 @@
 """Applies the commands of a script to its cluster: shell lines, faults and the clock."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
@@ -21,9 +20,7 @@ from core.terminal.kubectl.cli.inputs import with_manifests
 from core.terminal.kubectl.cli.invocation import Failed, told
 from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 from core.terminal.kubectl.client import Client
-
-if TYPE_CHECKING:
-    from core.terminal.workstation.script_shell import ScriptShell
+from core.terminal.workstation.script_shell import ScriptShell
 
 DECLINES = ("Error", "error")
 """The prefixes of output that reports an error."""
@@ -82,7 +79,7 @@ class ClusterDriver:
             raise Declined(printed)
         return printed
 
-    def workstation(self) -> "ScriptShell":
+    def workstation(self) -> ScriptShell:
         """Return the workstation of the script, which starts on first use."""
         if self._shell is None:
             self._shell = self._create_workstation()
@@ -99,7 +96,7 @@ class ClusterDriver:
         """Return the files in the workstation's home directory."""
         return dict(self._files) if self._shell is None else self._shell.home.files()
 
-    def _create_workstation(self) -> "ScriptShell":
+    def _create_workstation(self) -> ScriptShell:
         raise NotImplementedError
 
     def checkpoint(self) -> Checkpoint:
