@@ -55,7 +55,7 @@ class LiveShell(ScriptShell):
         return super()._step() or bool(self._connecting)
 
     async def _run_client(self, process: Program) -> None:
-        await run_client(process, LiveBackend(process, self))
+        await run_client(process, LiveBackend(process, self), self.kubectl_commands)
 
     def _now(self) -> float:
         return WallClock().now(Cluster.read(self._cluster.pk))

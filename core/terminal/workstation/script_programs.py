@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 from core.terminal.kubectl.cli import builtin, main
-from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.grammar import Command, parse_command
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.running import report_failure
 from core.terminal.workstation.docker.main import docker
@@ -15,8 +15,8 @@ from core.terminal.workstation.ssh.kubectl import node_kubectl
 from core.terminal.workstation.ssh.scp import scp
 
 
-async def run_client(process: Program, backend: builtin.Backend) -> None:
-    """Run a program, and end its process with the exit status."""
+async def run_client(process: Program, backend: builtin.Backend, kubectl_commands: list[Command]) -> None:
+    """Run a program, and end its process with the exit status. Add what kubectl runs to `kubectl_commands`."""
 
     async def run() -> int:
         if process.name in ("ssh", "scp"):
@@ -31,7 +31,7 @@ async def run_client(process: Program, backend: builtin.Backend) -> None:
         if not command.verb or command.verb in main.LOCAL:
             return await main.builtin_kubectl(process)
         command = await main.resolve(process, command)
-        self.kubectl_commands.append(command)
+        kubectl_commands.append(command)
         return await builtin.run(process, command, backend)
 
     status = 1

@@ -70,7 +70,7 @@ class VirtualShell(ScriptShell):
         return self.clock.time
 
     async def _run_client(self, process: Program) -> None:
-        await run_client(process, VirtualBackend(process, self))
+        await run_client(process, VirtualBackend(process, self), self.kubectl_commands)
 
 
 class VirtualBackend(builtin.Backend):
