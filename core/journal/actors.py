@@ -36,6 +36,8 @@ OF_NO_PERSON = (
 """The rows of which `is_person` is not true, for the database."""
 SENT_BY_PERSON = Q(cause__lt=0) | ~(Q(actor="") | Q(actor__startswith=COMPONENTS))
 """The revisions that a person has requested under any identity, unlike those of a workload."""
+SENT_FROM_OUTSIDE = SENT_BY_PERSON & ~Q(actor__startswith=SERVICE_ACCOUNT)
+"""The same without a ServiceAccount's, because kubectl in a Pod marks its requests as a person's."""
 
 
 def author(cluster: Cluster, by: str) -> str:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import name_of
 from core.analysis.why.availability import panel_of
-from core.journal.actors import SENT_BY_PERSON
+from core.journal.actors import SENT_FROM_OUTSIDE
 from core.lib.kube.objects import key_of
 from core.simulator.engine.history.checkpoints import PAST
 from core.teaching.labs.cel_context import Mark
@@ -35,7 +35,7 @@ def touched_by_line(view: ClusterView, since: Mark, line: str, commands: Sequenc
 
 def _written(view: ClusterView, since: Mark) -> Iterator[str]:
     """A Pod with a generated name stands for its replacement too."""
-    writes = view.cluster.revisions.filter(SENT_BY_PERSON, revision__gt=since.revision).order_by("revision")
+    writes = view.cluster.revisions.filter(SENT_FROM_OUTSIDE, revision__gt=since.revision).order_by("revision")
     for resource, key in writes.exclude(resource__startswith="ipaddresses").values_list("resource", "key")[:PAST]:
         name = name_of(key, resource)
         yield f"object/{resource}/{GENERATED.sub('-*', name) if resource == 'pods' else name}"

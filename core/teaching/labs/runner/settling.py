@@ -11,7 +11,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import started_at
 from core.analysis.why.availability import active_instance, outage, unavailability_of, unreachable_nodes
 from core.analysis.why.slow_service import AUTOSCALERS
-from core.journal.actors import SENT_BY_PERSON
+from core.journal.actors import SENT_FROM_OUTSIDE
 from core.journal.events import Intervened
 from core.kubernetes.client.leaderelection import LEASE_SECONDS
 from core.kubernetes.controllers.batch.job.conditions import is_finished as has_job_finished
@@ -33,7 +33,7 @@ BEFORE_BACK_OFF = ("ErrImagePull", "Error", "Completed")
 def is_settled(view: ClusterView, since: Mark, commands: str = "") -> bool:
     """`commands` is the text of the latest commands, and `since` is the start of the last one."""
     writes = writes_after(view.cluster, view.cluster.revision - PAST)
-    newest = writes.aggregate(all=Max("time", default=0.0), own=Max("time", filter=SENT_BY_PERSON, default=0.0))
+    newest = writes.aggregate(all=Max("time", default=0.0), own=Max("time", filter=SENT_FROM_OUTSIDE, default=0.0))
     faults = [view.now - past.age for past in view.journal(Intervened, most=1)]
     acted = max(view.cluster.started, newest["own"], *faults, since.time if UNRECORDED.search(commands) else 0.0)
     if view.now < max(acted, newest["all"]) + REST:
