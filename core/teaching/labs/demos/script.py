@@ -129,9 +129,10 @@ class Script:
 
     @cached_property
     def edition(self) -> str:
-        """A hash of the commands. A run cannot continue after they have changed."""
+        """A hash of the commands and their language. A run cannot continue after they have changed."""
         commands = [[(action.typed, action.given) for action in act.actions] for act in self.acts]
-        return sha256(repr(commands).encode()).hexdigest()[:16]
+        language = "0.5.0" if self.is_current else ""
+        return sha256(f"{language}{commands}".encode()).hexdigest()[:16]
 
     def speed_before(self, scene: int) -> float | None:
         """Return the speed that the script has set when a scene begins, if any."""

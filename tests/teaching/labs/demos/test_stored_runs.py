@@ -1,5 +1,6 @@
 """Runs of a demo whose script has changed since they began."""
 
+from dataclasses import replace
 from importlib import import_module
 from types import SimpleNamespace
 
@@ -50,6 +51,11 @@ def test_run_of_an_earlier_script_offers_a_new_start(client, url):
     assert "Start the new version" in client.get(url).text
     assert client.post("/clusters/prevote/showing/do/skip", {"act": 2}).status_code == 409
     assert DemoRun.objects.get().act == 2
+
+
+def test_run_of_the_same_commands_in_an_earlier_release_offers_a_new_start(client, url):
+    DemoRun.objects.update(edition=replace(script_named("prevote"), is_current=False).edition, act=2)
+    assert "Start the new version" in client.get(url).text
 
 
 def test_polling_keeps_the_detailed_journal_on(client, url):
