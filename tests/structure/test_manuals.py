@@ -2,6 +2,8 @@
 
 import pytest
 
+from core.teaching.labs.demos.commands import DEMO_WORDS
+from tools.docs import script_commands
 from tools.docs.packages import CORE, ROOT, manual_of
 from tools.docs.written import WRITTEN
 
@@ -20,6 +22,12 @@ def test_a_package_says_what_it_is_and_where_to_start(folder):
 def test_what_is_written_from_the_code_is_up_to_date(path):
     text = (ROOT / path).read_text()
     assert WRITTEN[path](text) == text, "run `make docs`"
+
+
+def test_a_script_command_needs_a_description(monkeypatch):
+    monkeypatch.setitem(DEMO_WORDS, "zoom", DEMO_WORDS["level"])
+    with pytest.raises(KeyError, match="zoom in Demo"):
+        script_commands.as_table()
 
 
 def test_the_guide_warns_that_a_check_can_misjudge():

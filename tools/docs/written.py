@@ -16,7 +16,7 @@ from core.web.dashboard.api.operations import OPERATIONS
 from tests.support.compare.faults import outcomes
 from tests.support.compare.nodes import recordings
 from tests.support.compare.resilience import recordings as outages
-from tools.docs import cli, decision_index, glossary, journal_events, questions
+from tools.docs import cli, decision_index, glossary, journal_events, questions, script_commands
 from tools.docs.packages import ROOT, as_table
 
 __all__ = ["ROOT", "WRITTEN"]
@@ -62,6 +62,11 @@ def labs(text: str) -> str:
     """docs/reference/labs.md with what expressions see."""
     rows = (f"| `{name}` | {variable.help} |" for name, variable in VARIABLES.items())
     return section(text, "variables", "\n".join(("| Variable | Value |", "|---|---|", *rows)))
+
+
+def scripts(text: str) -> str:
+    """docs/reference/scripts.md with the interpreter's commands."""
+    return section(text, "script commands", script_commands.as_table())
 
 
 def leniencies(text: str) -> str:
@@ -114,6 +119,7 @@ WRITTEN: dict[str, Callable[[str], str]] = {
     "docs/reference/differences.md": kubernetes_api,
     "docs/reference/glossary.md": glossary.as_document,
     "docs/reference/labs.md": labs,
+    "docs/reference/scripts.md": scripts,
     "docs/releases/leniencies.md": leniencies,
     "docs/upgrading.md": releases,
     "docs/reference/resilience.md": resilience,

@@ -4,7 +4,11 @@ import re
 
 import pytest
 
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_ready, node_of
 from core.simulator.faults import act
+from core.teaching.labs.demos.script_registry import load_script
+from core.teaching.labs.demos.virtual import VirtualDemo
 from tests.support.lib.kubeadm.procedures import run
 from tests.support.machine import ROOT
 from tests.support.world import World
@@ -41,3 +45,17 @@ def test_each_suggested_fault_can_be_injected_and_ended():
         for command in row:
             act(world.cluster, *command.split(), now=world.clock.now)
             world.run(5)
+
+
+def test_the_example_demo_needs_no_expression_and_its_captions_are_true(tmp_path):
+    path = tmp_path / "cafe.txt"
+    path.write_text(re.search(r"```text\n(.*?)```", section("first-demo.md", "Write a demo"), re.DOTALL)[1])
+    script, placements = load_script(path), []
+    assert script.is_current
+    assert not any(scene.arguments("within") or scene.arguments("let") for scene in script.acts)
+    with VirtualDemo(script) as demo:
+        for _ in filter(None, demo.steps()):
+            pods = demo.driver.look().objects.all("pods", "default")
+            placements.append(sorted((node_of(pod), is_ready(pod)) for pod in pods if not is_deleting(pod)))
+    first, second, lost = ("worker-1", True), ("worker-2", True), ("worker-2", False)
+    assert placements == [[first, second]] * 3 + [[first, lost], [first, first]]
