@@ -23,7 +23,6 @@ from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.teaching.labs.runner.comparison import mismatch
 from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
 
@@ -236,6 +235,8 @@ def _settle(rest: str, given: str) -> Do:
         raise ValueError("`settle` takes no argument; to wait for a fixed time, use `run 10s`")
 
     def do(context: ActionContext) -> str:
+        from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled  # it would delay the start
+
         view = context.driver.look()
         start = replace(context.since, time=view.now - context.waited)
         if context.waited < SETTLE_MAX and not is_settled(view, start, context.commands):
