@@ -30,7 +30,7 @@ from core.terminal.workstation.shell_result import ShellResult
 logger = logging.getLogger(__name__)
 
 RESPONSE_SECONDS, RENEW_SECONDS = 0.7, 0.3
-PROGRESS = ("act", "line", "problem", "known", "since")
+PROGRESS = ("act", "line", "problem", "known", "since", "left_at")
 
 
 class LiveDriver(ClusterDriver):
@@ -97,9 +97,9 @@ class LivePlayback(Playback):
         time.sleep(seconds)  # noqa: TID251 - a script is not a component
         self._notice_detour(before)
         if abs(wall_time() - self.row.claimed) > RENEW_SECONDS:
-            output = self.driver.workstation().output[:STORED_MAX]
+            output = self.driver.workstation().output[:STORED_MAX].replace("\0", "")
             self._note(running=[[line, output] for line, _ in self.record().get("running", ())])
-            self.row.refresh_from_db(fields=["request", "left_at", "is_off_script"])
+            self.row.refresh_from_db(fields=["request"])
         if self.row.request or self.is_off_script:
             raise Interrupted
 
@@ -115,9 +115,12 @@ class LivePlayback(Playback):
         results = client.results(lambda: (play_copy, self.driver.checkpoint(), self.row, source, scene))
         with closing(results):
             for played, (row, state) in enumerate(results, 1):
-                starts[row.act + 1] = self._keep(state, row)
+                if row.act < scene:
+                    starts[str(row.act + 1)] = self._keep(state, row)
                 self._note(ahead=played)
         for number, start in starts.items():
-            if number <= scene:
-                row.acts[str(number)] |= start
+            row.acts[number] |= start
+        self._notice_detour()
+        if self.row.left_at != row.left_at:
+            self._keep_detour()
         self._continue_from(state, acts=row.acts, **{name: getattr(row, name) for name in PROGRESS})

@@ -4,7 +4,8 @@ A move is stored as a request, and the process that has claimed the run makes it
 window and a restart. Each scene has a checkpoint. If a command was interrupted, its scene plays again from there.
 """
 
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from typing import Any
 
 from django.db import transaction
@@ -95,6 +96,17 @@ class Playback(ScenePlayer):
     def _rows(self) -> QuerySet[DemoRun]:
         return DemoRun.objects.filter(pk=self.row.pk)
 
+    @contextmanager
+    def _atomic(self) -> Iterator[None]:
+        """A rollback also undoes the renewals of the claim."""
+        claimed = self.row.claimed
+        try:
+            with turn(), transaction.atomic():
+                yield
+        except Exception:
+            self.row.claimed = claimed
+            raise
+
     def _request(self, move: str, **conditions: Any) -> None:
         self._rows().filter(**conditions).update(request=move)
         self.follow()
@@ -118,7 +130,13 @@ class Playback(ScenePlayer):
             self._note(held=None)
         self._advance()
         if not (self.action or self.is_about_to_hold or self.can_return or "end" in self.record()):
-            self._note(end=self._save())
+            end = self._save()
+            if not self.can_return:
+                self._note(end=end)
+
+    def _next(self) -> bool:
+        self._notice_detour()
+        return self.is_playing and super()._next()
 
     def _end_request(self, request: str) -> None:
         if self.row.request:
@@ -126,16 +144,15 @@ class Playback(ScenePlayer):
             self.row.request = ""
 
     def _notice_detour(self, writes_since: list[int] | None = None) -> None:
+        self.row.refresh_from_db(fields=["left_at", "is_off_script"])
         seen, held, cluster = self.record().get("seen"), self.record().get("held"), self.driver.cluster
         if not seen or not self.can_go_back or self.is_off_script:
             return
-        # A drain and the programs of a node write as the administrator, at any time.
-        has_drain = any(scene.arguments("drain") for scene in self.script.acts[: self.row.act + 1])
-        is_ambiguous = not held and (has_drain or any("ssh " in line for line, _, _ in self.commands))
-        if detours.has_fault(cluster, seen, self.driver.login) or (
-            not is_ambiguous and detours.has_write(cluster, writes_since or seen)
-        ):
+        has_write = not self._may_still_write() and detours.has_write(cluster, writes_since or seen)
+        if has_write or detours.has_fault(cluster, seen, self.driver.login):
             self.leave()
+            if not self.is_off_script:
+                self._note(seen=self._seen())
         elif held and self.driver.now() > held:
             self.leave(resumes=False)
 
@@ -151,7 +168,10 @@ class Playback(ScenePlayer):
         if request == NEXT and not self.is_playing and scene + 1 < len(self.script.acts):
             is_unchanged = self.is_held and not self.can_return
             start = (is_unchanged and self.record().get("end")) or self._save()
-            with turn(), transaction.atomic():
+            if self.can_return and self.script.is_current:
+                self._make_move(request)
+                return
+            with self._atomic():
                 self._begin_next(start)
                 self._end_request(request)
         self._note(returned=returns, ahead=0)
@@ -164,9 +184,9 @@ class Playback(ScenePlayer):
                 return
             if self._restore(number):
                 return
-        self._move(
-            act=scene, line=len(self.script.acts[scene].actions), problem=NOT_KEPT, left_at=None, is_off_script=False
-        )
+        line = len(self.script.acts[scene].actions)
+        self._move(act=scene, line=line, problem=NOT_KEPT, left_at=None, is_off_script=False)
+        self._note(seen=detours.position(self.driver.cluster), held=None)
 
     def _restore(self, scene: int, end: dict[str, Any] | None = None) -> bool:
         """Restore the start of a scene, or the state at its `end`. Return False if that checkpoint is gone."""
@@ -186,7 +206,7 @@ class Playback(ScenePlayer):
         return True
 
     def _continue_from(self, state: Checkpoint, **changes: Any) -> None:
-        with turn(), transaction.atomic():
+        with self._atomic():
             self.driver.reset(state)
             self._move(**changes, waits=None, is_off_script=False)
             self._note(seen=detours.position(self.driver.cluster), held=None, running=[])
@@ -202,7 +222,9 @@ class Playback(ScenePlayer):
     def _save(self) -> dict[str, Any]:
         if not self.can_go_back:
             return {}
-        return self._keep(self.driver.checkpoint(), self.row)
+        state = self.driver.checkpoint()
+        self._notice_detour()  # the state can have a change that came after the last check
+        return self._keep(state, self.row)
 
     def _keep(self, state: Checkpoint, row: DemoRun) -> dict[str, Any]:
         title = f"{self.script.title}, {row.act + bool(row.line or row.act)}"

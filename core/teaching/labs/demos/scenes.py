@@ -50,7 +50,7 @@ class ScenePlayer(RunState):
 
     def _begin_next(self, record: dict[str, Any]) -> None:
         was_held, number = self.record().get("held"), self.row.act + 1
-        records = {**self.row.acts, str(number): {"seen": detours.position(self.driver.cluster), **record}}
+        records = {**self.row.acts, str(number): {"seen": self._seen(), **record}}
         if number == len(self.script.acts) - 1:
             records[COMPLETED] = {}
         if self.script.acts[number].needs_clock and (was_held or self.hold_delay is not None):
@@ -60,13 +60,23 @@ class ScenePlayer(RunState):
     def _advance(self) -> None:
         """Run the scene's actions until one has to wait."""
         while self.is_playing and self._next():
-            pass
+            self.row.refresh_from_db(fields=["is_off_script"])
         if self.is_about_to_hold and (not self.hold_delay or self.driver.now() >= self._since().time + self.hold_delay):
             self._hold()
 
     def _hold(self) -> None:
         self.driver.pace(0)
-        self._note(held=self.driver.now())
+        self._note(held=self.driver.now(), seen=self._seen())
+
+    def _seen(self) -> list[int]:
+        """Return the position after which a change starts a detour."""
+        seen = None if self.can_return or self._may_still_write() else self.record().get("seen")
+        return seen or detours.position(self.driver.cluster)
+
+    def _may_still_write(self) -> bool:
+        """A drain and the programs of a node write as the administrator, whenever the clock runs."""
+        has_drain = any(scene.arguments("drain") for scene in self.script.acts[: self.row.act + 1])
+        return not self.is_held and (has_drain or any("ssh " in line for line, _, _ in self.commands))
 
     def _resume(self, scene: int) -> None:
         """Give the clock the speed that it has at the start of `scene`."""

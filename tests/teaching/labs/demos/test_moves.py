@@ -1,6 +1,9 @@
 """Detours, jumps and crashes. The live cases have no workers, so only the API server acts."""
 
+import random
+import sys
 import threading
+from contextlib import suppress
 from pathlib import Path
 from unittest.mock import patch
 
@@ -8,7 +11,9 @@ import pytest
 
 from core.models import Cluster, DemoRun, SavedCheckpoint
 from core.simulator.engine.history import checkpoints
+from core.simulator.jobs.runner import Runner
 from core.teaching.labs.demos.live import LiveDriver, LivePlayback
+from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.script import parse_script
 from core.teaching.labs.demos.views import start_demo
 from tests.support.machine import eventually
@@ -38,7 +43,7 @@ def go_on(play):
 
 
 def change(play):
-    play.driver.kubectl("kubectl create configmap x", "")
+    write(play)
     play.follow()
 
 
@@ -131,12 +136,12 @@ def live(*scenes):
     return finished(play)
 
 
-def finished(play):
+def finished(play, problem=""):
     for thread in threading.enumerate():
         if thread.name == "demo":
             thread.join()
     play.row.refresh_from_db()
-    assert not play.row.problem
+    assert play.row.problem == problem
     return play
 
 
@@ -156,3 +161,88 @@ def test_skip_interrupts_a_live_line():
     eventually(lambda: play.follow() or "configmap/a created" in str(play.commands))
     play.skip(1)
     assert finished(play).commands[0][1] == "configmap/a created\ndone"
+
+
+def before(owner, method, event, call=1):
+    """Let an event precede one call of a method."""
+    original, calls = getattr(owner, method), iter(range(1, 10_000))
+
+    def wrapper(*args, **kwargs):
+        if next(calls) == call:
+            event()
+        return original(*args, **kwargs)
+
+    return patch.object(owner, method, wrapper)
+
+
+def write(play):
+    play.driver.kubectl("kubectl create configmap x", "")
+
+
+def test_drain_of_the_script_is_no_detour():
+    play, _ = begin(["> kubectl create deployment web --image=nginx:1.27", "> drain node/worker-1\n> run 10s"])
+    go_on(play)
+    play.follow()
+    assert play.is_held
+
+
+def test_released_scene_holds_after_the_change_that_it_waits_for():
+    play, driver = begin(["", "> within 60s objects.configmaps.exists(c, c.metadata.name == 'x')"], options=RELEASED)
+    play.go_on(0)
+    change(play)
+    settle(play, driver)
+    play.follow()
+    assert (driver.speed, play.is_off_script) == (0, False)
+
+
+@pytest.mark.parametrize(
+    ("method", "pauses"), [("_begin_next", "yes"), ("_hold", "yes"), ("_save", "yes"), ("_save", "no")]
+)
+def test_write_just_after_the_check_is_undone(method, pauses):
+    play, driver = begin(options=f"--release 0.5.0 --pause-scenes {pauses}")
+    with before(Playback, method, lambda: write(play)):
+        go_on(play)
+    play.return_to_script()
+    settle(play, driver)
+    assert names(play) == "ab"
+
+
+def test_detour_in_another_window_keeps_the_clock_running():
+    play, driver = begin([SCENES[0], "> run 0s"])
+    with before(Playback, "_attempt", lambda: Playback(DemoRun.objects.get(), play.script, driver).leave()):
+        go_on(play)
+    assert (driver.speed, play.is_off_script) == (5, True)
+
+
+def test_detour_during_a_jump_is_kept():
+    play = live("> kubectl create configmap a", "")
+    with before(LivePlayback, "_keep", lambda: write(play)):
+        play.jump(2)
+        assert (names(finished(play)), play.can_return) == ("a", False)
+    assert SavedCheckpoint.objects.filter(about="Your detour in scene 1").exists()
+
+
+def test_error_in_a_transaction_releases_the_claim():
+    play = live("")
+    with patch.object(Playback, "_end_request", side_effect=OSError("disk full")):
+        play.go_on(0)
+        finished(play, "disk full")
+    assert (play.row.act, play.is_waiting) == (0, False)
+
+
+@pytest.mark.parametrize("seed", [1, 2])
+def test_each_line_takes_effect_once_after_random_moves_and_crashes(seed):
+    (play, driver), rng = begin(), random.Random(seed)
+    for _ in range(12):
+        at, other = play.row.act, rng.randrange(4)
+        moves = [(play.go_on, at, min(at + 1, 3)), (play.go_back, at, max(at - 1, 0)), (play.jump, other, other)]
+        move, argument, scene = rng.choice(moves)
+        if rng.random() < 0.4:
+            write(play)
+        with before(Playback, "_move", sys.exit, rng.randint(1, 10)), suppress(SystemExit):
+            move(argument)
+        cluster = Cluster.objects.get()
+        Runner.__init__(driver, cluster, cluster.clock_base, is_watched=True)
+        DemoRun.objects.update(claimed=0)
+        settle(play, driver)
+        assert names(play) == play.commands[1][1].replace("\n", "") == "abcd"[: scene + 1]
