@@ -185,7 +185,8 @@ class Playback(ScenePlayer):
             if self._restore(number):
                 return
         line = len(self.script.acts[scene].actions)
-        self._move(act=scene, line=line, problem=NOT_KEPT, left_at=None, is_off_script=False)
+        has_changed = is_exact or any(each.actions for each in self.script.acts[scene + 1 : self.row.act + 1])
+        self._move(act=scene, line=line, problem=NOT_KEPT if has_changed else "", left_at=None, is_off_script=False)
         self._note(seen=detours.position(self.driver.cluster), held=None)
 
     def _restore(self, scene: int, end: dict[str, Any] | None = None) -> bool:

@@ -246,3 +246,10 @@ def test_each_line_takes_effect_once_after_random_moves_and_crashes(seed):
         DemoRun.objects.update(claimed=0)
         settle(play, driver)
         assert names(play) == play.commands[1][1].replace("\n", "") == "abcd"[: scene + 1]
+
+
+def test_run_of_release_0_4_goes_back_from_a_scene_without_actions():
+    play, _ = begin([SCENES[0], ""], options=RELEASED)
+    DemoRun.objects.update(act=1, line=0, acts={"0": {"held": True}, "1": {"held": True}})
+    play.go_back(1)
+    assert (play.caption, play.problem, play.is_held) == ("Scene 1.", "", True)
