@@ -11,6 +11,7 @@ from django.utils.html import strip_tags
 
 from core.teaching.labs.demos.export.page import export_demo
 from core.teaching.labs.demos.script import read_script
+from tests.support.teaching.labs.script_lines import demo_text
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -124,3 +125,15 @@ def test_value_is_masked_as_commands_and_output_spell_it(tmp_path):
     expected = ("mysql -p•••;", r"first\n•••\n", "c: '•••'", '"auth": "•••"')
     assert [text for text in expected if text not in caption] == []
     assert "QZ" not in caption
+
+
+def test_values_in_variables_and_here_documents_are_masked(tmp_path):
+    lines = """> A=QZone; export B='QZ two' COLOR=teal
+> kubectl create secret generic dry --from-literal=a=$A --dry-run=client; true --password "${B}" $COLOR
+> cat > a.env <<EOF
+| KEY=QZthree
+| EOF
+> kubectl create secret generic dry --from-env-file=a.env --dry-run=client"""
+    content = json.dumps(exported_scenes(tmp_path, demo_text(lines)))
+    assert re.findall(r"QZ ?\w+", content) == []
+    assert "COLOR=teal" in content

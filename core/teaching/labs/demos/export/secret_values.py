@@ -8,6 +8,7 @@ import re
 from base64 import b64decode
 from collections.abc import Iterator
 from contextlib import suppress
+from string import Template
 
 import orjson
 
@@ -41,6 +42,8 @@ CREDENTIALS = tuple(
 SECRET_COMMAND = re.compile(r"\b(?:create|patch)\b[^;|&\n]* secrets?[ /]")
 SECRET_MANIFEST = re.compile(r"""kind["']?: *["']?Secret\b|secretGenerator:""")
 LITERAL = re.compile(rf"--from-literal[= ]+({WORD})")
+VARIABLE = re.compile(rf"""(?<![^\s;])(\w+)=(?!"?\$)({WORD})""")
+WRITTEN = re.compile(r"(?:^file |>|\btee ) *([\w./-]+)")
 SECTION = r"""["']?\b(?:data|stringData|literals)["']?:"""
 FLOW = re.compile(rf"""{SECTION}\s*[{{\[]((?:"[^"]*"|[^"}}\]])*)""")
 BLOCK = re.compile(rf"^([ -]*){SECTION} *\n((?:(?:\1[ -]|(?<=\n) +- ).*\n?)*)", re.MULTILINE)
@@ -56,13 +59,19 @@ def entries_of(cluster: Cluster, script: Script, commands: list[list[str]]) -> I
             yield from _decoded(key, value)
     actions = [action for scene in script.acts for action in scene.actions]
     texts = [f"{action.typed}\n{action.given}" for action in actions] + ["\n".join(each) for each in commands]
+    for name, value in {pair for action in actions for pair in VARIABLE.findall(action.typed)}:
+        lines = (action.typed for action in actions if f"${name}" in action.typed.replace("${", "$"))
+        texts += [Template(line).safe_substitute({name: _unquoted(value)}) for line in lines]
     for document in (part for text in texts for part in text.split("\n---")):
         if SECRET_COMMAND.search(document) or SECRET_MANIFEST.search(document):
             yield from _in_document(document)
     arguments = " ".join(part for line, _ in commands for part in SECRET_COMMAND.split(line)[1:])
     used = re.findall(r"\.?\w[\w./-]*", arguments)
-    for file in (action for action in actions if action.word == "file" and action.argument in used):
-        yield from list(_in_document(file.given)) or map(_entry, file.given.splitlines())
+    for action in actions:
+        line, *rest = action.typed.splitlines()
+        if any(path in used for path in WRITTEN.findall(line)):
+            content = action.given or "\n".join(rest[:-1])  # of a here-document
+            yield from list(_in_document(content)) or map(_entry, content.splitlines())
     for text in (*texts, orjson.dumps(script.beginning.objects).decode().replace('"', " ")):
         yield from (("", _unquoted(value)) for pattern in CREDENTIALS for value in pattern.findall(text))
 
