@@ -37,7 +37,7 @@ from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import misfits
 from core.teaching.labs.parsing.translations import Translations
 from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
-from core.teaching.labs.runner.scenario import Exchange, parse
+from core.teaching.labs.runner.scenario import Exchange, parse, with_whole_output
 from core.teaching.labs.runner.script import NO_COMMAND, ONE_LANGUAGE
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
@@ -193,6 +193,7 @@ def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
     is_current = is_at_least(options.get(RELEASE_OPTION, ""), ONE_LANGUAGE)
     for exchange in exchanges:
         exchange.is_current = is_current
+    acts = list(map(with_whole_output, acts)) if is_current else acts
     scenes = tuple(_act(path.name, number, each, is_strict or is_current) for number, each in enumerate(acts, 1))
     if PAUSE_OPTION in options:
         pauses = options[PAUSE_OPTION] == "yes"

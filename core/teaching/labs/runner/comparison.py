@@ -10,8 +10,9 @@ GENERATED = re.compile(
     r"(?:-[b-df2-9]{7,10})?-[bcdfghj-np-tv-xz24-9]{5}\b|-[b-df4-9]{8,10}\b|\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b"
 )
 """The suffix of a Pod's or a ReplicaSet's name, or a UID."""
-IN_TABLE = re.compile(r"(?<![^ (])(?:\d+[smhd])+(?![^ ])|\b\d+(?:\.\d+){3}\b|(?<=:)3\d{4}(?=/)")
+IN_TABLE = re.compile(r"(?<![^ (])(?:\d+[smhdy])+(?![^ ])|\b\d+(?:\.\d+){3}\b|(?<=:)3\d{4}(?=/)")
 """An age, an address or a node port."""
+OUTSIDE_WORD = r"(?!(?<=\w)\w)"
 TABLE_ROW = re.compile(r"[^\s:]  +\S")
 
 
@@ -43,20 +44,23 @@ def _contains(output: str, line: str) -> bool:
 
 
 def _matches(output: str, line: str) -> bool:
-    """Like `_contains`, but allow for what differs between runs."""
-    if _contains(output, line):
+    """Like `_contains`, but compare whole words, and allow for what differs between runs."""
+    patterns = (GENERATED, IN_TABLE) if TABLE_ROW.search(line) else (GENERATED,)
+    line, rows = " ".join(line.split()), [" ".join(row.split()) for row in output.splitlines()]
+    if _has_in_order(" ".join(output.split()), [line]) or any(_has_in_order(row, line.split(ANY_TEXT)) for row in rows):
         return True
-    output = " \n ".join(" ".join(row.split()) for row in output.splitlines())
-    texts = [(output, line)]
-    for pattern in (GENERATED, IN_TABLE) if TABLE_ROW.search(line) else (GENERATED,):
-        output, line = pattern.sub("*", output), pattern.sub("*", line)
-    texts.append((output, line))
-    return any(_has_in_order(row, text.split(ANY_TEXT)) for rows, text in texts for row in rows.splitlines())
+    for pattern in patterns:
+        line, rows = pattern.sub("*", line), [pattern.sub("*", row) for row in rows]
+    return any(_has_in_order(row, line.split(ANY_TEXT)) for row in rows)
 
 
 def _has_in_order(row: str, parts: list[str]) -> bool:
-    for part in filter(str.strip, parts):
-        _, found, row = row.partition(" ".join(part.split()))
-        if not found:
+    """The first part cannot start inside a word, and the last cannot end inside one."""
+    patterns, position = [re.escape(part.strip()) for part in parts], 0
+    patterns[0] = OUTSIDE_WORD + patterns[0]
+    patterns[-1] += OUTSIDE_WORD
+    for pattern in patterns:
+        if not (found := re.compile(pattern).search(row, position)):
             return False
+        position = found.end()
     return True

@@ -37,3 +37,17 @@ def parse(text: str) -> list[Exchange]:
         else:
             exchanges[-1].expected.append(line)
     return exchanges
+
+
+def with_whole_output(exchanges: list[Exchange]) -> list[Exchange]:
+    """Pasted output can have blank and `#` lines. Give the text below them to the command above."""
+    result: list[Exchange] = []
+    end = 0  # the index after the last command
+    for each in exchanges:
+        result.append(each)
+        if each.command:
+            end = len(result)
+        elif end and any(map(str.strip, each.expected[1:])):
+            result[end - 1].expected += each.expected[1:]
+            del result[end:]
+    return result

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from core.lib.releases import is_at_least
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.runner.actions import PATH, WORDS, file_command, read_action, with_continuation
-from core.teaching.labs.runner.scenario import Exchange, parse
+from core.teaching.labs.runner.scenario import Exchange, parse, with_whole_output
 
 ACTIONS = frozenset(WORDS.keys() - {"$", "file"})
 """The first words of the commands that do not run in the shell."""
@@ -43,10 +43,11 @@ def written_for(release: str) -> Iterator[None]:
 def read_script(place: str, text: str, line: int = 1) -> Script:
     """Parse commands that start at `line` of the file `place`. Raises BadLab."""
     commands, problems = [], Problems()
-    for exchange in parse(text):
+    is_current = is_at_least(_release.get(), ONE_LANGUAGE)
+    for exchange in with_whole_output(parse(text)) if is_current else parse(text):
         exchange.line += line - 1
         if exchange.command:
-            commands.append(replace(exchange, is_current=is_at_least(_release.get(), ONE_LANGUAGE)))
+            commands.append(replace(exchange, is_current=is_current))
             with problems.collecting():
                 _check_action(place, commands[-1])
         elif exchange.given or any(each.strip() and not each.startswith("#") for each in exchange.expected):
