@@ -22,6 +22,7 @@ from core.terminal.workstation.virtual_loop import VirtualLoop
 from core.terminal.workstation.workstation import node_names
 
 STEP, WATCH_POLL = 0.02, 0.2  # wall seconds
+_budget = TokenBucket(BURST_SECONDS)  # of processor time, for all lines of all demos
 
 
 class LiveShell(ScriptShell):
@@ -31,7 +32,7 @@ class LiveShell(ScriptShell):
         super().__init__(cluster, node_names(cluster), VirtualLoop(time.monotonic))
         self._cluster, self.login, self._pause = cluster, login, pause
         self._connecting = 0
-        self._budget, self._charged = TokenBucket(BURST_SECONDS), time.thread_time()
+        self._charged = time.thread_time()
 
     def close(self) -> None:
         """End the programs first, so that the workers learn that their streams are closed."""
@@ -66,7 +67,7 @@ class LiveShell(ScriptShell):
     def _is_past(self, processor_time: float) -> bool:
         if (spent := time.thread_time() - self._charged) > STEP:
             self._charged += spent
-            self._pause(self._budget.take(spent, TOTAL_SHARE))
+            self._pause(_budget.take(spent, TOTAL_SHARE))
         return super()._is_past(processor_time)
 
 
