@@ -6,7 +6,6 @@ It has the workstation's tools, ssh, scp, docker and the built-in kubectl, and a
 
 import asyncio
 import re
-import shlex
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Coroutine
 from time import thread_time
@@ -74,8 +73,8 @@ class ScriptShell(ABC):
         """Run a line in the bash of the line before, unless that has exited or reached a limit."""
         if self._bash is None or self._bash.status is not None or self.limit:
             self._bash = self._start_bash()
-        source = "<<<" + shlex.quote(stdin.removesuffix("\n")) if stdin else "</dev/null"
-        self._bash.stdin.write(from_text(f'eval {shlex.quote(line)} {source} 2>&1; echo "{END}$?"\n'))
+        source = "<<<" + _quoted(stdin.removesuffix("\n")) if stdin else "</dev/null"
+        self._bash.stdin.write(from_text(f'eval {_quoted(line)} {source} 2>&1; echo "{END}$?"\n'))
         return self._wait(self._bash)
 
     def interact(self, line: str, stdin: str = "", previous_status: int = 0) -> ShellResult:
@@ -186,6 +185,11 @@ class ScriptShell(ABC):
         self._tasks.add(task := self._loop.create_task(coroutine))
         task.add_done_callback(self._tasks.discard)
         return task
+
+
+def _quoted(text: str) -> str:
+    """Quote text on one line, because bash parses an incomplete command again after each line."""
+    return "$'" + text.replace("\\", r"\\").replace("'", r"\'").replace("\n", r"\n") + "'"
 
 
 class ScriptProcess(ClientProcess):
