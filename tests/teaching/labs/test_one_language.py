@@ -98,3 +98,17 @@ def test_worked_repair_has_only_lines_that_the_terminal_accepts():
     *typed, wait = worked_repair(scripts).splitlines()
     assert typed == ["cat > a.yaml <<'EOF'", "a: 1", "EOF", "kubectl apply -f a.yaml"]
     assert wait.startswith("# Wait")
+
+
+def test_file_can_have_many_lines(tmp_path):
+    assert in_demo(tmp_path, "> file a\n" + "| it's a \\n\n" * 20_000 + "> uniq -c a\n20000 it's a \\n") == ""
+
+
+def test_demo_refuses_variables_that_it_cannot_keep(tmp_path):
+    assert "variables and functions" in in_demo(tmp_path, "> A=$(printf %70000s); B=$A; C=$A; D=$A")
+
+
+def test_stored_files_of_all_scenes_have_a_limit(tmp_path, monkeypatch):
+    monkeypatch.setattr("core.teaching.labs.demos.scenes.RECORDS_MAX", 20_000)
+    scenes = "> seq 2000 > a\n# One.\n\n> touch b\n# Two.\n\n> touch c"
+    assert "of files and output" in in_demo(tmp_path, scenes)

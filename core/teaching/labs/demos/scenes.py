@@ -30,6 +30,7 @@ from core.terminal.workstation.shell_result import ShellResult
 from core.terminal.workstation.task_files import decode_files, encode_files
 
 STORED_MAX = 20_000  # characters of a command's output
+RECORDS_MAX = 16 << 20  # bytes of all scenes
 
 WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
 NOT_STORABLE = noted("`let` cannot store this value; convert it with string()")
@@ -113,6 +114,8 @@ class ScenePlayer(RunState):
 
     def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
         """Add the workstation to `record` if the action changes it, and the subjects that it touches."""
+        if context.is_current and action.word in ("$", "file") and len(orjson.dumps(self.row.acts)) > RECORDS_MAX:
+            raise ActionFailed(f"the scenes of a demo can keep at most {RECORDS_MAX >> 20} MiB of files and output")
         touched = record["touched"] = list(record.get("touched", ()))
         if action.word not in ("$", "file", "kubectl"):
             touched += touched_by_fault(context.substitute(action.argument)) if action.turns else []

@@ -6,7 +6,9 @@ from typing import Any
 from core.teaching.labs.runner.actions import ActionContext, ActionFailed
 from core.terminal.workstation.task_files import decode_files, encode_files
 
-DEFINITIONS = """declare -p; declare -f; alias; set +o | grep pipefail; printf 'cd %q\\n' "$PWD" """
+DEFINITIONS = r"""printf 'cd %q; umask %s; RANDOM=%s\n' "$PWD" "$(umask)" "$RANDOM"
+set +o | grep -E 'pipefail|no(clobber|glob|unset)'; declare -p; declare -f; alias"""
+DEFINITIONS_MAX = 256 << 10  # characters
 JOB = re.compile(r"^\[\d+\].? +Running +(.*)", re.MULTILINE)
 PORT_FORWARD = re.compile(r"(?:kubectl|k) (?:[^;|&]* )?port-forward (?:[^;|&]|>&|&>)*&")  # safe to start again
 BACKGROUND = "a demo can keep only `kubectl port-forward` in the background; use a Pod or `load` instead"
@@ -23,8 +25,10 @@ def restore_shell(context: ActionContext, state: dict[str, Any]) -> None:
 def save_shell(context: ActionContext) -> dict[str, Any]:
     """Return the state for `restore_shell`. Raises ActionFailed."""
     shell = context.workstation()
-    jobs = JOB.findall(shell.enter("jobs").output)
+    jobs = JOB.findall(shell.enter("builtin jobs").output)
     if not all(map(PORT_FORWARD.fullmatch, jobs)):
         raise ActionFailed(BACKGROUND)
     commands = "\n".join([shell.enter(DEFINITIONS).output, *jobs])
+    if len(commands) > DEFINITIONS_MAX:
+        raise ActionFailed(f"a demo can keep at most {DEFINITIONS_MAX >> 10} KiB of variables and functions")
     return {"commands": commands, "files": encode_files(shell.other_files), "status": context.status}

@@ -5,6 +5,10 @@ PASSING = {
     "a file": "> file a/b.txt\n| it's $HOME\n|\n| grün\n> cat a/b.txt\nit's $HOME\ngrün",
     "variables and cd": "> A='x \"y'; B=(1 2); mkdir d; cd d\n> echo $A ${B[1]} $PWD; cd\nx \"y 2 /home/learner/d",
     "functions and aliases": "> f() { echo one; }; alias g='echo two'\n> f; g\none\ntwo",
+    "options": "> set -f; umask 077\n> echo /e*; umask; set +f; umask 022\n/e*\n0077",
+    "random numbers": "> R=$RANDOM\n> test $R != $RANDOM",
+    "the previous directory": "> cd /etc; cd /tmp\n> cd -; cd\n/etc",
+    "a redefined command": "> cd() { N=called; }; jobs() { cd; }\n> echo is ${N:-unset}; unset -f cd jobs\nis unset",
     "an exit status": "> sh -c 'exit 3'\nexit status 3\n> echo was $?\nwas 3",
     "temporary files": "> echo kept > /tmp/a\n> cat /tmp/a; ls /tmp\nkept",
     "a name in input": """> let color = 'red'
@@ -44,6 +48,10 @@ FAILING = {
     "a failure with only absent text": ("> false\n! error", "exited with status 1"),
     "an expected failure that succeeds": ("> true\nexit status 1", "did not print"),
     "a duration outside a table": ("> echo timeout: 5s\ntimeout: 30s", "did not print"),
+    "a part of a word": ("> echo inactive; false\nactive", "did not print"),
+    "a part of a number": ("> echo replicas: 10\nreplicas: 1", "did not print"),
+    "wrong output after a blank line": ("> echo a\na\n\nb", "did not print 'b'"),
+    "wrong output after a comment": ("> echo a\n# hosts\nb", "did not print 'b'"),
     "an endless loop": ("> while true; do sleep 1; done", "the limit of 600 s of cluster time"),
     "endless output": ("> yes\ny", "the limit of 1 MiB of output"),
 }
