@@ -26,7 +26,8 @@ class Record:
     follows_repair  of a drill's diagnosis: its choices are hidden until the repair has passed or is abandoned
     is_abandoned    of a drill's repair: the learner has given it up to see those choices
     verdict  of a drill's repair: the stage of the last check, followed by its problems;
-             of a lab's step: not empty while the last check has no result
+             of a lab's step: not empty if the last check could not be evaluated
+    check    of a lab's step: the checkpoint, the files and the possible pass of an unfinished check
     met      of a drill's repair: whether each goal earned its points in the last check
     failures of a drill's repair: the index of each failed goal → a list that starts with the stage
     reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence;
@@ -79,6 +80,7 @@ class Record:
     reasons: dict[str, list[Any]] = field(default_factory=dict)
     answers: list[list[Any]] = field(default_factory=list)
     gains: list[list[float]] = field(default_factory=list)
+    check: dict[str, Any] = field(default_factory=dict)
 
 
 def record_of(kept: dict[str, Any]) -> Record:

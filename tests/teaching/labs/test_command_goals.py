@@ -6,18 +6,21 @@ from unittest.mock import patch
 import pytest
 
 from core.linux.kernel.inodes import FILE, Inode
-from core.models import AssignmentWork
+from core.models import AssignmentWork, SavedCheckpoint
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobDied, JobStalled
 from core.teaching.classroom import dates
+from core.teaching.classroom.submissions.closing import freeze_due
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.loading.translatable import texts_of
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.activities import LabActivity
 from core.teaching.labs.runs.grading import grade
 from core.teaching.labs.solutions.proofs import prove
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from tests.support.teaching.classroom.assignments import Assigned
+from tests.support.teaching.classroom.staff import upload
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
 
 __all__ = ["home"]
@@ -59,7 +62,7 @@ open: The Pod serves black tea.
 passed: The Pod reaches its Service.
 passed: You have ordered.
 """
-RESTART = "> kubectl rollout restart deployment/cafe\n> kubectl rollout status deployment/cafe\n> run 5s\n"
+RESTART = "> kubectl rollout restart deployment/cafe\n"
 ORDER = "{run: cat ~/order, shows: tea, say: You have ordered.}"
 PAUSED = """{that: "parts.scheduler == 'paused'", say: It is paused.}"""
 MET = "{run: echo <random>, shows: <random>, say: It echoes.}"
@@ -184,13 +187,12 @@ def test_the_learner_sees_the_output_of_a_job_and_a_viewer_does_not(client, home
     assert 'id="lab-check"' not in viewed
 
 
-@pytest.mark.parametrize("error", [JobDied, JobStalled])
-def test_a_failed_job_costs_nothing(client, home, queue, error):
+def test_a_failed_job_costs_nothing(client, home, queue):
     write_lab(home, lesson(MET))
     learner = Learner(client)
     assert NOT_EVALUATED not in learner.do("check")
     tag = client.get(f"{learner.url}step")["ETag"]
-    with patch.object(JobClient, "results", side_effect=error), pytest.raises(error):
+    with patch.object(JobClient, "results", side_effect=JobDied):
         queue.pop()()
     assert NOT_EVALUATED in client.get(f"{learner.url}step", headers={"If-None-Match": tag}).text
     learner.do("check")
@@ -207,15 +209,43 @@ def test_starting_over_discards_a_running_check(client, home, queue):
     assert 'data-standing="open"' in learner.column()
 
 
-def test_a_check_counts_from_its_request_and_is_refused_after_the_closing(home, queue, wall_clock):
+def test_a_check_is_refused_after_the_closing(home, queue, wall_clock):
     write_lab(home, lesson(MET))
     closes = dates.as_field(wall_clock.time + 120, "UTC")
     work = Assigned(due=closes, closes=closes)
     work.open()
-    work.do("check")
-    check, requested = queue.pop(), wall_clock.time
     wall_clock.advance(600)
     assert "closed" in work.do("check")
     assert not queue
-    check()
+
+
+def test_a_check_outlasts_a_restart_and_the_closing(home, queue, wall_clock):
+    write_lab(home, lesson(MET))
+    closes = dates.as_field(wall_clock.time + 120, "UTC")
+    work = Assigned(due=closes, closes=closes)
+    work.open()
+    saved, requested = SavedCheckpoint.objects.count(), wall_clock.time
+    work.do("check")
+    queue.clear()
+    wall_clock.advance(600)
+    assert LabActivity().is_busy(AssignmentWork.objects.get())
+    freeze_due()
+    queue.pop()()
     assert AssignmentWork.objects.get().point_history == [[requested, 1]]
+    freeze_due()
+    assert (queue, SavedCheckpoint.objects.count()) == ([], saved)
+
+
+def test_a_stalled_check_of_an_uploaded_lab_is_repeated_with_its_files(client, queue, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    assert upload(client, {"mine/lab.yaml": CARD, "mine/lesson.md": lesson(ORDER)}).status_code == 302
+    learner = Learner(client)
+    order("tea")
+    learner.do("check")
+    order("coffee")
+    with patch.object(JobClient, "results", side_effect=JobStalled), pytest.raises(JobStalled):
+        queue.pop()()
+    assert "Testing a copy" in learner.column()
+    assert grade(io.BytesIO(learner.submission())).rows[0].points == 0
+    queue.pop()()
+    assert learner.points == 1

@@ -15,6 +15,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom import scores
 from core.teaching.classroom.submissions import drill_regrading, freezing
 from core.teaching.labs.drills import lost_checks
+from core.teaching.labs.runs import goal_checks
 from core.teaching.labs.runs.policy import MINUTE, policy_in
 
 logger = logging.getLogger(__name__)
@@ -38,6 +39,7 @@ def freeze_due() -> None:
         _freeze_closed(assignment, now)
     drill_regrading.queue_checks()
     lost_checks.resume_all()
+    goal_checks.resume_all()
 
 
 def wake() -> None:

@@ -20,10 +20,10 @@ from core.teaching.labs.pages.feedback import Measurement, measurements, with_us
 from core.teaching.labs.pages.page import page_of
 from core.teaching.labs.records import Fact
 from core.teaching.labs.runner import checks
+from core.teaching.labs.runs import goal_checks
 from core.teaching.labs.runs.lab_run import LabSession, is_revealed
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps import Predict
-from core.teaching.labs.steps.act import command_goals
 
 ANNOUNCED_MAX = 5  # actions
 RUNS_MAX = 1024  # in the cache
@@ -47,11 +47,9 @@ def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
     panel = page_of(session.lab).panel(session)
     position = None
-    if command_goals(session.step):
-        position = checks.position(session.run.pk)
-        if not session.is_read_only:
-            session.run.refresh_from_db(fields=["steps"])  # a check may just have ended
-        session.inputs.is_volatile |= position is not None or bool(session.run.steps[session.step.id].get("verdict"))
+    if session.run.steps[session.step.id].get("check"):
+        goal_checks.resume(session.run)
+        position, session.inputs.is_volatile = checks.position(session.run.pk) or 0, True
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
     verdict = with_useful_reasons(session, verdict)
     return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position)

@@ -175,7 +175,9 @@ class LabActivity(Activity):
 
     def is_busy(self, work: AssignmentWork) -> bool:
         """Return whether a check or a measurement is queued or running."""
-        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=work))
+        runs = LabRun.objects.filter(cluster__student=work)
+        is_stored = any(record.get("check") for run in runs for record in run.steps.values())
+        return is_stored or any(checks.position(run.pk) is not None for run in runs)
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab. Raises UnknownLab."""

@@ -1,6 +1,6 @@
-"""Checks a lab step that has `run` or `request` goals. It passes if all its goals hold when the check is requested."""
+"""Checks a lab step that has `run` or `request` goals. It passes if all its goals hold in the same check."""
 
-from collections.abc import Callable
+import logging
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import partial
@@ -10,10 +10,12 @@ from django.db import transaction
 
 from core.lib.language import noted
 from core.linux.kernel.inodes import Tree
-from core.models import LabRun
+from core.models import LabRun, SavedCheckpoint
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
+from core.simulator.jobs.protocol import JobCanceled, JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.clauses import CheckedGoal
@@ -24,13 +26,22 @@ from core.teaching.labs.mismatch import excerpt
 from core.teaching.labs.model.step import StepStatus
 from core.teaching.labs.records import gains_of
 from core.teaching.labs.runner import checks, jobs
-from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.runner.script import Script
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.policy import CLOSED
+from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.teacher_undo import without_instructor
-from core.terminal.workstation.task_files import learner_files
+from core.terminal.workstation.task_files import decode_files, encode_files, learner_files
 
+logger = logging.getLogger(__name__)
+
+RecordFields = dict[str, Any]
+
+ABOUT = "check"  # marks the checkpoint of an unfinished check
+SETTLE = Script("", 1, (Exchange(1, "settle", [], [], is_current=True),))
 WAIT_FOR_CLIENT = f"kubectl wait pod/{CLIENT} -n {CLIENT_NAMESPACE} --for=condition=Ready --timeout=60s"
 OUTPUT = noted("The last check got this output: {verbatim}")
 NO_OUTPUT = noted("The last check found that this goal was not met.")
@@ -39,50 +50,92 @@ NO_CLIENT = noted("The last check could not start the Pod that sends its request
 
 
 def request_check(session: LabSession) -> None:
-    """Queue a check of the cluster as it is now, unless the run has one. Raises BadAnswer."""
-    run = session.run
+    """Store and queue a check of the cluster as it is now, unless the step has one. Raises BadAnswer."""
+    run, step = session.run, session.step
     if session.policy.is_closed(WallClock().wall()):
         raise BadAnswer(CLOSED)
-    if session.can_check and checks.position(run.pk) is None:
+    if session.can_check and not run.steps[step.id].get("check"):
         with suppress(BadExpression):  # the page reports it
-            check = StepCheck(session, state_of(run.cluster), learner_files(run))
-            check.store(verdict=["not evaluated"], reasons={})  # this stays if the job or the server dies
-            checks.submit(run.pk, partial(jobs.with_retry, check.finish), requester=requester_of(run.cluster))
+            earned, files = _pass_fields(session), checked_files(learner_files(run), command_goals(step))
+            saved = checkpoints.keep(run.cluster, SavedCheckpoint.Why.ASKED, ABOUT, found=take(run.cluster, past=0))
+            check = {"checkpoint": saved.pk, "files": encode_files(files), "earned": earned}
+            if not _store(run, step.id, {}, {"check": check, "verdict": [], "reasons": {}}):
+                saved.delete()
+            resume(run)
 
 
-class StepCheck:
-    """A check of the current step. It evaluates the CEL goals at once, and so can raise BadExpression."""
-
-    def __init__(self, session: LabSession, state: Checkpoint, home: Tree) -> None:
-        self.run, self.step, self.state, self.home = session.run, session.step, state, home
-        self.context = replace(session.cel_context(self.run.step, session.cluster_view), checked=None)
-        self.can_pass = self.step.judge(self.context, None).standing == StepStatus.PASSED
-        here, gains = session.here(), gains_of(self.run.steps[self.step.id]) or [[WallClock().wall(), 1.0]]
-        self.pass_fields = {"passed": here.time, "judged": asdict(here), "sent": self.context.sent, "gains": gains}
-
-    def finish(self, call: Callable[..., Any] = jobs.call) -> None:
-        """Test the other goals on a copy, and store the result. Raises JobFailed."""
-        goals = command_goals(self.step)
-        state, _ = without_instructor(self.run, self.state, call)
-        problems = call(find_problems, state, goals, checked_files(self.home, goals))
-        earned = self.pass_fields if self.can_pass and not any(problems.values()) else {}
-        self.store(verdict=[], reasons={key: [not each, each] for key, each in problems.items()}, **earned)
-
-    def store(self, **fields: Any) -> None:
-        """Update the step's record, unless the learner has started over or deleted the run."""
-        with suppress(LabRun.DoesNotExist), turn(), transaction.atomic():
-            row = LabRun.objects.select_for_update().get(pk=self.run.pk)
-            if row.steps[self.step.id]["began"] == asdict(self.context.since):
-                row.steps[self.step.id] |= fields
-                row.save(update_fields=["steps"])
+def resume(run: LabRun) -> None:
+    """Queue the run's stored check, unless a process has it."""
+    for step_id, record in run.steps.items():
+        if record.get("check") and checks.position(run.pk) is None:
+            finish = partial(_finish, run.pk, step_id, record["check"])
+            checks.submit(run.pk, finish, requester=requester_of(run.cluster))
 
 
-def find_problems(state: Checkpoint, goals: list[CheckedGoal], files: Tree) -> dict[str, str]:
-    """Return why each goal is not met in a copy of the cluster, by its key. A goal that is met has an empty string."""
+def resume_all() -> None:
+    """Queue every check that a restart or a stalled job has lost."""
+    for run in LabRun.objects.filter(cluster__checkpoints__about=ABOUT).select_related("cluster"):
+        resume(run)
+
+
+def check_now(session: LabSession, state: Checkpoint, home: Tree) -> None:
+    """Check the current step in this process."""
+    with suppress(BadExpression):  # the step's result reports it
+        earned, goals = _pass_fields(session), command_goals(session.step)
+        _store(session.run, session.step.id, {}, evaluate(state, goals, checked_files(home, goals), earned))
+
+
+def _pass_fields(session: LabSession) -> RecordFields:
+    """Return what a pass at this moment stores, or nothing if a CEL goal is not met. Raises BadExpression."""
+    context = replace(session.cel_context(session.run.step, session.cluster_view), checked=None)
+    if session.step.judge(context, None).standing != StepStatus.PASSED:
+        return {}
+    here, gains = session.here(), gains_of(session.run.steps[session.step.id]) or [[WallClock().wall(), 1.0]]
+    return {"passed": here.time, "judged": asdict(here), "sent": context.sent, "gains": gains}
+
+
+def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:
+    run = LabRun.objects.select_related("cluster").get(pk=run_id)
+    saved = run.cluster.checkpoints.filter(pk=check["checkpoint"])
+    if run.steps[step_id].get("check") != check and not saved.exists():
+        return  # it has ended since the caller of `resume` read the run
+    try:
+        (goals,) = (command_goals(step) for step in lab_of(run).steps if step.id == step_id)
+        state, _ = without_instructor(run, checkpoints.opened(saved.get()), jobs.call)
+        files = decode_files(check["files"])
+        result = jobs.with_retry(lambda: jobs.call(evaluate, state, goals, files, check["earned"]))
+    except (JobStalled, JobCanceled):
+        raise  # `resume` queues it again
+    except Exception:
+        logger.exception("Cannot check a step of run %s", run_id)
+        result = {"verdict": ["not evaluated"]}
+    _store(run, step_id, check, result | {"check": {}})
+    with turn():
+        saved.delete()
+
+
+def _store(run: LabRun, step_id: str, check: dict[str, Any], fields: RecordFields) -> bool:
+    """Update the step's record if it still has this `check`, which *Start over* removes. Return whether it did."""
+    with turn(), transaction.atomic():
+        row = LabRun.objects.select_for_update().filter(pk=run.pk).first()
+        if row is None or row.steps[step_id].get("check", {}) != check:
+            return False
+        row.steps[step_id] |= fields
+        row.save(update_fields=["steps"])
+    run.steps = row.steps
+    return True
+
+
+def evaluate(state: Checkpoint, goals: list[CheckedGoal], files: Tree, earned: RecordFields) -> RecordFields:
+    """Test the goals in a copy of the cluster once it has settled. The result includes `earned` if all are met."""
     with VirtualCluster.restore(state) as cluster:
+        cluster.run(checkpoints.REST)  # the copy has no history that would show a recent deletion or fault
+        cluster.play(SETTLE)
         cluster.reset_workstation(files)
         tester = CommandTester(cluster, "default", cluster.cluster.signing_key)
-        return {goal.key: _problem(tester, goal) for goal in goals}
+        problems = {goal.key: _problem(tester, goal) for goal in goals}
+    result: RecordFields = {"reasons": {key: [not problem, problem] for key, problem in problems.items()}}
+    return result if any(problems.values()) else result | earned
 
 
 def _problem(tester: CommandTester, goal: CheckedGoal) -> str:

@@ -1,15 +1,12 @@
 """Performs the commands of a solution as a student would, on a cluster in virtual time."""
 
-import operator
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import Cluster, LabRun
 from core.teaching.labs.cel_context import mark
-from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.step import StepResult, StepStatus
 from core.teaching.labs.records import Record
@@ -19,7 +16,7 @@ from core.teaching.labs.runner.placeholders import with_names
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import is_action
 from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
-from core.teaching.labs.runs.goal_checks import StepCheck
+from core.teaching.labs.runs.goal_checks import check_now
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.setup_runner import SETTLE
 from core.teaching.labs.solutions.editor import Editor
@@ -43,9 +40,7 @@ class VirtualSession(LabSession):
     def judge(self) -> StepResult:
         """Check the step first, if it has command goals."""
         if self.can_check:
-            with suppress(BadExpression):  # the result reports it
-                StepCheck(self, self._cluster.state(), self.home_files()).finish(operator.call)
-            self.run.refresh_from_db(fields=["steps"])
+            check_now(self, self._cluster.state(), self.home_files())
         return super().judge()
 
     def _view(self, cluster: Cluster) -> ClusterView:
