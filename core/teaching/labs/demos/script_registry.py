@@ -14,7 +14,6 @@ from core.teaching.catalog import CATALOG
 from core.teaching.labs.course.topics import topics
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.loading.demo_files import has_script_name, script_name, scripts_in
-from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.private_uploads import check_visible
 from core.teaching.labs.loading.registry import added_homes, modified
 from core.teaching.labs.parsing.fields import BadLab, find_file
@@ -140,5 +139,5 @@ def script_named(name: str, request: HttpRequest | None = None) -> Script:
     if not added:
         raise UnknownScript(tr("unknown demo script {name!r}; choose from: {names}", name=name, names=", ".join(found)))
     if request:
-        check_visible(request, lab_name(Path(added[0].file)))
+        check_visible(request, added[0].file)
     return added[0]

@@ -42,4 +42,5 @@ def _private_uploads() -> Iterable[Upload]:
 
 
 def _names_in(uploads: Iterable[Upload]) -> set[str]:
-    return {lab_name(folder) for upload in uploads for folder in (uploads_folder() / upload.name).glob("*")}
+    paths = (path for upload in uploads for path in (uploads_folder() / upload.name).glob("*"))
+    return {lab_name(path) if path.is_dir() else path.name for path in paths}
