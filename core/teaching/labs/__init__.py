@@ -10,7 +10,8 @@ The kinds of exercise register themselves in `kinds.py`, which also lists the pa
     frozen/                 copies of a student's work, for the staff of a class
     drills/, demos/         labs that open with a broken cluster, and scripts for a presenter
 
-`learn/` shows them all as one path. They share these parts, each of which imports only those below it:
+`learn/` shows them all as one path, and `upload_views` installs custom ones.
+They share these parts, each of which imports only those below it:
 
     pages/                  the lab page and its actions
     authoring/, solutions/  `lab check` and uploads, and playing a `solution.txt`

@@ -4,11 +4,12 @@ from dataclasses import replace
 
 from django.urls import include, path
 
+from core.teaching.labs import upload_views
 from core.teaching.labs.authoring.uploads import PACKED_MAX
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.learn import continue_views
 from core.teaching.labs.learn import views as learn
-from core.teaching.labs.pages import picture_views, study_views, upload_views, views
+from core.teaching.labs.pages import picture_views, study_views, views
 from core.web.common.body_limits import FORM_OVERHEAD, ZIP_TOO_LARGE, BodyLimit
 from core.web.common.policies import ASSISTANTS_READ, CLUSTER, ENTER, EXPORT, MAKE, TEACH, WORK, route
 

@@ -8,7 +8,6 @@ from core.lib.language import phrase
 from core.models import Upload
 from core.models.turns import turn
 from core.teaching.labs.authoring import uploads
-from core.teaching.labs.demos.script_registry import load_script
 from core.teaching.labs.loading.registry import uploads_folder
 from core.teaching.labs.model.lab import Lab
 from core.web.common.access.staff import StaffRole, role_in
@@ -21,9 +20,7 @@ def role_of(user: User | None, name: str) -> StaffRole:
     return role_in(Upload.objects.filter(name__iexact=name).first() or Upload(), user)
 
 
-def install_as(
-    user: User | None, file: IO[bytes], file_name: str, check_demo: uploads.DemoCheck = load_script
-) -> list[Lab]:
+def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: uploads.AddDemos = None) -> list[Lab]:
     """Install a zip. A new upload is private before its files appear. Raises BadPack or OSError."""
     name = uploads.name_of(file_name)
     if user is not None and not (uploads_folder() / name).exists():
@@ -31,7 +28,7 @@ def install_as(
             Upload.objects.get_or_create(name=name, defaults={"teacher": user, "is_private": True})
     _check_role(user, name)
     try:
-        return uploads.install(file, file_name, may_delete=user is None, check_demo=check_demo)
+        return uploads.install(file, file_name, may_delete=user is None, add_demos=add_demos)
     finally:
         _release_if_gone(name)
 

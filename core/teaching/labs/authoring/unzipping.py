@@ -8,6 +8,8 @@ import io
 import re
 import stat
 import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import PurePosixPath
 from typing import IO
 
@@ -43,9 +45,6 @@ NO_FILE = phrase("{name!r} is a link, a device or encrypted; only regular files 
 BAD_METHOD = phrase("{name!r} uses an unsupported compression method; create the zip file with Deflate")
 NO_PART = phrase("{name!r} is not a lab file; a lab's folder can contain {parts}, pictures and solutions (.txt)")
 BOTH = phrase("{name!r} occurs twice in the zip file")
-NOTHING = phrase(
-    "the file contains no lab (a folder with lab.yaml and lesson.md) and no demo script (with `> cluster`)"
-)
 
 Members = list[tuple[PurePosixPath, zipfile.ZipInfo]]
 Selection = dict[PurePosixPath, zipfile.ZipInfo]
@@ -63,19 +62,27 @@ def lab_files(file: IO[bytes], default_name: str, problems: list[str]) -> dict[P
     """Return the content of each lab's files by `LAB/FILE`, and add an error to `problems` for each file that is refused.
 
     A lab at the top of the archive, or in a folder whose name has no Latin letter or digit, is called `default_name`.
-    Demo scripts and their translations have no `LAB/`. Raises BadPack if the archive as a whole is refused.
+    Raises BadPack if the archive as a whole is refused.
     """
+    with _opened(file) as archive:
+        return _extract(archive, _select(_members(archive), default_name, problems), problems)
+
+
+def demo_files(file: IO[bytes], problems: list[str]) -> dict[PurePosixPath, bytes]:
+    """Like `lab_files`, for the demo scripts outside the labs, and for the translations beside them."""
+    file.seek(0)
+    with _opened(file) as archive:
+        return _extract(archive, _select_demos(archive), problems)
+
+
+@contextmanager
+def _opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
     data = file.read(PACKED_MAX + 1)
     if len(data) > PACKED_MAX:
         raise BadPack(PACKED_TOO_LARGE)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            members = _members(archive)
-            folders = {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
-            demos = _select_demos(archive, [each for each in members if folders.isdisjoint(each[0].parents)])
-            if not (folders or demos) or len(folders) > LABS_MAX:
-                raise BadPack(TOO_MANY_LABS if folders else NOTHING)
-            return _extract(archive, _select(members, folders, default_name, problems) | demos, problems)
+            yield archive
     except BadPack:
         raise
     except ZIP_ERRORS:
@@ -90,9 +97,15 @@ def _members(archive: zipfile.ZipFile) -> Members:
     return [(PurePosixPath(path), info) for path, info in members]
 
 
-def _select_demos(archive: zipfile.ZipFile, members: Members) -> Selection:
-    """Map a file name to each demo script, and to the translations beside it."""
-    readable = [(path, info) for path, info in members if not _refusal("", path.name.lower(), info)]
+def _lab_folders(members: Members) -> set[PurePosixPath]:
+    return {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
+
+
+def _select_demos(archive: zipfile.ZipFile) -> Selection:
+    members = _members(archive)
+    labs = _lab_folders(members)
+    outside = [(path, info) for path, info in members if labs.isdisjoint(path.parents)]
+    readable = [(path, info) for path, info in outside if not _refusal("", path.name.lower(), info)]
     scripts = {path for path, info in readable if has_script_name(path) and looks_like_script(archive.open(info))}
     if len(scripts) > FILES_MAX:
         raise BadPack(TOO_MANY_FILES)
@@ -106,8 +119,11 @@ def _select_demos(archive: zipfile.ZipFile, members: Members) -> Selection:
     return selected
 
 
-def _select(members: Members, folders: set[PurePosixPath], default_name: str, problems: list[str]) -> Selection:
+def _select(members: Members, default_name: str, problems: list[str]) -> Selection:
     """Map `LAB/FILE` to the member that holds it. Skip files outside every lab, and all but pictures in subfolders."""
+    folders = _lab_folders(members)
+    if len(folders) > LABS_MAX:
+        raise BadPack(TOO_MANY_LABS)
     selected: Selection = {}
     for path, info in members:
         searched = path.parents if _is_picture(path) else [path.parent]

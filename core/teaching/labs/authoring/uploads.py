@@ -1,4 +1,4 @@
-"""Installs the labs and demos of an uploaded zip. Either all of them are kept, or none.
+"""Installs the labs and demos of an uploaded zip. Either all its labs are kept, or none.
 
 Each lab gets the same checks as in `lab check`, and is then started once. `unzipping.py` finds the files in the archive.
 """
@@ -18,7 +18,6 @@ from core.lib.language import phrase
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
-from core.teaching.labs.demos.script_registry import NAME_TAKEN, added_files, load_script, script_files
 from core.teaching.labs.loading.demo_files import script_name, scripts_in
 from core.teaching.labs.loading.loader import CARD, PLACE, folder_slug, lab_name, read_lab
 from core.teaching.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
@@ -47,7 +46,11 @@ NAME_MAX = 40
 WOULD_DELETE = phrase(
     "this zip would delete {labs} from the upload {name!r}; rename the zip, or remove that upload first"
 )
-DemoCheck = Callable[[Path], object]  # its exception stops the upload
+NOTHING = phrase(
+    "the file contains no lab (a folder with lab.yaml and lesson.md) and no demo script (with `> cluster`)"
+)
+NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
+AddDemos = Callable[[Path], None] | None  # writes the demo scripts into the folder that has the unpacked labs
 
 
 def name_of(file_name: str) -> str:
@@ -56,7 +59,7 @@ def name_of(file_name: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
 
 
-def install(file: IO[bytes], name: str, *, may_delete: bool = True, check_demo: DemoCheck = load_script) -> list[Lab]:
+def install(file: IO[bytes], name: str, *, may_delete: bool = True, add_demos: AddDemos = None) -> list[Lab]:
     """Keep the labs and demos of the zip called `name`, and replace those of an earlier zip of that name.
 
     Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
@@ -66,23 +69,18 @@ def install(file: IO[bytes], name: str, *, may_delete: bool = True, check_demo: 
     uploads_folder().mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".new-", dir=uploads_folder()) as folder:
         fresh = Path(folder) / name
-        labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"), replaces=uploads_folder() / name)
+        default_name = folder_slug(stem)[:NAME_MAX].strip("-")
+        labs = unpack(file, fresh, default_name, replaces=uploads_folder() / name, add_demos=add_demos)
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
         lost = before - {lab.name for lab in labs}
         lost |= set(map(script_name, scripts_in(uploads_folder() / name))) - set(map(script_name, scripts_in(fresh)))
-        if lost and not may_delete:
+        if (lost and not may_delete) or (before and not labs):
             raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
         there = [*({*lab_catalog().labs, *drill_catalog().labs} - before), *(lab.name for lab in labs)]
         if taken := {lab.name for lab in labs if there.count(lab.name) > 1}:
             raise BadPack(*(TWICE.format(name=each) for each in sorted(taken)))
         for lab in labs:
             try_out(lab)
-        for path in scripts_in(fresh):
-            demo = script_name(path)
-            others = [each for each in added_files(demo) if each.parent != uploads_folder() / name]
-            if demo in script_files() or others + scripts_in(fresh, demo) != [path]:
-                raise BadPack(NAME_TAKEN.format(file=path.name, name=demo))
-            check_demo(path)
         _replace(uploads_folder() / name, fresh, Path(folder) / ".replaced")
     return labs
 
@@ -123,7 +121,9 @@ def zipped(files: Mapping[str, bytes]) -> bytes:
     return packed.getvalue()
 
 
-def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: Path | None = None) -> list[Lab]:
+def unpack(
+    file: IO[bytes], folder: Path, default_name: str = "", *, replaces: Path | None = None, add_demos: AddDemos = None
+) -> list[Lab]:
     """Write the labs of a zip into `folder` and read them. `default_name` names a lab without a folder. Raises BadPack."""
     problems: list[str] = []
     folder.mkdir(parents=True, exist_ok=True)
@@ -131,7 +131,7 @@ def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: P
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
     earlier = {lab_name(path): path for path in replaces.glob("*")} if replaces else {}
-    labs = sorted(filter(Path.is_dir, folder.iterdir()))
+    labs = sorted(folder.iterdir())
     for fresh in labs:
         if lab_name(fresh) in earlier:
             _keep_leniencies(earlier[lab_name(fresh)], fresh)
@@ -139,6 +139,10 @@ def unpack(file: IO[bytes], folder: Path, default_name: str = "", *, replaces: P
     problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
     if problems:
         raise BadPack(*problems)
+    if add_demos:
+        add_demos(folder)
+    if not any(folder.iterdir()):
+        raise BadPack(NOTHING)
     return [lab for lab, _ in checked.values() if lab]
 
 

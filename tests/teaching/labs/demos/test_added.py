@@ -15,6 +15,7 @@ from core.teaching.labs.loading.demo_files import script_name
 from core.teaching.labs.loading.registry import lab_names, uploads_folder
 from tests.support.hostile.packs import SOUND
 from tests.support.teaching.classroom.staff import login, upload
+from tools.site.demos import select_demos
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -45,7 +46,7 @@ def present(browser, text=SCRIPT, name="talk.txt", encoding="utf-8"):
 def test_folder_is_listed_as_its_files_are_now(client, folder):
     (path,) = added_files()
     assert "/scripts/my-demo/" in client.get("/demos/").text
-    assert "My title" not in client.get("/learn/").text + str([script.title for script in offered()])
+    assert "My title" not in client.get("/learn/").text + str([script.title for script in offered() + select_demos([])])
     (folder / "de.po").write_text(GERMAN)
     assert "Mein Titel" in client.get("/demos/", headers={"Accept-Language": "de"}).text
     path.write_text(SCRIPT.replace("cluster", "clustr"))
@@ -136,3 +137,44 @@ def test_wrong_output_of_a_released_script_is_a_warning(client, tmp_path, capsys
     call_command("demo", "export", "talk", tmp_path / "out.html")
     assert "warning: Scene 2: line 8 failed or printed unexpected output" in capsys.readouterr().err
     assert "web 7/7" not in (tmp_path / "out.html").read_text()
+
+
+@pytest.mark.parametrize(
+    ("demos", "warning", "kept"),
+    [
+        ({"a.txt": FAILING, "b.txt": SCRIPT}, "a.txt:8: scene 2", ["b.txt"]),
+        ({"rollout.txt": SCRIPT}, "already exists", []),
+        ({"old/a.txt": SCRIPT, "new/a.txt": SCRIPT}, "occurs twice", []),
+        ({"a.txt": SCRIPT + "#" * 300_000}, "256 KiB", []),
+    ],
+)
+def test_bad_demo_does_not_stop_the_labs_of_its_zip(client, demos, warning, kept):
+    assert upload(client, SOUND | demos).status_code == 302
+    assert warning in client.get("/own-labs/").text
+    assert "mine" in lab_names()
+    assert [path.name for path in added_files()] == kept
+
+
+def test_demo_does_not_replace_labs(client):
+    upload(client, SOUND)
+    assert "would delete mine" in upload(client, {"a.txt": SCRIPT}).text
+
+
+def test_private_demo_does_not_hide_another_numbered_one(settings):
+    settings.IS_SHARED = True
+    first, second = login("grace"), login("colleague")
+    assert [present(first, name="1.txt").status_code, present(second, name="2.txt").status_code] == [302, 302]
+    assert re.findall(r"/scripts/(\d)/", first.get("/demos/").text) == ["1"]
+
+
+def test_markup_stays_text(client, folder):
+    markup = "<img src=x>"
+    text = re.sub("My title|About", markup, SCRIPT)
+    (folder / f"bad {markup}.txt").write_text(SCRIPT.replace("cluster", "clustr"))
+    pages = [
+        present(client, f"{text}\n> echo '{markup}'; false\n> expect '{markup}' == ''\n# Third.\n"),
+        client.get(present(client, text, f"{markup}.txt").url),
+        client.get("/demos/"),
+        client.post("/demos/export", {"script": "img-srcx"}),
+    ]
+    assert [("&lt;img src" in page.text, markup in page.text) for page in pages] == [(True, False)] * len(pages)

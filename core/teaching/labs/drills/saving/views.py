@@ -24,7 +24,7 @@ from core.lib.language import retold, tr
 from core.models import Cluster
 from core.simulator.jobs.protocol import JobStalled
 from core.teaching.labs.authoring.ownership import install_as
-from core.teaching.labs.authoring.uploads import BadPack, zipped
+from core.teaching.labs.authoring.uploads import NOT_WRITTEN, BadPack, zipped
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.proofs import SEEDS, UNTOUCHED
 from core.teaching.labs.drills.reading import WORKERS_MAX
@@ -35,7 +35,6 @@ from core.teaching.labs.drills.saving.forms import DrillForm
 from core.teaching.labs.drills.script import SCRIPTS
 from core.teaching.labs.loading.loader import LESSON, lab_name
 from core.teaching.labs.loading.registry import folders, uploads_folder
-from core.teaching.labs.pages.upload_views import NOT_WRITTEN
 from core.teaching.labs.runner.virtual_cluster import state_of
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of

@@ -19,10 +19,12 @@ from core.simulator.jobs.protocol import JobFailed
 from core.teaching.labs.authoring.checking import upload_warnings
 from core.teaching.labs.authoring.ownership import install_as, remove_as, role_of
 from core.teaching.labs.authoring.unread_files import unread_in_zip
-from core.teaching.labs.authoring.uploads import BadPack, export, zipped
+from core.teaching.labs.authoring.unzipping import demo_files
+from core.teaching.labs.authoring.uploads import NOT_WRITTEN, BadPack, export, zipped
 from core.teaching.labs.demos import views as demos
 from core.teaching.labs.demos.export_view import play_for
-from core.teaching.labs.loading.demo_files import script_name, script_stem
+from core.teaching.labs.demos.script_registry import NAME_TAKEN, added_files, script_files
+from core.teaching.labs.loading.demo_files import script_name, script_stem, scripts_in
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.private_uploads import visible
 from core.teaching.labs.loading.registry import added_labs, drill_catalog, lab_catalog, uploads_folder
@@ -33,7 +35,6 @@ from core.web.common.pages import waits_for_job
 
 WARNINGS_MAX = 20
 NO_FILE = phrase("choose a zip file first")
-NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
 
 
 @waits_for_job
@@ -79,7 +80,7 @@ def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
     if path.suffix.lower() == ".txt":
         file = io.BytesIO(zipped({f"{script_stem(path)}.txt": file.read()}))
         path = Path(f"demo-{script_stem(path)}.zip")  # so that week-1.txt does not replace week-1.zip
-    installed = install_as(visitor_of(request).user, file, path.name, partial(_play, request))
+    installed = install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file))
     problems = (f"{lab.name}/{problem}" for lab in installed for problem in upload_warnings(lab))
     for problem in islice(problems, WARNINGS_MAX):
         messages.warning(request, tr("Uploaded with a problem: {problem}", problem=problem))
@@ -87,12 +88,37 @@ def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
         messages.warning(request, warning)
 
 
-def _play(request: HttpRequest, script: Path) -> None:
+def _add_demos(request: HttpRequest, file: IO[bytes], folder: Path) -> None:
+    """Keep the demos that play. Any other raises BadPack, or only gets a warning if the zip has labs."""
+    has_labs = any(folder.iterdir())
+    problems: list[str] = []
     try:
-        for warning in play_for(request, script).decode().splitlines()[:WARNINGS_MAX]:
+        for name, content in demo_files(file, problems).items():
+            (folder / name).write_bytes(content)
+    except BadPack as error:
+        problems = list(error.problems)
+    for path in scripts_in(folder):
+        if problem := _check_demo(request, path):
+            problems.append(problem)
+            path.unlink()
+    if problems and not has_labs:
+        raise BadPack(*problems)
+    for problem in problems[:WARNINGS_MAX]:
+        messages.warning(request, tr("A demo was not uploaded: {problem}", problem=retold(problem)))
+
+
+def _check_demo(request: HttpRequest, path: Path) -> str:
+    """Return why a script cannot be kept, or an empty string."""
+    name = script_name(path)
+    others = [each for each in added_files(name) if each.parent != uploads_folder() / path.parent.name]
+    if name in script_files() or others + scripts_in(path.parent, name) != [path]:
+        return NAME_TAKEN.format(file=path.name, name=name)
+    try:
+        for warning in play_for(request, path).decode().splitlines()[:WARNINGS_MAX]:
             messages.warning(request, tr("Warning: {problem}", problem=warning))
     except JobFailed as error:
-        raise BadPack(retold(str(error))) from None
+        return retold(str(error))
+    return ""
 
 
 def _leniencies(request: HttpRequest) -> dict[str, list[Leniency]]:
