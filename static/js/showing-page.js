@@ -8,7 +8,7 @@ const EVERY = 400; // milliseconds between two looks at an act that waits
 const LATE = 9000; // and that a caption waits at most for the picture, which takes its time in slow motion
 const GLANCE = 2000; // and that a caption shows if the presenter moved on before it appeared
 const WRITES = 'input, textarea, select, dialog[open], [contenteditable], [role=slider], [popover], #shell';
-const PICTURE = '#stage svg .hit'; // there arrows lead from thing to thing
+const PICTURE = '#stage svg .hit'; // after Tab, the arrow keys move between these
 
 const box = document.getElementById('caption');
 const list = document.getElementById('scenes');
@@ -19,6 +19,7 @@ let isAsking = false;
 let queued = ''; // what the presenter asked for while a request or the scene was still running
 let target = ''; // the scene of a jump
 let isStale = false; // whether the feed has reported a change since the last request began
+let hasTabbed = false; // since the last click
 let timer = 0;
 let seen = 0; // the newest entry of the journal that the picture has told
 let tell = null; // who waits for it
@@ -120,11 +121,14 @@ document.addEventListener('feed:batch', ({ detail }) => (detail.objects?.length 
 /** Whether the focused element needs a key. The keys of a remote also work in the terminal and in the diagram. */
 function isKeyTaken({ key, target: element, shiftKey }) {
   if (key.startsWith('Page') && element.closest(`#shell, ${PICTURE}`)) return shiftKey; // scrolls the terminal
-  return element.closest(WRITES) || element.closest(key === ' ' ? 'button, a, summary' : PICTURE);
+  return element.closest(WRITES) || (key === ' ' ? element.closest('button, a, summary') : hasTabbed && element.closest(PICTURE));
 }
+
+document.addEventListener('pointerdown', () => (hasTabbed = false), true);
 
 /** Before anybody else hears of the key. */
 document.addEventListener('keydown', (event) => {
+  hasTabbed ||= event.key === 'Tab';
   const deed = KEYS[event.key];
   if (!deed || event.ctrlKey || event.metaKey || event.altKey || isKeyTaken(event)) return;
   event.preventDefault();

@@ -76,6 +76,7 @@ def test_second_window_follows_and_an_idle_page_stops_polling(empty_machine: Mac
         jump(page, 7)
         for window in (page, projector):
             wait_for_scene(window, 7)
+        page.locator('#picture .hit[data-inspect="node/worker-1"]').focus()  # as after closing its panel
         page.keyboard.press("ArrowRight")  # this scene changes nothing in the cluster
         wait_for_scene(projector, 8)
 
