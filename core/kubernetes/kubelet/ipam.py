@@ -4,20 +4,22 @@ from collections.abc import Callable
 
 from core.kubernetes.kubelet.node import internal_ip, pod_cidr
 from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import LastAddress
 from core.lib.kube.objects import Obj
 from core.linux.network.addresses import allocate
 
 
 class IPAllocator:
-    """The Pod IP allocator of one node, which restores its state from the node's sandboxes. `node` returns the Node."""
+    """The Pod IP allocator of one node, which restores its state from the node's disk. `node` returns the Node."""
 
     def __init__(self, disk: Disk, node: Callable[[], Obj | None]) -> None:
         self.host = internal_ip(disk.node)
+        self.disk = disk
         self.node = node
         sandboxes = sorted(disk.sandboxes, key=lambda sandbox: sandbox.created_at)
         of_pods = [sandbox for sandbox in sandboxes if sandbox.ip != self.host]
         self.held = {sandbox.ip for sandbox in of_pods if sandbox.stopped_at is None}
-        self.latest = of_pods[-1].ip if of_pods else ""
+        self.latest = (disk.note(LastAddress) or LastAddress(of_pods[-1].ip if of_pods else "")).ip
 
     @property
     def range(self) -> str:
@@ -30,6 +32,7 @@ class IPAllocator:
             return self.host
         self.latest = allocate(self.range, self.held, self.latest)
         self.held.add(self.latest)
+        self.disk.notes.put(LastAddress(self.latest))
         return self.latest
 
     def release(self, address: str) -> None:

@@ -15,6 +15,7 @@ from core.kubernetes.runtime.records import (
     Drained,
     Edits,
     KubeletStart,
+    LastAddress,
     LogChunk,
     NodeProcesses,
     Note,
@@ -55,6 +56,7 @@ P = TypeVar("P", bound=OfPod)
 N = TypeVar(
     "N",
     Drained,
+    LastAddress,
     Edits,
     Servers,
     NodeProcesses,

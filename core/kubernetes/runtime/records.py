@@ -9,7 +9,7 @@ Each class is a row of one table: the engine writes it as JSON, field by field, 
 
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar, Self, get_args
 
 from core.kubernetes.runtime.seccomp import blocked_calls
 from core.kubernetes.runtime.systemd.records import Journal, Settings, UnitStates
@@ -403,6 +403,14 @@ class Drained:
 
 
 @dataclass(frozen=True, slots=True)
+class LastAddress:
+    """The Pod IP address that the node allocated last, as in the file `last_reserved_ip` of `host-local`."""
+
+    ip: str
+    key: ClassVar[str] = "last-address"
+
+
+@dataclass(frozen=True, slots=True)
 class Pressures:
     """When the kubelet saw last that the node is short of something, by the condition that says so."""
 
@@ -543,6 +551,7 @@ Note = (
     | Rules
     | KubeletStart
     | Drained
+    | LastAddress
     | Pressures
     | RemovedCpuTime
     | RemovedLogs
@@ -565,5 +574,5 @@ def note_from_row(key: str, row: Row) -> Note:
     for nested in (Edits, Journal, Settings, UnitStates):
         if key == nested.key:
             return nested.from_row(row)
-    kinds = (Balancing, Rules, KubeletStart, Drained, Pressures, RemovedCpuTime, RemovedLogs, Sysctls, Taken, Portals)
-    return {kind.key: kind for kind in kinds}[key](**row)
+    note: Note = {kind.key: kind for kind in get_args(Note)}[key](**row)
+    return note

@@ -174,3 +174,18 @@ def test_annotation_says_when_a_process_ends() -> None:
     assert container(world)["restartCount"] == 0
     world.run(2)
     assert container(world)["lastState"]["terminated"]["exitCode"] == 7
+
+
+def test_restarted_kubelet_does_not_reuse_the_address_of_a_deleted_pod() -> None:
+    world = World(workers=1)
+    world.create("pods", make_pod())
+    world.run(30)
+    address = status(world)["podIP"]
+    world.api("delete", "pods", "default", "web")
+    world.run(120)
+    for verb in ("kill", "restart"):
+        act(world.cluster, verb, "kubelet/worker-1", by="test", now=world.clock.now)
+        world.run(1)
+    world.create("pods", make_pod())
+    world.run(30)
+    assert status(world)["podIP"] != address
