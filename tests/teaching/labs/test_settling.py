@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 import pytest
 
@@ -11,6 +12,7 @@ from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.runner.beginning import Beginning
 from core.teaching.labs.runner.settling import SETTLE_MAX, is_settled
 from core.teaching.labs.runner.virtual_cluster import START
+from core.terminal.kubectl.manifest.resources import requests_for
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -86,6 +88,14 @@ def test_waits_for_the_effect(cluster: DemoCluster, commands: list[str], most: i
     output = cluster.shell(check).output
     assert re.search(pattern, output), output
     assert waits[-1] <= most
+
+
+@pytest.mark.parametrize("command", [WEB, "kubectl run one --image=nginx"])
+def test_waits_for_components_that_lag_behind_the_clock(cluster: DemoCluster, command: str) -> None:
+    manifest = json.loads(cluster.shell(f"{command} -n default --dry-run=client -o json").output)
+    assert cluster.send(requests_for([manifest])) == []
+    view = cluster.look()
+    assert not is_settled(replace(view, now=view.now + 15), mark(view))
 
 
 def test_waits_for_a_new_leader(cluster: DemoCluster) -> None:

@@ -5,11 +5,12 @@ from collections.abc import Iterator
 
 from django.db.models import Max
 
-from core.analysis.incidents.deadlines import NOW, START_SECONDS, created, node_deadline, pod_deadline
+from core.analysis.incidents.deadlines import NOW, START_SECONDS, created, pod_deadline
 from core.analysis.incidents.objects import JOBS, stuck_objects
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import started_at
 from core.analysis.why.availability import active_instance, outage, unavailability_of, unreachable_nodes
+from core.analysis.why.rollout import LOOPS
 from core.analysis.why.slow_service import AUTOSCALERS
 from core.journal.actors import SENT_FROM_OUTSIDE
 from core.journal.events import Intervened
@@ -17,7 +18,7 @@ from core.kubernetes.client.leaderelection import LEASE_SECONDS
 from core.kubernetes.controllers.batch.job.conditions import is_finished as has_job_finished
 from core.lib.kube.events import happened_at, newest_about
 from core.lib.kube.nodes import readiness
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Obj, condition, is_deleting, key_of
 from core.lib.kube.pods import grace_period, is_finished, is_ready, node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.times import parse_timestamp
@@ -42,22 +43,34 @@ def is_settled(view: ClusterView, since: Mark, commands: str = "") -> bool:
 
 
 def _pending_changes(view: ClusterView, acted: float) -> Iterator[bool]:
-    """Yield whether each part of the cluster has yet to react to the change at the time `acted`, cheapest first."""
+    """Yield whether each part of the cluster has yet to react to the change at the time `acted`, cheapest first.
+
+    On a busy server, the clock runs ahead of the components, so a pause in the writes does not prove that they are done.
+    """
     yield view.status["etcd"]["leader"] is None
     yield bool(view.objects.all(AUTOSCALERS)) and view.now < acted + AUTOSCALER_DELAY
     for part in view.parts.values():
         yield part.age < LEASE_SECONDS + REST and active_instance(view, part).target != part.target
     unreachable = unreachable_nodes(view)
+    yield view.now < view.cluster.started + START_SECONDS and any(
+        part.kind == "kubelet" and part.runs and not view.objects.get("nodes", "", part.node)
+        for part in view.parts.values()
+    )
     for pod in view.objects.all("pods"):
-        if node_of(pod) and node_of(pod) not in unreachable and not is_finished(pod):
+        if not node_of(pod):
+            is_default = pod["spec"]["schedulerName"] == "default-scheduler"
+            yield is_default and not condition(pod, "PodScheduled") and not unavailability_of(view, "scheduler")
+        elif node_of(pod) not in unreachable and not is_finished(pod):
             yield _is_pod_changing(view, pod, acted)
     if unavailability_of(view, "controller-manager"):
         return
     for node in view.objects.all("nodes"):
         yield (key_of(node).name in unreachable) != (readiness(node) == "Unknown")
-        yield view.now < (node_deadline(node) or NOW)
-    for workload in (*view.objects.all("deployments.apps"), *view.objects.all("statefulsets.apps")):
-        yield workload["status"].get("availableReplicas", 0) < workload["status"].get("readyReplicas", 0)
+        yield readiness(node) == "False" and view.now < created(node) + START_SECONDS
+    for workload in (each for resource in LOOPS for each in view.objects.all(resource)):
+        status = workload["status"]
+        yield status.get("observedGeneration", 0) < workload["metadata"]["generation"]
+        yield status.get("availableReplicas", 0) < status.get("readyReplicas", 0)
     for job in view.objects.all(JOBS):
         yield not has_job_finished(job) and view.now < created(job) + START_SECONDS
     yield any(view.now < problem.warn_at for problem in stuck_objects(view))
