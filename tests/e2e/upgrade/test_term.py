@@ -4,13 +4,16 @@ import csv
 import io
 import json
 import re
+from dataclasses import replace
 
 import pytest
 from django.test import Client
 
 from core.models import AssignmentWork, Course, DemoRun, Enrollment, Exam, LabRun
 from core.teaching.classroom import runs, scores
+from core.teaching.labs.demos.live import LivePlayback
 from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.script_registry import script_named
 from core.teaching.labs.demos.virtual import DemoCluster
 from core.teaching.labs.drills.session import DrillSession
@@ -78,7 +81,14 @@ def test_a_drill_that_was_solved_before_the_upgrade_passes_its_check():
         assert Check(copy, DrillSession(run, lab_of(run)).expectations()).run().problems == ()
 
 
-def test_the_demo_goes_back_and_plays_to_its_end():
+def test_the_changed_demo_offers_a_new_start():
+    assert "Start the new version" in Client().get("/clusters/rollout/showing/").text
+
+
+def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(monkeypatch):
+    released = replace(read_script(FIXTURES / "4cfee4b9-rollout.txt"), name="rollout")
+    monkeypatch.setattr("core.teaching.labs.demos.script_registry.demo_scripts", lambda: (released,))
+    monkeypatch.setattr(LivePlayback, "follow", Playback.follow)  # only this thread has the stored database
     assert "second ReplicaSet" in Client().get("/clusters/rollout/showing/").text
     assert "Can this typo" in Client().post("/clusters/rollout/showing/do/back", {"act": 2}).text
     row, script = DemoRun.objects.get(), script_named("rollout")

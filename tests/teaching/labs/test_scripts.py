@@ -161,8 +161,8 @@ def test_new_syntax_pauses_scenes_unless_the_header_decides(short: Path, line: s
         assert (read_script(short).hold_delay(1) is not None) == expected
 
 
-def test_shipped_demos_state_that_their_scenes_pause() -> None:
-    assert [path.name for path in SHIPPED.glob("*.txt") if "--pause-scenes yes" not in path.read_text()] == []
+def test_shipped_demos_pause_their_scenes() -> None:
+    assert [path.name for path in SHIPPED.glob("*.txt") if not read_script(path).pauses_scenes] == []
 
 
 @pytest.mark.django_db(transaction=True)
