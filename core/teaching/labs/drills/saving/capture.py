@@ -13,13 +13,13 @@ from typing import Any
 from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.lib.impairments import IMPAIRMENTS
 from core.lib.kube.aliases import aliases_of
-from core.lib.kube.controlplane import with_static_pods
+from core.lib.kube.controlplane import KUBE_PROXY, with_static_pods
 from core.lib.kube.manifests import manifest_of, merge_patch, template_of
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.storage import PROVISIONED_BY
 from core.linux.network.objects import ListedObjects
-from core.models import LOAD, PARTITION, SHORTAGE, Fault
+from core.models import LOAD, PARTITION, SHORTAGE, Fault, State
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.faults.stacked_etcd import implied
 from core.teaching.labs.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_of, reference
@@ -36,6 +36,7 @@ FAULTS = {kind: UNDO[kind].undo for kind in (PARTITION, SHORTAGE, LOAD)}
 """The kind of a fault, which is also its verb, and the verb that ends it."""
 STOPS_API = re.compile(r"\w+ (etcd|apiserver|node/control-plane)\b")
 LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")
+CLUSTER_INFO = "configmap/cluster-info -n kube-public"  # has the CA, which differs between clusters
 NOTICED = "run 60s"  # until the cluster has noticed a silent node
 
 
@@ -91,6 +92,7 @@ def _objects(cluster: VirtualCluster) -> dict[str, Obj]:
         if not obj["metadata"].get("ownerReferences")
         and PROVISIONED_BY not in obj["metadata"].get("annotations", ())
         and reference(obj) not in IN_EVERY_NAMESPACE
+        and _name(obj) != CLUSTER_INFO
     }
 
 
@@ -179,6 +181,7 @@ def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]
         tuple(f"{verb} {target}" for verb in STOPS[state])
         for target, state in stopped.items()
         if target not in with_machine
+        and not (row.is_kubeadm and target.startswith(KUBE_PROXY) and state == State.STOPPED)  # it follows its Pod
     ]
     with_nodes = implied(row.pk) if row.is_kubeadm else {}
     for fault in Fault.open(row.pk).filter(kind__in=FAULTS):
