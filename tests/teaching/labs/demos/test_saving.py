@@ -1,18 +1,26 @@
 """Save as demo, from a terminal session to a script that plays."""
 
+import re
 from base64 import b64encode
+from contextvars import copy_context
 
 import pytest
 from django.core.management import call_command
 
 from core.models import Cluster, LabRun, StudentCommand, UserCommand
 from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.injection.node_drain import drain, stop_drain
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.status import etcd_status
+from core.simulator.engine.nodes.volume_contents import seed_node_files
 from core.simulator.faults import act
+from core.simulator.jobs.protocol import send_result
+from core.teaching.labs.demos import virtual
+from core.teaching.labs.demos.saving import jobs
 from core.teaching.labs.demos.saving.scenes import INTERACTIVE
 from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.virtual import VirtualDemo
+from core.teaching.labs.drills.saving.capture import capture
 from core.terminal.workstation import user_log
 from core.terminal.workstation.home import home_of_user
 from tests.support.terminal.workstation.learner import learner_at
@@ -129,7 +137,7 @@ def test_script_has_no_secret_value(client, tmp_path):
     assert not [
         text for text in ("hunter", encoded[:8], "x7z", "=secret", "b=nginx", "file .kube") if text in response.text
     ]
-    assert (value, table.count("secret/"), "Running" in table) == ("REDACTED", 5, True)
+    assert (value[:8], table.count("secret/"), "Running" in table) == ("REDACTED", 5, True)
 
 
 @pytest.mark.long
@@ -155,10 +163,117 @@ def test_healthy_kubeadm_cluster_needs_no_set_up(client, has_checkpoint):
     wait(world, 40)
     world.cluster.checkpoints.all().delete()
     if has_checkpoint:
+        assert capture(take(world.cluster)).setup == []
         checkpoints.keep(world.cluster, checkpoints.Why.BEGUN)
     with learner_at(world) as shell:
         enter(world, shell, "kubectl get nodes")
     assert save(client, world).text.endswith("0.5.0\n\n> kubectl get nodes\n# Run `kubectl get nodes`.\n")
+
+
+def logged(world, *lines, files=None):
+    """Add commands to the log without running them."""
+    for line in lines:
+        wait(world, 1)
+        cluster = Cluster.read(world.cluster.pk)
+        entry = {"time": world.now, "seq": cluster.journal_seq, "directory": user_log.HOME, "files": files or {}}
+        UserCommand.objects.create(cluster=cluster, home_id=home_of_user(None), text=line, **entry)
+
+
+@pytest.mark.long
+def test_script_has_no_credential_that_no_secret_stores(client):
+    world = World(members=1, workers=1)
+    kubectl(world, "create configmap initial --from-literal=password=hunter-a")
+    kubectl(world, "create secret generic initial --from-literal=a=hunter-g@etcd-0")
+    create = "kubectl create secret generic a --dry-run=client"
+    logged(
+        world,
+        f"X=hunter-b; {create} --from-literal=a=$X",
+        "worker-1# export API_TOKEN='hunter-c'",
+        "export DB_PASS=hunter-d AWS_SECRET_ACCESS_KEY=hunter-e; true mysql -u root -phunter-f",
+        f"true hunter-g@etcd-0; {create} --from-literal=b=hunter-h",
+    )
+    logged(world, "cat a.yaml", files={"a.yaml": "password: hunter-i\nautomountServiceAccountToken: false\n"})
+    logged(
+        world, f"{create} --from-file=keys --from-file=password=keys/a", files={"keys/a": "x\n", "keys/b": "hunter-j"}
+    )
+    generator = "secretGenerator:\n- name: a\n  envs: [a.env]\n"
+    logged(world, "kubectl kustomize k", files={"k/kustomization.yaml": generator, "k/a.env": "A=hunter-k\n"})
+    kubectl(world, "create configmap of-hunter-h")
+    text = save(client, world).text
+    assert " ".join(re.findall("hunter..", text)) == ""
+    assert [each for each in ("a=$X", "> ssh", "Token: false", "password=keys/a") if each not in text] == []
+
+
+@pytest.mark.long
+def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
+    world = World(members=1, workers=0)
+    kubectl(world, "create secret generic a --from-literal=password=hunter-1")
+    for value in ("hunter-2", "hunter-1"):
+        patch = f"kubectl patch secret a -p 'stringData: {{password: {value}}}' > /dev/null"
+        logged(world, f"kubectl get secret a -o jsonpath={{.data.password}} | base64 -d; {patch}")
+    logged(world, f"echo {b64encode(b'hunter-1').decode()} | base64 -d")
+    outputs = [output for _, output in played(save(client, world), tmp_path)]
+    assert outputs == ["REDACTED0001", "REDACTED0002", "REDACTED0001"]
+
+
+@pytest.mark.long
+def test_settings_and_earlier_files_are_listed(client):
+    world = World(members=1, workers=1, without=("metrics-server",))
+    wait(world, 5)
+    Cluster.objects.update(admission={"AlwaysPullImages": True})
+    seed_node_files(world.cluster.pk, "worker-1", {"/srv/old": "1", "/srv/new": "1"}, world.now)
+    logged(world, "worker-1# mkdir -p /srv; echo 1 > /srv/new")
+    listed = [each.split()[3] for each in omissions(save(client, world))]
+    assert listed == ["add-on/metrics-server", "admission/AlwaysPullImages", "node:/srv/old"]
+
+
+@pytest.mark.long
+def test_canceled_drain_is_a_scene(client, tmp_path):
+    world = World(members=1, workers=1)
+    kubectl(world, "create deployment web --image=nginx:1.27")
+    kubectl(world, "create pdb web --selector=app=web --min-available=1")
+    for action in (drain, stop_drain):
+        wait(world, 20)
+        action(world.host.server, "worker-1")
+    assert "was canceled" in played(save(client, world), tmp_path)[-1][1]
+
+
+@pytest.mark.long
+def test_names_and_variables_do_not_break_the_script(client, tmp_path):
+    world = World(members=1, workers=0)
+    logged(world, "mypod=1", "", "echo ${mypod}", files={"a/" * 130 + "b": "1"})
+    kubectl(world, "create clusterrole 'a\nb' --verb=get --resource=pods")
+    assert played(save(client, world), tmp_path)[-1][1] == "1"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("module", "limit", "value"), [(virtual, "WAIT_MAX", 8), (jobs, "SIZE_MAX", 600)], ids=["time", "size"]
+)
+def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
+    monkeypatch.setattr(module, limit, value)
+    world = World(members=1, workers=0)
+    logged(world, "echo first", f"sleep 50 #{'-' * 600}", "kubectl run last --image=nginx")
+    wait(world, 5)
+    (context := copy_context()).run(send_result.set, lambda scene: None)
+    script = context.run(jobs.run_job, take(world.cluster), [], list(UserCommand.objects.all()), "en")
+    assert b"> echo first" in script
+    assert "kubectl run last …: the demo would be too long" in script.decode()
+
+
+def test_log_has_the_files_that_a_command_reads(monkeypatch):
+    monkeypatch.setattr(user_log, "SIZE_MAX", 200)
+    with learner_at(World(members=1, workers=0)) as shell:
+        shell.run("mkdir base prod; echo 1 > base/a.txt; echo 'resources: [../base, .env]' > prod/kustomization.yaml")
+        shell.run("touch prod/.env; echo 'true -k prod' > a.sh; echo '-----BEGIN PRIVATE KEY-----' > key.txt")
+        shell.run("seq 50 > b; seq 50 > c")
+        for line in ("sh a.sh", "ls *.txt", "ls b \\\nc"):
+            shell.run(line)
+    assert [{path: bool(text) for path, text in row.files.items()} for row in UserCommand.objects.all()][-3:] == [
+        {"a.sh": True, "prod/kustomization.yaml": True, "base/a.txt": True, "prod/.env": False},
+        {"key.txt": False},
+        {"b": True, "c": False},
+    ]
 
 
 def test_log_keeps_the_newest_commands(monkeypatch):

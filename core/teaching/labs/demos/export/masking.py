@@ -53,7 +53,7 @@ class Masker:
         distinctive = {word for word in self.words if len(word) >= LONG_MIN and is_distinctive(word)}
         paths = [settings.DATA_DIR, settings.BASE_DIR, Path.home()]
         distinctive |= {str(path) for path in paths if len(path.parts) > 2}  # nodes and containers have /root and /app
-        self.distinctive = distinctive
+        self.values, self.distinctive = values, distinctive
         self.words |= distinctive
         stored = values & {output.strip() for line, output in commands if line.startswith("let ")}
         keys = _any_of(key for key, _ in entries)
@@ -82,7 +82,7 @@ class Masker:
             result = TAG_AND_TEXT.sub(lambda found: self._element(found, field), self.as_markdown.sub(HIDDEN, plain))
             return text if result == plain else result
         is_text = field in (*TEXT_FIELDS, "value", "title") or (field != "class" and (" " in text or "=" in text))
-        return mask_text(text, self.words, self.in_text) if is_text else mask_text(text, self.distinctive, CREDENTIALS)
+        return _mask(text, self.words, self.in_text) if is_text else _mask(text, self.distinctive, CREDENTIALS)
 
     def _element(self, found: re.Match[str], field: str) -> str:
         def attribute(pair: re.Match[str]) -> str:
@@ -92,11 +92,10 @@ class Masker:
         patterns = [*self.in_text, self.in_captions] if field == "caption" else [*self.in_text]
         if tag.startswith(("<samp", "<pre")):
             patterns.append(self.in_output)
-        return ATTRIBUTE.sub(attribute, tag) + _escaped(mask_text(unescape(text), self.words, patterns), text)
+        return ATTRIBUTE.sub(attribute, tag) + _escaped(_mask(unescape(text), self.words, patterns), text)
 
 
-def mask_text(text: str, values: Iterable[str], patterns: Iterable[re.Pattern[str]]) -> str:
-    """Mask the values, and what the patterns recognize by its context."""
+def _mask(text: str, values: Iterable[str], patterns: Iterable[re.Pattern[str]]) -> str:
     text = masking.masked(text, values)
     for pattern in patterns:
         text = pattern.sub(_hide_group, text)

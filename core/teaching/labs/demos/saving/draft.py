@@ -10,7 +10,7 @@ from core.lib.language import tr
 from core.lib.releases import CURRENT_RELEASE
 from core.teaching.labs.drills.saving.capture import Capture
 
-FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|\{my[a-z]+\}){1,70}(?!\S)")  # with the variables of `names.py`
+FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|(?<!\$)\{my(?:member|pod|node|ip|port)[a-j]*\}){1,70}(?!\S)")
 
 
 @dataclass(slots=True)
@@ -35,7 +35,9 @@ class Scene:
 def script_text(start: Capture, scenes: list[Scene], notes: list[str]) -> str:
     """Return the script. What it omits is listed in comments of its manifest, which no audience sees."""
     notes = [*(f"{scene.summary}: {scene.omission}" for scene in scenes if scene.omission), *notes]
-    comments = "".join(f"# {tr('Not included: {what}', what=note)}\n" for note in dict.fromkeys(notes))
+    comments = "".join(
+        f"# {tr('Not included: {what}', what=' '.join(note.split()))}\n" for note in dict.fromkeys(notes)
+    )
     shape = f"--members {start.members} --workers {start.workers} --profile {start.profile} --layout {start.layout}"
     manifest = yaml.safe_dump_all(start.objects, sort_keys=False)
     head = f"# {tr('My demo')}\n# {tr('Saved from the commands and faults of a cluster.')}\n"

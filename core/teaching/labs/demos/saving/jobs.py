@@ -2,32 +2,38 @@
 
 import re
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from core.journal.events import AdmissionSwitched
+from core.kubernetes.runtime.volume_mounts import NODE
+from core.kubernetes.runtime.volumes import Content
 from core.lib.kube.names import ALPHABET
 from core.lib.kube.resources import CHATTER, REGISTRY
 from core.lib.language import speaking, tr
-from core.models import Cluster, SavedCheckpoint, UserCommand
+from core.linux.kernel.encoding import to_text
+from core.linux.kernel.inodes import FILE
+from core.models import Cluster, SavedCheckpoint, UserCommand, VolumeContent
 from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
 from core.simulator.jobs.runner import copy_name
 from core.teaching.labs.attribution import OF_CLIENTS
-from core.teaching.labs.demos.export.masking import Masker
 from core.teaching.labs.demos.playback import Playback
 from core.teaching.labs.demos.saving.draft import Scene, script_text
-from core.teaching.labs.demos.saving.placeholders import with_placeholders
-from core.teaching.labs.demos.saving.scenes import steps_of
+from core.teaching.labs.demos.saving.placeholders import Placeholders
+from core.teaching.labs.demos.saving.scenes import add_names_and_waits, steps_of
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
-from core.teaching.labs.drills.saving.capture import NOTICED, Capture, capture
-from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.drills.saving.capture import Capture, capture
+from core.teaching.labs.parsing.fields import BYTES_MAX, BadLab
 from core.teaching.labs.runner.comparison import STATUS
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 
 START_SECONDS = 60  # in which the nodes of a cluster without disks start their containers
-MANAGED_BY_KUBEADM = ("kubectl patch configmap/cluster-info", "kill kube-proxy/")  # the CA, and a DaemonSet's Pods
+SIZE_MAX = BYTES_MAX * 3 // 4  # leaves room for names, waits and comments
+AUTOMATIC_FILES = re.compile(r"^/(run|var/log|var/lib/(etcd|kubelet/pki))/|/\.\.|_history$")
 TYPO = re.compile(
     r"command not found|unknown (command|(shorthand )?flag)|doesn't have a resource type|syntax error"
     r"|unexpected EOF|the path .* does not exist"
@@ -54,24 +60,30 @@ def run_job(
 def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     steps = steps_of(cluster, commands)
     scenes = [step.scene for step in steps]
-    for scene in _included(scenes)[SCENES_MAX:]:
-        scene.omission = tr("a demo can have at most {most} scenes", most=SCENES_MAX)
+    _shorten(scenes, SCENES_MAX)
     past = rewound(cluster, steps[0].time)
     with VirtualCluster.restore(past.checkpoint) as then:
         then.run(START_SECONDS if past.disks is None else 0)
         start = capture(take(then.cluster, now=then.now()))
         custom = list(then.cluster.objects_now.exclude(resource__in=REGISTRY).values_list("key", flat=True))
-    setup = [line for line in start.setup if not (cluster.is_kubeadm and line.startswith(MANAGED_BY_KUBEADM))]
-    scenes[0].before[:0] = [] if setup == [NOTICED] else setup
-    masker = Masker(cluster, _parsed(start, scenes), [[row.text, ""] for row in commands])
-    start.objects = with_placeholders(start.objects, masker)
+    scenes[0].before[:0] = start.setup
+    while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
+        _shorten(scenes, -1)
+    hide = Placeholders(cluster, _parsed(start, scenes), commands).apply
+    start.objects = hide(start.objects)
     for scene in scenes:
-        scene.command, *scene.before = with_placeholders([scene.command, *scene.before], masker)
-    writes = None
-    while writes is None:
-        writes = _play(start, scenes)
-    missing = [key.removeprefix("/registry/") for key in (*custom, *_writes(cluster, steps[0].time) - writes)]
+        scene.command, *scene.before = hide([scene.command, *scene.before])
+    add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
+    repeated = None
+    while repeated is None:
+        repeated = _play(start, scenes)
+    missing = hide([key.removeprefix("/registry/") for key in (*custom, *_changes(cluster, steps[0].time) - repeated)])
     return script_text(start, scenes, [tr("a change to {object} that no scene repeats", object=key) for key in missing])
+
+
+def _shorten(scenes: list[Scene], end: int) -> None:
+    for scene in _included(scenes)[end:]:
+        scene.omission = tr("the demo would be too long")
 
 
 def _included(scenes: list[Scene]) -> list[Scene]:
@@ -88,16 +100,22 @@ def _parsed(start: Capture, scenes: list[Scene]) -> Script:
 
 
 def _play(start: Capture, scenes: list[Scene]) -> Counter[str] | None:
-    """Return the script's writes, or None if a scene had to be corrected."""
+    """Return the script's changes, or None if a scene had to be corrected."""
     included, has_failed = _included(scenes), False
     with VirtualDemo(_parsed(start, scenes)) as demo:
         began = demo.driver.now()
-        for number, _ in enumerate(filter(None, demo.steps(ignores_errors=True))):
-            send_result.get()(number + 1)
-            if demo.playback.row.problem:
-                has_failed = True
-                _correct(included[number], scenes, demo.playback)
-        return None if has_failed else _writes(demo.driver.cluster, began)
+        try:
+            for number, _ in enumerate(filter(None, demo.steps(ignores_errors=True))):
+                send_result.get()(number + 1)
+                if demo.playback.row.problem:
+                    has_failed = True
+                    _correct(included[number], scenes, demo.playback)
+        except DemoFailed:  # it has reached a limit on waiting
+            if not has_failed:  # otherwise, the corrected script may fit
+                _shorten(scenes, demo.playback.row.act)
+            return None
+        demo.driver.save()
+        return None if has_failed else _changes(demo.driver.cluster, began)
 
 
 def _correct(scene: Scene, scenes: list[Scene], play: Playback) -> None:
@@ -116,8 +134,19 @@ def _correct(scene: Scene, scenes: list[Scene], play: Playback) -> None:
         scene.omission = tr("it does not end, or its result varies")
 
 
-def _writes(cluster: Cluster, since: float) -> Counter[str]:
-    """Count the writes of clients by object."""
+def _changes(cluster: Cluster, since: float) -> Counter[str]:
+    """Count the writes of clients by object, and each changed setting or file once."""
     rows = cluster.revisions.filter(OF_CLIENTS, time__gt=since, revision__isnull=False).exclude(actor="")
     keys = rows.exclude(resource__in=CHATTER).values_list("key", flat=True)
-    return Counter(GENERATED.sub("-*", key) for key in keys)
+    return Counter(GENERATED.sub("-*", key) for key in keys) + Counter(sorted(set(_outside_api(cluster, since))))
+
+
+def _outside_api(cluster: Cluster, since: float) -> Iterator[str]:
+    """A file is known only by its path, because a Pod can get another node or disk in each run."""
+    yield from (f"add-on/{name}" for name in cluster.without.split(",") if name)
+    switches = cluster.journal.filter(kind=AdmissionSwitched.kind, time__gt=since)
+    yield from (f"admission/{name}" for name in (*cluster.admission, *(each.data["plugin"] for each in switches)))
+    for row in VolumeContent.objects.filter(cluster=cluster):
+        for path, inode in Content.from_row(row.data).files.items():
+            if inode.kind == FILE and inode.mtime > cluster.started and not AUTOMATIC_FILES.search(path):
+                yield ("node:" if row.key.startswith(NODE) else "volume:") + to_text(path)

@@ -9,19 +9,19 @@ from typing import NamedTuple
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued, DrainChanged, Intervened
 from core.lib.language import tr
-from core.models import Cluster, UserCommand
+from core.models import Cluster, JournalEntry, UserCommand
 from core.simulator.engine.history.past import earliest
 from core.teaching.labs.attribution import INSTANT
 from core.teaching.labs.demos.commands import DEMO_WORDS
 from core.teaching.labs.demos.saving.draft import Scene
 from core.teaching.labs.demos.saving.names import replace_names
-from core.teaching.labs.runner.actions import PATH
+from core.teaching.labs.runner.actions import PATH, PATH_MAX
 from core.terminal.workstation.image import HOME
 
 WAIT_MIN, WAIT_MAX = 30, 600  # cluster seconds; a scene waits for less by itself
 ON_NODE = re.compile(r"([\w.-]+)# (.*)", re.DOTALL)
 HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? *["']?(\w+)""")
-NAVIGATION = re.compile(r"#.*|clear|exit|logout|history|PS1=.*|ssh \S+|sudo (-i|su( -)?)|cd( [^;&|]*)?")
+NAVIGATION = re.compile(r"|#.*|clear|exit|logout|history|PS1=.*|ssh \S+|sudo (-i|su( -)?)|cd( [^;&|]*)?")
 INTERACTIVE = re.compile(
     r"(^|[;&|] *)(sudo )?(vim?|nano|less|more|watch|top|fg|(ba)?sh$|while (true|:)|ping (?!.*-c))\b"
     r"|\b(kubectl|k) (.* )?(edit |attach |get .* (-w|--watch)\b|(port-forward|proxy)[^&]*$)"
@@ -43,18 +43,28 @@ def steps_of(cluster: Cluster, commands: list[UserCommand]) -> list[Step]:
     since = earliest(cluster)
     steps = [*_commands([each for each in commands if each.seq >= reset and each.time >= since])]
     for entry in cluster.journal.filter(kind__in=(Intervened.kind, DrainChanged.kind), seq__gt=reset, time__gte=since):
-        if entry.kind == Intervened.kind:
-            fault = " ".join(entry.data.get(name, "") for name in ("verb", "target", "peer"))
-            steps.append(Step(entry.seq - 0.5, entry.time, Scene(fault.strip())))
-        elif entry.data["how"] == "begun":
-            steps.append(Step(entry.seq - 0.5, entry.time, Scene(f"drain node/{entry.data['node']}")))
-    steps = [step._replace(time=max(since, step.time - INSTANT)) for step in sorted(steps, key=lambda step: step.seq)]
+        if command := _fault(cluster, entry):
+            steps.append(Step(entry.seq - 0.5, entry.time, Scene(command)))
+    return [step._replace(time=max(since, step.time - INSTANT)) for step in sorted(steps, key=lambda step: step.seq)]
+
+
+def add_names_and_waits(cluster: Cluster, steps: list[Step]) -> None:
+    """Make the scenes repeatable on another cluster."""
     included = [step for step in steps if not step.scene.omission]
     variables: dict[str, str] = {}
     for step, end in zip(included, [*(each.time for each in included[1:]), inf], strict=False):
         replace_names(step.scene, ClusterView.at(cluster, step.time), variables)
         step.scene.after = _wait(cluster, step.time, end)
-    return steps
+
+
+def _fault(cluster: Cluster, entry: JournalEntry) -> str:
+    if entry.kind == Intervened.kind:
+        return " ".join(entry.data.get(name, "") for name in ("verb", "target", "peer")).strip()
+    name = entry.data["node"]
+    if entry.data["how"] == "given up":  # `kubectl uncordon` also ends a drain
+        node = ClusterView.at(cluster, entry.time).objects.get("nodes", "", name)
+        return f"drain node/{name} stop" if node and node["spec"].get("unschedulable") else ""
+    return f"drain node/{name}" if entry.data["how"] == "begun" else ""
 
 
 def _commands(commands: list[UserCommand]) -> Iterator[Step]:
@@ -77,7 +87,7 @@ def _commands(commands: list[UserCommand]) -> Iterator[Step]:
             continue
         scene = Scene(f"$ {command}" if command.split()[0] in DEMO_WORDS else command)
         for path, text in sorted(row.files.items() - written.items()):
-            if text is None or "PRIVATE KEY-----" in text or not PATH.fullmatch(path):
+            if text is None or len(path) > PATH_MAX or not PATH.fullmatch(path):
                 yield Step(row.seq, row.time, Scene(path, omission=tr("a script cannot contain this file")))
             else:
                 path = f"{HOME}/{path}"
