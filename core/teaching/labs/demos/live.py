@@ -16,6 +16,7 @@ from typing import Any
 from django.db import connections
 
 from core.simulator.engine.clock import wall_time
+from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.demos import detours
@@ -88,6 +89,7 @@ class LivePlayback(Playback):
         try:
             return super()._attempt(action, context, record)
         finally:
+            server_of(self.row.cluster_id).flush_traces()  # a condition can ask for the line's reads
             if has_resumed and not self.is_off_script:
                 self.driver.pace(0)
 

@@ -114,6 +114,7 @@ class VirtualPlayback(Playback):
     def _attempt(self, action: ScriptAction, context: ActionContext, record: dict[str, Any]) -> ShellResult:
         result = super()._attempt(action, context, record)
         if action.word == "$":
+            self.driver.host.server.flush_traces()  # a condition can ask for the line's reads
             self.driver.run(0)
         return result
 

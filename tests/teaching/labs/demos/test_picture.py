@@ -55,3 +55,8 @@ def test_scene_draws_what_its_commands_touched() -> None:
 def test_released_script_keeps_its_picture() -> None:
     shown = pictures("", ["> kubectl create configmap a", "", "> $ kubectl create configmap b", "> kill etcd-2"])
     assert shown == [Presentation(level="internals", focus=(f"{MAPS}/*/a",)), *[Presentation(level="internals")] * 3]
+
+
+def test_read_is_journaled_before_the_next_line() -> None:
+    condition = "journal.exists(e, e.kind == 'request' && e.resource == 'secrets')"
+    assert pictures("--release 0.5.0", [f"> kubectl get secrets\n> within 0s {condition}"])
