@@ -46,7 +46,7 @@ ENTRIES = {
     "core/teaching/labs/urls.py",
     "core/web/reports/urls.py",
     "core/web/reports/work.py",  # named in the table of job kinds
-    "core/teaching/labs/demos/saving/jobs.py",
+    "core/teaching/labs/demo_saving/jobs.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/beat.py",

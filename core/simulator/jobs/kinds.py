@@ -33,7 +33,7 @@ class Kind:
 _EXERCISE = "core.teaching.labs.runner.jobs.run_job"
 _APPLICATION = "core.teaching.labs.game_days.own_application.measuring.measure"
 _DEMO = "core.teaching.labs.demos.jobs.run_job"
-_SAVE_DEMO = "core.teaching.labs.demos.saving.jobs.run_job"
+_SAVE_DEMO = "core.teaching.labs.demo_saving.jobs.run_job"
 _FIX = "core.analysis.incidents.fixes.search.search"
 _RECORDING = "core.web.dashboard.recording.jobs.run_job"
 _WARM_EXERCISES = "core.teaching.labs.runner.jobs.warm_up"

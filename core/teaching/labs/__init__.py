@@ -7,6 +7,7 @@ id, and translated only for display.
 The kinds of exercise register themselves in `kinds.py`, which also lists the parts that a kind can have:
 
     exams/, game_days/      timed sets of drills, and labs with a chaos experiment
+    demo_saving/            *Save as demo*, which captures a cluster as drills do
     frozen/                 copies of a student's work, for the staff of a class
     drills/, demos/         labs that open with a broken cluster, and scripts for a presenter
 

@@ -6,12 +6,23 @@ from django.urls import include, path
 
 from core.teaching.labs import upload_views
 from core.teaching.labs.authoring.uploads import PACKED_MAX
+from core.teaching.labs.demo_saving import views as demo_saving
 from core.teaching.labs.kinds import paths_of
 from core.teaching.labs.learn import continue_views
 from core.teaching.labs.learn import views as learn
 from core.teaching.labs.pages import picture_views, study_views, views
 from core.web.common.body_limits import FORM_OVERHEAD, ZIP_TOO_LARGE, BodyLimit
-from core.web.common.policies import ASSISTANTS_READ, CLUSTER, ENTER, EXPORT, MAKE, TEACH, WORK, route
+from core.web.common.policies import (
+    ASSISTANTS_READ,
+    CLUSTER,
+    ENTER,
+    EXPORT,
+    KEEP_UNLESS_DRILL,
+    MAKE,
+    TEACH,
+    WORK,
+    route,
+)
 
 LAB_ZIP = BodyLimit(PACKED_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
 ANSWER = replace(WORK, student_only=True)
@@ -39,6 +50,7 @@ urlpatterns = [
     route("labs/<slug:lab>/", views.begin, "begin-lab", MAKE),
     route("own-labs/", upload_views.labs, "own-labs", replace(TEACH, body_limit=LAB_ZIP), "first-lab/"),
     route("own-labs/<slug:pack>.zip", upload_views.download, "own-labs-zip", ASSISTANTS_READ),
+    route(f"{CLUSTER}/save-as-demo/", demo_saving.save, "save-demo", KEEP_UNLESS_DRILL, "first-demo/"),
     route(f"{CLUSTER}/lab/", views.lab_page, "lab", WORK, "dashboard/"),
     route(f"{CLUSTER}/lab/step", views.step, "lab-step", replace(WORK, is_polled=True)),
     route(f"{CLUSTER}/lab/pictures/<slug:key>", picture_views.picture, "lab-picture", WORK),

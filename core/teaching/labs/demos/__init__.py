@@ -11,7 +11,6 @@ separate the scenes. To add a demo, add a text file to `core/teaching/catalog/de
     live                        all that on a live cluster
     jobs, export_view           checks and exports, for commands and for the Demos page
     virtual                     plays a whole demo in virtual time
-    saving/                     *Save as demo*
 
 Start with: `script.py`.
 """

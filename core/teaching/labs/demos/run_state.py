@@ -19,7 +19,6 @@ from core.lib.language import retold, tr
 from core.models import Cluster, DemoRun, JournalEntry
 from core.simulator.engine.injection.dispatch import VERBS
 from core.teaching.labs.demos import detours
-from core.teaching.labs.demos.picture import presentation_of
 from core.teaching.labs.demos.script import DemoScene, Script
 from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.runner.actions import ScriptAction
@@ -134,7 +133,7 @@ class RunState:
     def presentation_at(self, scene: int) -> Presentation:
         """Return how the page shows a scene, as far as the demo has played."""
         touched = {number: self.record(number).get("touched", ()) for number in range(self.row.act + 1)}
-        return presentation_of(self.script, scene, self.row.known, touched)
+        return self.script.presentation(scene, self.row.known, touched)
 
     @property
     def said(self) -> list[list[str]]:

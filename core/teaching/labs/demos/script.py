@@ -28,7 +28,7 @@ from core.lib.language import decimal
 from core.lib.releases import is_at_least, release_error
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.teaching.labs.demos.commands import DEMO_WORDS, RELEASED_DEMO_WORDS
-from core.teaching.labs.demos.picture import presentation_of
+from core.teaching.labs.demos.presentation import presentation_of
 from core.teaching.labs.demos.releases import has_new_term, is_new_command
 from core.teaching.labs.loading.loader import read_objects
 from core.teaching.labs.model.lab import Beginning
@@ -154,9 +154,10 @@ class Script:
                 return AFTER_COMMAND
         return None
 
-    def presentation(self, scene: int, known: dict[str, Any]) -> Presentation:
+    def presentation(self, scene: int, known: dict[str, Any], touched: dict[int, Any] | None = None) -> Presentation:
         """Return how the page shows a scene before any command has run."""
-        return presentation_of(self, scene, known, {})
+        scenes = [act.arguments for act in self.acts[: scene + 1]]
+        return presentation_of(scenes, known, touched or {}, is_current=self.is_current)
 
 
 def read_script(path: Path, *, is_strict: bool = False) -> Script:

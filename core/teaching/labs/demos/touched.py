@@ -11,7 +11,7 @@ from core.journal.actors import SENT_FROM_OUTSIDE
 from core.lib.kube.objects import key_of
 from core.simulator.engine.history.checkpoints import PAST
 from core.teaching.labs.cel_context import Mark
-from core.teaching.labs.demos.picture import OBJECTS
+from core.teaching.labs.demos.presentation import OBJECTS
 from core.teaching.labs.parsing.changed_objects import changed_objects
 from core.teaching.labs.runner.comparison import GENERATED
 from core.terminal.kubectl.cli.arguments import Command

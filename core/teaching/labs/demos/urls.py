@@ -1,8 +1,7 @@
 """The routes of demos."""
 
 from core.teaching.labs.demos import export_view, views
-from core.teaching.labs.demos.saving import views as saving
-from core.web.common.policies import CLUSTER, KEEP_UNLESS_DRILL, MAKE, WORK, route
+from core.web.common.policies import CLUSTER, MAKE, WORK, route
 
 urlpatterns = [
     route("demos/", views.demo_list, "demos", MAKE, "first-demo/"),
@@ -10,5 +9,4 @@ urlpatterns = [
     route("scripts/<slug:script>/", views.begin, "begin-script", MAKE),
     route(f"{CLUSTER}/showing/", views.demo_page, "showing", WORK, "first-demo/"),
     route(f"{CLUSTER}/showing/do/<slug:deed>", views.do, "do-showing", WORK),
-    route(f"{CLUSTER}/save-as-demo/", saving.save, "save-demo", KEEP_UNLESS_DRILL, "first-demo/"),
 ]

@@ -15,9 +15,9 @@ from core.simulator.engine.lifecycle.status import etcd_status
 from core.simulator.engine.nodes.volume_contents import seed_node_files
 from core.simulator.faults import act
 from core.simulator.jobs.protocol import send_result
+from core.teaching.labs.demo_saving import jobs
+from core.teaching.labs.demo_saving.scenes import INTERACTIVE
 from core.teaching.labs.demos import virtual
-from core.teaching.labs.demos.saving import jobs
-from core.teaching.labs.demos.saving.scenes import INTERACTIVE
 from core.teaching.labs.demos.script import read_script
 from core.teaching.labs.demos.virtual import VirtualDemo
 from core.teaching.labs.drills.saving.capture import capture

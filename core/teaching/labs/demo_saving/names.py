@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import controller_of
 from core.lib.kube.pods import node_of
-from core.teaching.labs.demos.saving.draft import Scene
+from core.teaching.labs.demo_saving.draft import Scene
 
 TOKEN = re.compile(r"\w[\w.-]*")
 SCHEDULED_TIME = re.compile(r"(?<=-)\d{8}-$")  # in the names of a CronJob's Pods

@@ -12,9 +12,9 @@ from core.lib.language import tr
 from core.models import Cluster, JournalEntry, UserCommand
 from core.simulator.engine.history.past import earliest
 from core.teaching.labs.attribution import INSTANT
+from core.teaching.labs.demo_saving.draft import Scene
+from core.teaching.labs.demo_saving.names import replace_names
 from core.teaching.labs.demos.commands import DEMO_WORDS
-from core.teaching.labs.demos.saving.draft import Scene
-from core.teaching.labs.demos.saving.names import replace_names
 from core.teaching.labs.runner.actions import PATH, PATH_MAX
 from core.terminal.workstation.image import HOME
 

@@ -20,10 +20,10 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
 from core.simulator.jobs.runner import copy_name
 from core.teaching.labs.attribution import OF_CLIENTS
+from core.teaching.labs.demo_saving.draft import Scene, script_text
+from core.teaching.labs.demo_saving.placeholders import Placeholders
+from core.teaching.labs.demo_saving.scenes import add_names_and_waits, steps_of
 from core.teaching.labs.demos.playback import Playback
-from core.teaching.labs.demos.saving.draft import Scene, script_text
-from core.teaching.labs.demos.saving.placeholders import Placeholders
-from core.teaching.labs.demos.saving.scenes import add_names_and_waits, steps_of
 from core.teaching.labs.demos.script import Script, read_script
 from core.teaching.labs.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
 from core.teaching.labs.drills.saving.capture import Capture, capture
