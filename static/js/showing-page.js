@@ -115,6 +115,7 @@ function followSoon() {
   if (!isAsking) timer ||= setTimeout(() => ask('follow'), EVERY);
 }
 
+document.addEventListener('terminal:line', () => press('leave')); // `curl` and `exec` write no object, but need the clock
 for (const type of ['deed', 'feed:notice']) document.addEventListener(type, followSoon);
 document.addEventListener('feed:batch', ({ detail }) => (detail.objects?.length || detail.status) && followSoon());
 

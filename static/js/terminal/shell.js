@@ -169,6 +169,7 @@ export class Shell {
   enter() {
     const { text } = this.line;
     if (this.hasHistory) this.past = remembered(this.past, text.replace(/\n$/, ''), this.mode === 'continuation');
+    if (text.trim()) document.dispatchEvent(new CustomEvent('terminal:line'));
     this.submit({ t: 'line', text }, '\n');
   }
 

@@ -69,6 +69,13 @@ def test_detour_shows_the_changes_and_returning_undoes_them(empty_machine: Machi
         expect(page.locator("#picture")).not_to_contain_text("question")
 
 
+def test_command_that_writes_no_object_is_a_detour_too(empty_machine: Machine, browser: Browser) -> None:
+    with presented(browser, empty_machine, "moving-data") as page:
+        type_line(page, "kubectl exec deploy/recipes -- sh -c 'sleep 2; echo $((6 * 7))nd'")
+        expect(page.locator(DETOUR)).to_contain_text("The clock is running.", timeout=PATIENCE)
+        expect(page.locator("#shell")).to_contain_text("42nd", timeout=PATIENCE)
+
+
 def test_second_window_follows_and_an_idle_page_stops_polling(empty_machine: Machine, browser: Browser) -> None:
     with presented(browser, empty_machine, "node") as page:
         projector = page.context.new_page()

@@ -149,6 +149,7 @@ ACTIONS: dict[str, Callable[[Playback, int], None]] = {
     "on": Playback.go_on,
     "back": Playback.go_back,
     "skip": Playback.skip,
+    "leave": lambda play, _: play.leave(),
     "jump": Playback.jump,
     "return": lambda play, _: play.return_to_script(),
     "pause-scenes": lambda play, _: play.set_pausing(True),
