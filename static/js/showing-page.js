@@ -140,7 +140,7 @@ document.addEventListener('keydown', (event) => {
 box.addEventListener('click', (event) => {
   const turn = event.target.closest('[data-turn]')?.dataset.turn;
   const isAccidental = turn === 'skip' && event.detail > 1; // Skip takes the place of Next during a double click
-  if (turn && !isAccidental) press(turn);
+  if (turn && !isAccidental) press(turn === 'skip' ? 'finish' : turn);
 });
 
 list.querySelector('ol').addEventListener('click', (event) => {

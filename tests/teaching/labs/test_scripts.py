@@ -232,7 +232,7 @@ def test_showing_is_begun_from_the_home_page_and_survives_a_reload(client: Any) 
     assert address == "/clusters/election/showing/?big=yes"
     assert client.post("/clusters/election/showing/do/skip", {"act": "0"}).status_code == 200
     eventually(lambda: DemoRun.objects.filter(request="", busy=False).exists(), 60)
-    DemoRun.objects.update(act=1, line=len(demo_scripts()[0].acts[1].actions))
+    DemoRun.objects.update(line=len(demo_scripts()[0].acts[1].actions))
     page = client.get(address).content.decode()
     assert 'data-act="1"' in page
     assert "the leader sends a <strong>heartbeat</strong>" in page

@@ -24,7 +24,7 @@ from core.teaching.labs.demos.script import FIRST_SPEED, Script
 from core.teaching.labs.runner.cluster_driver import ClusterDriver
 
 CLAIM_SECONDS = 20.0  # without a sign of life, after which the process that has claimed the run counts as dead
-NEXT, RETURN = "next", "return"  # any other request is the number of the scene whose end to show
+NEXT, SKIP, RETURN = "next", "skip", "return"  # any other request is the number of the scene whose end to show
 STATE = ("kept", "since", "known")
 
 NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
@@ -41,8 +41,8 @@ class Playback(ScenePlayer):
     def go_on(self, at: int, *, skips: bool = False) -> None:
         """Move to the next scene. Leaving a scene that is still running requires `skips`, which finishes it first."""
         if skips:
-            self.skip(at)
-        if not self.is_playing:
+            self._request(SKIP, act=at)
+        elif not self.is_playing:
             self._request(NEXT, act=at, request="")
 
     def go_back(self, at: int) -> None:
@@ -163,9 +163,9 @@ class Playback(ScenePlayer):
         if returns or target < scene:
             self._keep_detour()
             self._restore_end(min(target, self.row.left_at or 0) if returns else target, is_exact=returns)
-        if self.row.act < target or (self.is_playing and (was_finished or request.isdecimal())):
+        if self.row.act < target or (self.is_playing and (was_finished or request not in (NEXT, RETURN))):
             self._play_ahead(target)
-        if request == NEXT and not self.is_playing and scene + 1 < len(self.script.acts):
+        if request in (NEXT, SKIP) and not self.is_playing and scene + 1 < len(self.script.acts):
             is_unchanged = self.is_held and not self.can_return
             start = (is_unchanged and self.record().get("end")) or self._save()
             if self.can_return and self.script.is_current:
