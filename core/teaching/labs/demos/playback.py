@@ -202,8 +202,10 @@ class Playback(ScenePlayer):
         is_later = end is not None and end != record.get("end")
         if self.row.left_at is not None and self.row.left_at >= scene + is_later:
             changes["left_at"] = None
-        line = 0 if end is None else len(self.script.acts[scene].actions)
-        self._continue_from(checkpoints.opened(saved), **changes, act=scene, line=line, problem="")
+        changes |= {"act": scene, "line": 0, "problem": ""}
+        if end is not None:
+            changes |= record.get("failure") or {"line": len(self.script.acts[scene].actions)}
+        self._continue_from(checkpoints.opened(saved), **changes)
         return True
 
     def _continue_from(self, state: Checkpoint, **changes: Any) -> None:

@@ -3,6 +3,7 @@
 kept, since, known   the checkpoint, the script's last change and the values of `let` before the scene
 end                  the same three after the scene, unless it failed or the presenter changed the cluster
 said                 each finished line with its output
+failure              the index of the line that stopped the scene, and why
 running              the command that has started but not finished, with its output so far
 files, shell         the workstation after the scene, if it has changed
 seen                 the position after which a person's change is not the script's

@@ -106,6 +106,8 @@ class ScenePlayer(RunState):
         except (ActionFailed, ValueError) as error:
             output = problem = str(error)
         record["said"] = [*self.said, [line, output.rstrip("\n")[:STORED_MAX].replace("\0", "")]]
+        if problem:
+            record["failure"] = {"line": self.row.line, "problem": problem}
         if action.turns:
             record["seen"] = detours.position(self.driver.cluster)
         progress = {} if problem else {"line": self.row.line + 1, "waits": None, "known": context.known}

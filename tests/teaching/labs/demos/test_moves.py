@@ -253,3 +253,11 @@ def test_run_of_release_0_4_goes_back_from_a_scene_without_actions():
     DemoRun.objects.update(act=1, line=0, acts={"0": {"held": True}, "1": {"held": True}})
     play.go_back(1)
     assert (play.caption, play.problem, play.is_held) == ("Scene 1.", "", True)
+
+
+def test_failed_scene_has_no_caption_when_you_go_back_to_it():
+    play, _ = begin([SCENES[0], "> false", SCENES[1]])
+    play.jump(2)
+    play.go_back(2)
+    assert (play.row.act, play.caption) == (1, "Scene 1.")
+    assert play.problem.startswith("Scene 2 has stopped")
