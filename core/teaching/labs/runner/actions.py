@@ -184,6 +184,8 @@ def unexpected(exchange: Exchange, result: ShellResult, known: dict[str, Any], w
     lines = [f"`{filled(exchange.command, known)}` {problem}", *result.output[-SHOWN_MAX:].splitlines()]
     if result.status == NOT_FOUND:
         lines += [f"Did you mean `{each}`?" for each in get_close_matches(word, {*words, "kubectl"} - {word}, 1, 0.7)]
+    elif exchange.is_current and not is_own_word and problem.startswith("exited") and word not in ("within", "let"):
+        lines.append(f"If you expect this failure, write `exit status {result.status}` below the command.")
     return "\n    ".join(lines)
 
 

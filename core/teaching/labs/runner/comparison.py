@@ -6,6 +6,7 @@ from core.terminal.workstation.shell_result import ShellResult
 
 ABSENT, ANY_TEXT = "! ", "..."
 STATUS = "exit status {}"
+EXEC_FAILED = "command terminated with exit code"
 GENERATED = re.compile(
     r"(?:-[b-df2-9]{7,10})?-[bcdfghj-np-tv-xz24-9]{5}\b|-[b-df4-9]{8,10}\b|\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b"
 )
@@ -33,8 +34,9 @@ def mismatch(result: ShellResult, expected: list[str], *, is_current: bool) -> s
 
 def _is_failure(line: str, result: ShellResult) -> bool:
     """Whether an expected line states the exit status, or quotes an error or the last line of the output."""
-    *earlier, last = result.output.strip().split("\n")
-    errors = [last, *(each for each in earlier if each.lower().startswith("error"))]
+    rows = result.output.strip().split("\n")
+    last = rows[-2:] if rows[-1].startswith(EXEC_FAILED) else rows[-1:]
+    errors = [*last, *(each for each in rows if each.lower().startswith("error"))]
     quotes = bool(line.strip(". ")) and any(_matches(error, line) for error in errors)
     return quotes or line.strip() == STATUS.format(result.status)
 

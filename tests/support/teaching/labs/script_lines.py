@@ -31,6 +31,8 @@ web-7c5ddbdf54-x2vqp   1/1     Running   0          4m2s
 > kubectl exec -i deploy/web -- cat
 | piped
 piped
+> kubectl exec deploy/web -- cat none
+No such file
 > kubectl port-forward deploy/web 8080:80 &
 > curl -s localhost:8080
 Welcome to nginx
@@ -45,7 +47,7 @@ FAILING = {
     "a mistyped program": ("> $ kubctl get nodes\nworker-1 Ready", "command not found"),
     "a mistyped word": ("> setle", "Did you mean `settle`?"),
     "a failure after expected output": ("> echo fine; kubectl get pod none\nfine", "exited with status 1"),
-    "a failure with only absent text": ("> false\n! error", "exited with status 1"),
+    "a failure with only absent text": ("> false\n! error", "write `exit status 1` below"),
     "an expected failure that succeeds": ("> true\nexit status 1", "did not print"),
     "a duration outside a table": ("> echo timeout: 5s\ntimeout: 30s", "did not print"),
     "a part of a word": ("> echo inactive; false\nactive", "did not print"),
