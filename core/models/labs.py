@@ -97,6 +97,10 @@ class DemoRun(models.Model):
         records = (self.acts.get(str(scene), {}) for scene in range(self.act, -1, -1))
         return next((record[name] for record in records if name in record), {})
 
+    def variables(self) -> dict[str, str]:
+        """Return the shell variables of the script."""
+        return dict(self.latest("shell").get("variables", {}))
+
     def files(self) -> dict[str, str]:
         """Return the encoded home directory of the script."""
         return self.latest("files")

@@ -62,6 +62,12 @@ class ScriptShell(ABC):
         """The changed files outside the home directory."""
         return self._kernel.task.state.files
 
+    @property
+    def variables(self) -> dict[str, str]:
+        """The text variables that the lines have set."""
+        found = self._bash.process.state.get("variables", {}) if self._bash else {}
+        return {name: value for name, value in found.items() if isinstance(value, str)}
+
     def run(self, line: str, stdin: str = "") -> ShellResult:
         """Run a line to its end, in a new bash."""
         command = self._start_bash("-c", from_text(f"exec 2>&1\n{line}"))

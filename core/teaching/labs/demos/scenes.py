@@ -91,6 +91,7 @@ class ScenePlayer(RunState):
         since = mark(self.driver.look()) if action.turns else self._since()
         context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
         context.is_current = self.script.is_current
+        context.variables = self.row.variables()
         context.commands = "\n".join(line for line, _, _ in self.commands)
         line, record = filled(action.typed, context.known), dict(self.record())
         try:
@@ -120,7 +121,7 @@ class ScenePlayer(RunState):
             raise ActionFailed(f"the scenes of a demo can keep at most {RECORDS_MAX >> 20} MiB of files and output")
         touched = record["touched"] = list(record.get("touched", ()))
         if action.word not in ("$", "file", "kubectl"):
-            touched += touched_by_fault(context.substitute(action.argument)) if action.turns else []
+            touched += touched_by_fault(context.expand(action.argument)) if action.turns else []
             return action.attempt(context)
         self.driver.reset_workstation(decode_files(self.row.files()))
         try:

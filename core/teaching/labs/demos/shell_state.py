@@ -31,4 +31,5 @@ def save_shell(context: ActionContext) -> dict[str, Any]:
     commands = "\n".join([shell.enter(DEFINITIONS).output, *jobs])
     if len(commands) > DEFINITIONS_MAX:
         raise ActionFailed(f"a demo can keep at most {DEFINITIONS_MAX >> 10} KiB of variables and functions")
-    return {"commands": commands, "files": encode_files(shell.other_files), "status": context.status}
+    files = encode_files(shell.other_files)
+    return {"commands": commands, "files": files, "status": context.status, "variables": context.variables}

@@ -6,9 +6,10 @@ a condition: its caller lets time pass and tries again, so the same code serves 
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 from functools import partial
+from string import Template
 from typing import Any
 
 from core.lib.kube.errors import ApiError
@@ -66,7 +67,7 @@ class ActionContext:
     known     the values that `let` has stored
     waited    virtual seconds since the action was first tried
     commands  the text of the latest commands
-    status    the exit status of the last shell line
+    status    the exit status of the last shell line, which has left the `variables`
     """
 
     driver: ClusterDriver
@@ -75,6 +76,7 @@ class ActionContext:
     waited: float = 0.0
     commands: str = ""
     status: int = 0
+    variables: dict[str, str] = field(default_factory=dict)
     is_current: bool = False
 
     def workstation(self) -> ScriptShell:
@@ -90,6 +92,10 @@ class ActionContext:
         """Replace each {name}, and placeholders such as LEADER. Raises ValueError."""
         line = filled(line, self.known)
         return with_names(line, self.driver.look) if self.is_current else line
+
+    def expand(self, targets: str) -> str:
+        """Like `substitute`, but also replace the shell's variables."""
+        return Template(self.substitute(targets)).safe_substitute(self.variables)
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression now. Raises NotYet or BadExpression."""
@@ -215,7 +221,7 @@ def _shell(line: str, given: str) -> Do:
 
     def do(context: ActionContext) -> ShellResult:
         result = context.run_line(context.substitute(line), filled(given, context.known))
-        context.status = result.status
+        context.status, context.variables = result.status, context.workstation().variables
         if limit := context.workstation().limit:
             raise NotEnded(limit, result)
         return result
@@ -227,7 +233,7 @@ def _fault(verb: str, targets: str, given: str) -> Do:
     def do(context: ActionContext) -> str:
         if not targets:
             raise ActionFailed(NO_TARGET.format(verb=verb))
-        return context.driver.turn(verb, *context.substitute(targets).split())
+        return context.driver.turn(verb, *context.expand(targets).split())
 
     return do
 

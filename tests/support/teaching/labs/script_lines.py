@@ -19,6 +19,8 @@ configmap/{color} created""",
     "a here-document": "> cat <<EOF | tr a b\n| aaa\n| EOF\nbbb",
     "a continued line": "> echo a \\\n|   b\na b",
     "an expected error": "> kubectl get pod none\nError from server (NotFound): ... not found",
+    "a variable in a fault": "> PART=scheduler\n> kill $PART\n> restart ${PART}\nscheduler was started",
+    "a placeholder in a fault": "> pause LEADER\n> resume etcd-0",
     "a placeholder": "> echo LEADER\netcd-0",
     "a namespace": """> kubectl config set-context --current --namespace=kube-public
 > kubectl get pods; kubectl config set-context --current --namespace=default
