@@ -165,7 +165,7 @@ class HomeDirectory:
 
     def set_overlay(self, files: Tree) -> None:
         """From the next reload, show `files` in place of the stored ones. Changes at their paths are never stored."""
-        own = ("/", HISTORY, *self._defaults)
+        own = ("/", HISTORY, "/.bashrc", "/.kube")
         self._overlay = {path: inode for path, inode in files.items() if path not in own}
         self._revision = None
 

@@ -1,5 +1,6 @@
 """The kernel's side of a terminal: its shell, its input and its output. Every method runs in a slice."""
 
+import re
 from collections.abc import Callable
 
 from core.lib.kube.streams import COMPLETE, ENTER, REQUEST
@@ -24,6 +25,7 @@ OUTPUT_BYTES = 8 << 10  # of one event: little, so that the page is never far be
 BUSY, RAW = ModeChanged(Mode.BUSY), ModeChanged(Mode.RAW)
 TOO_LONG = marked("the text was dropped, because you can paste at most {size} MiB")
 BROKEN_BASHRC = marked("~/.bashrc ended the shell, so this shell has not read it")
+SHELL_SETTING = re.compile(r"PS\d|PROMPT_COMMAND|IFS|ENV|BASH\w*|HIST\w+|\w*(EDITOR|PAGER)|VISUAL")
 
 
 class Tty:
@@ -69,6 +71,11 @@ class Tty:
     def files(self) -> FileSystem:
         """The files as the shell sees them."""
         return self.task.files_of(self.shell, self.kernel.now)
+
+    def set_environment(self, variables: dict[str, str]) -> None:
+        """Give the first shell the variables of a demo, except those that configure the shell. Its own take precedence."""
+        added = {name: value for name, value in variables.items() if not SHELL_SETTING.fullmatch(name)}
+        self._command.process.env = added | {"TERM": "xterm", **self.task.spec.env}
 
     def enter(self, text: str) -> None:
         """Pass lines to the program that waits for input, or else to the shell."""

@@ -137,6 +137,9 @@ class Workstation:
         scene = (demo.act, demo.files()) if demo else None
         if demo and scene != self._scene:
             self._home.set_overlay(decode_files(demo.files()))
+        if demo:
+            for tty in list(self.attachments):
+                tty.set_environment(demo.variables())
         self._scene = scene
         self._home.reload()
 

@@ -19,6 +19,8 @@ from core.teaching.labs.demos.views import start_demo
 from tests.support.machine import eventually
 from tests.support.teaching.labs.playing import settle, shown
 from tests.support.teaching.labs.script_lines import demo_text
+from tests.support.teaching.labs.words import PlayedWorld
+from tests.support.terminal.workstation.learner import learner_at
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -261,3 +263,13 @@ def test_failed_scene_has_no_caption_when_you_go_back_to_it():
     play.go_back(2)
     assert (play.row.act, play.caption) == (1, "Scene 1.")
     assert play.problem.startswith("Scene 2 has stopped")
+
+
+def test_terminal_has_the_variables_and_the_namespace_of_the_scene():
+    play, driver = begin(["> POD=one", "> POD=two; kubectl config set-context --current --namespace=blog"])
+    go_on(play)
+    line = "echo $POD; kubectl config view --minify | grep -o blog"
+    with learner_at(PlayedWorld(driver)) as terminal:
+        assert terminal.run(line).out == "two\nblog\n"
+        DemoRun.objects.update(act=0)
+        assert terminal.run(line).out == "one\n"
