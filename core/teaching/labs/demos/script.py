@@ -37,7 +37,7 @@ from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import misfits
 from core.teaching.labs.parsing.translations import Translations
 from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
-from core.teaching.labs.runner.scenario import Exchange, parse, with_whole_output
+from core.teaching.labs.runner.scenario import Exchange, parse, with_marked_input, with_whole_output
 from core.teaching.labs.runner.script import NO_COMMAND, ONE_LANGUAGE
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
@@ -192,6 +192,8 @@ def parse_script(path: Path, text: str, is_strict: bool = False) -> Script:
     options = _options(path.name, wanted)
     beginning = _beginning(path.name, wanted, SHAPE | options)
     is_current = is_at_least(options.get(RELEASE_OPTION, ""), ONE_LANGUAGE)
+    if is_current and (marked := with_marked_input(text)) != text:
+        return parse_script(path, marked, is_strict)
     for exchange in exchanges:
         exchange.is_current = is_current
     acts = list(map(with_whole_output, acts)) if is_current else acts

@@ -10,7 +10,10 @@ Tests are written in it (`tests/e2e/scenarios`), the solutions of labs, and what
 commands there are is for whoever plays it to say.
 """
 
+import re
 from dataclasses import dataclass
+
+HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? *["']?([A-Za-z_]\w*)""")
 
 
 @dataclass(slots=True)
@@ -37,6 +40,22 @@ def parse(text: str) -> list[Exchange]:
         else:
             exchanges[-1].expected.append(line)
     return exchanges
+
+
+def with_marked_input(text: str) -> str:
+    """Put `| ` before the pasted lines that follow a backslash or belong to a here-document."""
+    lines, delimiter, is_continued = text.split("\n"), "", False
+    bodies = [line[2:] if f"{line} ".startswith(("> ", "| ")) else line for line in lines]
+    last = {body.strip(): number for number, body in enumerate(bodies)}
+    for number, (line, body) in enumerate(zip(lines, bodies, strict=True)):
+        if delimiter or is_continued:
+            lines[number] = f"| {body}"
+        if delimiter:
+            delimiter = "" if body.strip() == delimiter else delimiter
+        elif is_continued or line.startswith("> "):
+            delimiter = next((word for word in HERE_DOCUMENT.findall(body) if last.get(word, 0) > number), "")
+            is_continued = body.endswith("\\") and not delimiter
+    return "\n".join(lines)
 
 
 def with_whole_output(exchanges: list[Exchange]) -> list[Exchange]:

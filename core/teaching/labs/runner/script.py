@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from core.lib.releases import is_at_least
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.runner.actions import PATH, WORDS, file_command, read_action, with_continuation
-from core.teaching.labs.runner.scenario import Exchange, parse, with_whole_output
+from core.teaching.labs.runner.scenario import Exchange, parse, with_marked_input, with_whole_output
 
 ACTIONS = frozenset(WORDS.keys() - {"$", "file"})
 """The first words of the commands that do not run in the shell."""
@@ -44,7 +44,7 @@ def read_script(place: str, text: str, line: int = 1) -> Script:
     """Parse commands that start at `line` of the file `place`. Raises BadLab."""
     commands, problems = [], Problems()
     is_current = is_at_least(_release.get(), ONE_LANGUAGE)
-    for exchange in with_whole_output(parse(text)) if is_current else parse(text):
+    for exchange in with_whole_output(parse(with_marked_input(text))) if is_current else parse(text):
         exchange.line += line - 1
         if exchange.command:
             commands.append(replace(exchange, is_current=is_current))

@@ -17,6 +17,8 @@ PASSING = {
 configmap/{color} created""",
     "a loop": "> for n in 1 2; do\n|   echo n$n\n| done\nn1\nn2",
     "a here-document": "> cat <<EOF | tr a b\n| aaa\n| EOF\nbbb",
+    "a pasted here-document": "> cat <<EOF | wc -l\n> a\n\n# b\nEOF\n3",
+    "a pasted backslash": "> echo a \\\n    b \\\n> c\na b c",
     "a continued line": "> echo a \\\n|   b\na b",
     "an expected error": "> kubectl get pod none\nError from server (NotFound): ... not found",
     "a variable in a fault": "> PART=scheduler\n> kill $PART\n> restart ${PART}\nscheduler was started",
