@@ -112,3 +112,9 @@ def test_stored_files_of_all_scenes_have_a_limit(tmp_path, monkeypatch):
     monkeypatch.setattr("core.teaching.labs.demos.scenes.RECORDS_MAX", 20_000)
     scenes = "> seq 2000 > a\n# One.\n\n> touch b\n# Two.\n\n> touch c"
     assert "of files and output" in in_demo(tmp_path, scenes)
+
+
+@pytest.mark.parametrize(("release", "start"), [("0.5.0", "Two:\n- a\n- b "), ("0.4.0", "Two: - a - b ")])
+def test_caption_can_have_a_list(release, start):
+    script = parse_script(Path("a.txt"), demo_text("# Two:\n# - a\n# - b", options=f"--release {release}"))
+    assert script.acts[0].caption.startswith(start)

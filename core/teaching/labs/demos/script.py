@@ -52,6 +52,7 @@ LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
 PREDICTION = 15.0  # seconds in which it answers a question
 AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
+LIST_ITEM = re.compile(r"(?:[-*]|\d\.) ")
 COLOR_CODE = re.compile(r"\x1b\[[\d;]*m")
 BLANK_LINE = re.compile(r"^[ \t]+$(?!\n[^>#\n])", re.MULTILINE)  # unless more input or output follows
 MISTYPED_COMMAND = re.compile(rf"\s*>\s*(?:{'|'.join(map(re.escape, RELEASED_DEMO_WORDS))}) ")
@@ -155,7 +156,7 @@ class Script:
         return None
 
     def presentation(self, scene: int, known: dict[str, Any], touched: dict[int, Any] | None = None) -> Presentation:
-        """Return how the page shows a scene before any command has run."""
+        """Return how the page shows a scene. `touched` has the subjects of each scene's commands."""
         scenes = [act.arguments for act in self.acts[: scene + 1]]
         return presentation_of(scenes, known, touched or {}, is_current=self.is_current)
 
@@ -235,8 +236,10 @@ def _normalized(line: str) -> str:
 
 
 def caption(remarks: list[Exchange]) -> str:
-    """Lines `# …` as one text."""
-    return " ".join(line.lstrip("#").strip() for each in remarks for line in each.expected).strip()
+    """Lines `# …` as one text. In a script of 0.5.0, each item of a list starts a line."""
+    lines = [line.lstrip("#").strip() for each in remarks for line in each.expected]
+    before_item = "\n" if remarks[0].is_current else " "
+    return "".join((before_item if LIST_ITEM.match(line) else " ") + line for line in lines).strip()
 
 
 def _options(place: str, header: Exchange) -> dict[str, str]:
