@@ -37,6 +37,7 @@ class Cards:
         self.by_address: dict[Address, Card] = {}
         self.addresses: dict[str, Address] = {}
         self.named_fields: dict[str, list[str]] = {}
+        self._stacks: dict[str, list[Address]] = {}
         self._statuses = Statuses(view)
 
     def __getitem__(self, card_id: str) -> Card:
@@ -86,6 +87,14 @@ class Cards:
             for row in rows
         ]
 
+    def for_all_pods(self, card_id: str, row: Row) -> Row:
+        """Return a row that is true of the whole stack. It lists strings that differ, and omits other such values."""
+        values = [value for pod in self._stacks.get(card_id, ()) for _, value in values_at(self.objects[pod], row.path)]
+        if all(each == values[0] for each in values):
+            return row
+        listed = ",".join(sorted({each for each in values if isinstance(each, str)}))
+        return replace(row, value=shortened(listed), note="" if listed else tr("varies by Pod"))
+
     def stack_pods(self, references: Sequence[Reference], separate: Collection[str]) -> None:
         """Give all Pods their cards. Those whose path is in `separate` get their own."""
         traits = _traits(references)
@@ -114,6 +123,7 @@ class Cards:
                 self._add_stack(f"{card_id}/rest", rest)
             return
         card = self._add(pods[0], card_id)
+        self._stacks[card_id] = pods
         card.count, card.subjects = len(pods), [subject_of(pod) for pod in pods]
         self.by_address.update(dict.fromkeys(pods, card))
         kind, _, name = workload_of(self.objects[pods[0]]).split("/", 2)

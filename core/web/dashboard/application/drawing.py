@@ -89,6 +89,8 @@ class Graph:
         kept = [row for row in rows if row in first]
         if is_pod and kept:
             pod = self.source.objects[self.source.addresses[card_id]]
+            shared = linked - {"spec.affinity.nodeAffinity"}  # a DaemonSet gives each Pod its own
+            kept = [row if row.id in shared or row.tone else self.source.for_all_pods(card_id, row) for row in kept]
             kept = self.source.with_template_paths(pod, with_headings(pod, kept))
         if len(rows) > most:
             kept.append(Row("more", tr("and {count} more", count=len(rows) - most)))

@@ -123,7 +123,7 @@ def field_rows(resource: str, obj: Obj, *, is_open: bool) -> Iterator[Row]:
             yield row
 
 
-def values_at(value: Any, pattern: list[str], path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def values_at(value: Any, pattern: list[str] | Path, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield the path and the value of each field that matches."""
     if not pattern:
         yield path, value
