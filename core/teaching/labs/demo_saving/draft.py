@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 import yaml
 
@@ -10,6 +10,9 @@ from core.lib.language import tr
 from core.lib.releases import CURRENT_RELEASE
 from core.teaching.labs.drills.saving.capture import Capture
 
+ASSIGNMENTS = re.compile(
+    r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|])*+[; ]*)*+"""
+)
 FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|(?<!\$)\{my(?:member|pod|node|ip|port)[a-j]*\}){1,70}(?!\S)")
 
 
@@ -21,6 +24,7 @@ class Scene:
     before: list[str] = field(default_factory=list)
     after: list[str] = field(default_factory=list)
     fallbacks: dict[str, list[str]] = field(default_factory=dict)  # what replaces a command of `before` if it fails
+    placeholders: dict[str, str] = field(default_factory=dict)  # such as LEADER, by the `let` that it can replace
     was_retried: bool = False
     error: str = ""  # the expected output, if the command fails
     omission: str = ""  # why the script does not include the command
@@ -28,8 +32,23 @@ class Scene:
     @property
     def summary(self) -> str:
         """The start of the command, without anything that a caption would interpret."""
-        start = found[0] if (found := FIRST_WORDS.match(self.command)) else ""
+        start = found[0] if (found := FIRST_WORDS.match(ASSIGNMENTS.sub("", self.command, count=1))) else ""
         return start if start == self.command else f"{start} …".lstrip()
+
+
+def join_assignments(scenes: list[Scene]) -> Iterator[Scene]:
+    """Move each line that only sets variables or aliases to the next scene."""
+    before: list[str] = []
+    fallbacks: dict[str, list[str]] = {}
+    for scene in scenes:
+        before += scene.before
+        fallbacks |= scene.fallbacks
+        if scene.omission or not ASSIGNMENTS.fullmatch(scene.command):
+            yield replace(scene, before=before, fallbacks=fallbacks)
+            before, fallbacks = [], {}
+        else:
+            before += [scene.command, *scene.after]
+            fallbacks[scene.command] = [f"{scene.command.rstrip('; ')} || true"]
 
 
 def script_text(start: Capture, scenes: list[Scene], notes: list[str]) -> str:

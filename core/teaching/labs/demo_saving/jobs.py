@@ -20,7 +20,8 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
 from core.simulator.jobs.runner import copy_name
 from core.teaching.labs.attribution import OF_CLIENTS
-from core.teaching.labs.demo_saving.draft import Scene, script_text
+from core.teaching.labs.demo_saving.draft import Scene, join_assignments, script_text
+from core.teaching.labs.demo_saving.names import inline_variables
 from core.teaching.labs.demo_saving.placeholders import Placeholders
 from core.teaching.labs.demo_saving.scenes import add_names_and_waits, steps_of
 from core.teaching.labs.demos.playback import Playback
@@ -73,10 +74,11 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     start.objects = hide(start.objects)
     for scene in scenes:
         scene.command, *scene.before = hide([scene.command, *scene.before])
-    add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
+    variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
+    scenes = list(join_assignments(scenes))
     repeated = None
     while repeated is None:
-        repeated = _play(start, scenes)
+        repeated = _play(start, scenes, variables)
     missing = hide([key.removeprefix("/registry/") for key in (*custom, *_changes(cluster, steps[0].time) - repeated)])
     return script_text(start, scenes, [tr("a change to {object} that no scene repeats", object=key) for key in missing])
 
@@ -99,7 +101,7 @@ def _parsed(start: Capture, scenes: list[Scene]) -> Script:
         return read_script(path, is_strict=True)
 
 
-def _play(start: Capture, scenes: list[Scene]) -> Counter[str] | None:
+def _play(start: Capture, scenes: list[Scene], variables: dict[str, str]) -> Counter[str] | None:
     """Return the script's changes, or None if a scene had to be corrected."""
     included, has_failed = _included(scenes), False
     with VirtualDemo(_parsed(start, scenes)) as demo:
@@ -114,16 +116,19 @@ def _play(start: Capture, scenes: list[Scene]) -> Counter[str] | None:
             if not has_failed:  # otherwise, the corrected script may fit
                 _shorten(scenes, demo.playback.row.act)
             return None
+        if has_failed:
+            return None
+        inline_variables(scenes, variables, demo.playback.row.known)
         demo.driver.save()
-        return None if has_failed else _changes(demo.driver.cluster, began)
+        return _changes(demo.driver.cluster, began)
 
 
 def _correct(scene: Scene, scenes: list[Scene], play: Playback) -> None:
     """Make the script expect the error, or remove the command that has failed."""
     failed = play.action.typed if play.action else ""
     if owner := next((each for each in scenes if failed in each.before), None):
-        owner.before.remove(failed)
-        owner.before += owner.fallbacks.get(failed, ())
+        index = owner.before.index(failed)
+        owner.before[index : index + 1] = owner.fallbacks.get(failed, ())
     elif TYPO.search(play.row.problem):
         scene.omission = tr("it has a typo, or needs a program or file that the script lacks")
     elif not scene.error and (status := EXITED.search(play.row.problem)):

@@ -48,13 +48,14 @@ def steps_of(cluster: Cluster, commands: list[UserCommand]) -> list[Step]:
     return [step._replace(time=max(since, step.time - INSTANT)) for step in sorted(steps, key=lambda step: step.seq)]
 
 
-def add_names_and_waits(cluster: Cluster, steps: list[Step]) -> None:
-    """Make the scenes repeatable on another cluster."""
+def add_names_and_waits(cluster: Cluster, steps: list[Step]) -> dict[str, str]:
+    """Make the scenes repeatable on another cluster, and return the variable of each name."""
     included = [step for step in steps if not step.scene.omission]
     variables: dict[str, str] = {}
     for step, end in zip(included, [*(each.time for each in included[1:]), inf], strict=False):
         replace_names(step.scene, ClusterView.at(cluster, step.time), variables)
         step.scene.after = _wait(cluster, step.time, end)
+    return variables
 
 
 def _fault(cluster: Cluster, entry: JournalEntry) -> str:

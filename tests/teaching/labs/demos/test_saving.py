@@ -101,7 +101,7 @@ def test_messy_session_plays_again(client, tmp_path):
     for text in ('pods "none" not found', '" deleted', "Welcome to nginx"):
         assert text in "".join(outputs)
     assert sorted(row.split()[2] for row in outputs[-1].splitlines()[1:]) == ["Running", "Terminating"]
-    assert "roles[m] == 'leader')[0]\n> kill {mymember}" in response.text
+    assert "\n> kill LEADER\n" in response.text
     assert [each.partition(":")[0] for each in omissions(response)] == [
         *("kubctl get pods", "kubectl get pdos", "helm version", "vi settings.yaml", "kubectl get pods -w"),
         "a change to configmaps/default/outside that no scene repeats",
@@ -259,6 +259,25 @@ def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
     script = context.run(jobs.run_job, take(world.cluster), [], list(UserCommand.objects.all()), "en")
     assert b"> echo first" in script
     assert "kubectl run last …: the demo would be too long" in script.decode()
+
+
+@pytest.mark.long
+def test_script_has_no_needless_variable_or_scene(client, tmp_path):
+    world = World(members=3, workers=2)
+    kubectl(world, "create deployment web --image=nginx:1.27 --replicas=2")
+    wait(world, 20)
+    pod = world.all("pods", "default")[1]["metadata"]["name"]
+    logged(world, "A=$(echo a; false)", "export B='b c'", "C=1 echo $A $B worker-2 worker-1", f"kubectl get pod {pod}")
+    leader = etcd_status(world.cluster)["leader"]
+    for verb in ("kill", "restart"):
+        wait(world, 5)
+        act(world.cluster, verb, leader, now=world.clock.now)
+    response = save(client, world)
+    assert re.findall("# Run `(.*)`", response.text) == [
+        *("echo $A $B worker-2 worker-1 …", "kubectl get pod A-POD", "kill LEADER", "restart A-DEAD-MEMBER")
+    ]
+    assert "> let" not in response.text
+    assert "a b c worker-2 worker-1" in dict(played(response, tmp_path)).values()
 
 
 def test_log_has_the_files_that_a_command_reads(monkeypatch):
