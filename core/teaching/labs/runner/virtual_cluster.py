@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.errors import ApiError
@@ -31,10 +31,8 @@ from core.teaching.labs.runner.cluster_driver import ClusterDriver
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script
 from core.terminal.kubectl.manifest.resources import row_of
+from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
-
-if TYPE_CHECKING:
-    from core.terminal.workstation.virtual_shell import VirtualShell
 
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z, the virtual time at which checks start a cluster
 POLL = 2.0  # virtual seconds between two tries of an action that waits
@@ -55,7 +53,7 @@ class VirtualCluster(Runner, ClusterDriver):
         ClusterDriver.__init__(self, cluster)
         Runner.__init__(self, cluster, now, is_watched=is_watched)
         self.transcript: list[str] = []
-        self.create_shell: Callable[..., VirtualShell] | None = None  # in place of VirtualShell
+        self.create_shell: Callable[..., ScriptShell] | None = None  # in place of VirtualShell
         self._resources = ExitStack()
 
     @classmethod
@@ -100,7 +98,7 @@ class VirtualCluster(Runner, ClusterDriver):
         self.run(0)
         return result
 
-    def _create_workstation(self) -> "VirtualShell":
+    def _create_workstation(self) -> ScriptShell:
         from core.terminal.workstation.virtual_shell import VirtualShell  # its kubectl would delay the start
 
         return (self.create_shell or VirtualShell)(self.driver, self.clock)
