@@ -29,7 +29,7 @@ from core.teaching.labs.runner.actions import (
 from core.teaching.labs.runner.beginning import Beginning
 from core.teaching.labs.runner.cluster_driver import ClusterDriver
 from core.teaching.labs.runner.scenario import Exchange
-from core.teaching.labs.runner.script import Script
+from core.teaching.labs.runner.script import Script, is_action
 from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.script_shell import ScriptShell
 from core.terminal.workstation.shell_result import ShellResult
@@ -133,7 +133,8 @@ class VirtualCluster(Runner, ClusterDriver):
             except ActionFailed as error:
                 return ShellResult(str(error), 1)
             else:
-                self.run(0)
+                if exchange.is_current or words is WORDS or is_action(exchange.command):
+                    self.run(0)  # in a released solution, this would change the generated names
                 return result
 
 
