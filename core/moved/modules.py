@@ -338,6 +338,8 @@ MOVED = {
     "teaching.labs.shelf": "teaching.labs.loading.registry",
     "teaching.labs.sieves": "teaching.labs.query_filters",
     "teaching.labs.sitting": "teaching.labs.runs.lab_run",
+    "teaching.labs.solutions.placeholders": "teaching.labs.runner.placeholders",
+    "teaching.labs.solutions.terminal": "terminal.workstation.virtual_shell",
     "teaching.labs.step": "teaching.labs.model.step",
     "teaching.labs.step_state": "teaching.labs.pages.step_state",
     "teaching.labs.submissions": "teaching.labs.runs.submissions",

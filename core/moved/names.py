@@ -756,6 +756,7 @@ RENAMED = {
     "terminal.kubectl.manifest.merging": {"Clash": "MergeConflict"},
     "terminal.kubectl.manifest.positions": {"Spot": "Position", "spots": "positions_of"},
     "terminal.kubectl.target": {"called": "kind_name"},
+    "terminal.workstation.virtual_shell": {"Terminal": "VirtualShell"},
     "web.common.access.rights": {"Act": "Permission"},
     "web.common.access.staff": {"student_with": "work_with"},
     "web.common.access.student_sessions": {"students_of": "works_of"},
