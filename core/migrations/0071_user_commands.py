@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
                 ("time", models.FloatField(help_text="virtual seconds")),
-                ("seq", models.BigIntegerField(help_text="number of the newest journal entry")),
+                ("seq", models.BigIntegerField(help_text="last journal entry before the command")),
                 ("text", models.TextField()),
                 ("directory", models.TextField(help_text="the working directory")),
                 (

@@ -26,7 +26,7 @@ class UserCommand(models.Model):
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
     home = models.ForeignKey("Home", on_delete=models.CASCADE, related_name="+")
     time = models.FloatField(help_text="virtual seconds")
-    seq = models.BigIntegerField(help_text="number of the newest journal entry")
+    seq = models.BigIntegerField(help_text="last journal entry before the command")
     text = models.TextField()
     directory = models.TextField(help_text="the working directory")
     files = JSONField(default=dict, help_text="the home files that it names: path → text, or null if it is not stored")
