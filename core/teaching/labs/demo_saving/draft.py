@@ -11,7 +11,7 @@ from core.lib.releases import CURRENT_RELEASE
 from core.teaching.labs.drills.saving.capture import Capture
 
 ASSIGNMENTS = re.compile(
-    r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|])*+[; ]*)*+"""
+    r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|]|(?!))*+[; ]*|(?!))*+"""
 )
 FIRST_WORDS = re.compile(r"(?:[\w./,:|;'~$%& -]|(?<!\$)\{my(?:member|pod|node|ip|port)[a-j]*\}){1,70}(?!\S)")
 
