@@ -21,6 +21,7 @@ from core.teaching.labs.runner.actions import (
     ActionContext,
     ActionFailed,
     ActionPending,
+    NotEnded,
     Words,
     filled,
     read_action,
@@ -131,6 +132,8 @@ class VirtualCluster(Runner, ClusterDriver):
                 self.run(float(action.argument[:-1]) if action.word == "run" else POLL)
                 context.waited = round(self.now() - began, 3)
             except ActionFailed as error:
+                if isinstance(error, NotEnded) and not exchange.is_current:
+                    return error.result
                 return ShellResult(str(error), 1)
             else:
                 if exchange.is_current or words is WORDS or is_action(exchange.command):
