@@ -43,16 +43,16 @@ function press(action) {
 }
 
 /** Do something, or only look (`follow`); the answer is the caption as it is then. */
-async function ask(deed) {
+async function ask(action) {
   const caption = box.querySelector('.say').textContent;
   clearTimeout(timer);
   timer = 0;
   isAsking = true;
   isStale = false;
   box.setAttribute('aria-busy', 'true');
-  const body = new URLSearchParams({ act: deed === 'jump' ? target : box.querySelector('[data-act]').dataset.act });
+  const body = new URLSearchParams({ act: action === 'jump' ? target : box.querySelector('[data-act]').dataset.act });
   try {
-    const answer = await fetch(new URL(deed, new URL(box.dataset.do, location)), { method: 'POST', body, headers: { 'X-CSRFToken': token() } });
+    const answer = await fetch(new URL(action, new URL(box.dataset.do, location)), { method: 'POST', body, headers: { 'X-CSRFToken': token() } });
     if (answer.ok) await show(await answer.text());
     else say(tr('Nothing was changed. Reload this page and try again.'), 'bad');
   } catch {
@@ -130,11 +130,11 @@ document.addEventListener('pointerdown', () => (hasTabbed = false), true);
 /** Before anybody else hears of the key. */
 document.addEventListener('keydown', (event) => {
   hasTabbed ||= event.key === 'Tab';
-  const deed = KEYS[event.key];
-  if (!deed || event.ctrlKey || event.metaKey || event.altKey || isKeyTaken(event)) return;
+  const action = KEYS[event.key];
+  if (!action || event.ctrlKey || event.metaKey || event.altKey || isKeyTaken(event)) return;
   event.preventDefault();
   event.stopPropagation();
-  if (!event.repeat) press(deed);
+  if (!event.repeat) press(action);
 }, true);
 
 box.addEventListener('click', (event) => {
