@@ -4,6 +4,10 @@ import time
 
 from django.utils.html import strip_tags
 
+from core.teaching.labs.demos.virtual import POLL
+
+SCENE_SECONDS = 200
+
 
 def present(browser, name, scenes):
     """Yield the text of each scene that fails, warns, or reports a detour."""
@@ -18,8 +22,10 @@ def present(browser, name, scenes):
 
     for scene in range(scenes):
         caption = post("on", scene - 1) if scene else post("follow", 0)
+        deadline = time.monotonic() + SCENE_SECONDS
         while "data-waits" in caption or '"holding"' in caption:
-            time.sleep(0.4)
+            assert time.monotonic() < deadline, f"scene {scene + 1} does not end: {strip_tags(caption)}"
+            time.sleep(POLL)
             caption = post("follow", scene)
         if f'data-act="{scene}"' not in caption or "typed bad" in caption or "scene-status" in caption:
             yield " ".join(strip_tags(caption).split())
