@@ -7,6 +7,7 @@ separate the scenes. To add a demo, add a text file to `core/teaching/catalog/de
     commands                    the commands that only demos have
     run_state, views            the progress of a demo, and its page
     scenes, shell_state         running the lines of a scene
+    touched, presentation       what a scene draws
     playback, detours           the presenter's moves and changes
     live                        all that on a live cluster
     jobs, export_view           checks and exports, for commands and for the Demos page
