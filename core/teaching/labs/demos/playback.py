@@ -123,8 +123,11 @@ class Playback(ScenePlayer):
             if not self._restore(self.row.act):
                 self._move(problem=NOT_KEPT)
         if request := self.row.request:
+            before = self._checkpoint_ids()
             self._make_move(request)
             self._end_request(request)
+            with turn():  # those of replayed scenes would otherwise displace the detours
+                self.row.cluster.checkpoints.filter(pk__in=before - self._checkpoint_ids()).delete()
         if self.is_held and not self.pauses:
             self._resume(self.row.act + 1)
             self._note(held=None)
@@ -133,6 +136,10 @@ class Playback(ScenePlayer):
             end = self._save()
             if not self.can_return:
                 self._note(end=end)
+
+    def _checkpoint_ids(self) -> set[int]:
+        states = (state for record in self.row.acts.values() for state in (record, record.get("end", {})))
+        return {state["kept"] for state in states if "kept" in state}
 
     def _next(self) -> bool:
         self._notice_detour()

@@ -273,3 +273,14 @@ def test_terminal_has_the_variables_and_the_namespace_of_the_scene():
         assert terminal.run(line).out == "two\nblog\n"
         DemoRun.objects.update(act=0)
         assert terminal.run(line).out == "one\n"
+
+
+def test_replays_leave_no_checkpoints_that_would_displace_a_detour():
+    play, _ = begin()
+    counts = set()
+    for _ in range(3):
+        go_on(play)
+        play.jump(3)
+        play.jump(0)
+        counts.add(SavedCheckpoint.objects.filter(why=SavedCheckpoint.Why.ASKED).count())
+    assert len(counts) == 1
