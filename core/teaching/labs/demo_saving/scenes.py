@@ -16,11 +16,11 @@ from core.teaching.labs.demo_saving.draft import Scene
 from core.teaching.labs.demo_saving.names import replace_names
 from core.teaching.labs.demos.commands import DEMO_WORDS
 from core.teaching.labs.runner.actions import PATH, PATH_MAX
+from core.teaching.labs.runner.scenario import HERE_DOCUMENT
 from core.terminal.workstation.image import HOME
 
 WAIT_MIN, WAIT_MAX = 30, 600  # cluster seconds; a scene waits for less by itself
 ON_NODE = re.compile(r"([\w.-]+)# (.*)", re.DOTALL)
-HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? *["']?(\w+)""")
 NAVIGATION = re.compile(r"|#.*|clear|exit|logout|history|PS1=.*|ssh \S+|sudo (-i|su( -)?)|cd( [^;&|]*)?")
 INTERACTIVE = re.compile(
     r"(^|[;&|] *)(sudo )?(vim?|nano|less|more|watch|top|fg|(ba)?sh$|while (true|:)|ping (?!.*-c))\b"
