@@ -55,6 +55,9 @@ class LessonReader:
             step = self.step_classes.get(kind, KINDS[kind]).read(fields, body.strip())
             in_hints = (problem for hint in step.hints for _, problem in self._check_text(hint))
             problems += (BadLab(LESSON, step.line_of("hints"), problem) for problem in in_hints)
+            problems += (
+                BadLab(LESSON, step.line_of("result"), problem) for _, problem in self._check_text(step.result)
+            )
         if self.is_strict:
             self.problems += problems
         if step is None or (problems and not self.is_strict):

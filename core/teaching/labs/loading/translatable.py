@@ -22,7 +22,7 @@ from core.teaching.labs.worlds.world import Want, World
 SAID: dict[type, tuple[str, ...]] = {
     Lab: ("title", "about", "concepts", "misconceptions", "steps"),
     Misconception: ("belief",),
-    Step: ("title", "text", "hints"),
+    Step: ("title", "text", "hints", "result"),
     **dict.fromkeys((Predict, Observe, Arrange), ("question",)),
     Question: ("ask", "answer", "misled"),
     Choice: ("choices",),

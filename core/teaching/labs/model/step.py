@@ -82,6 +82,7 @@ class Step(ABC):
 
     id      the key of everything that is stored about the step; the title, unless the lesson sets one
     text    the instructions, in Markdown
+    result  what the student should have seen, in Markdown; it appears when the step is passed
     hints   revealed one at a time, on request
     fog     components that are hidden until the step is passed; `kubelet` means that of every node
     points  what a pass earns
@@ -97,6 +98,7 @@ class Step(ABC):
     id: str
     title: str
     text: str
+    result: str = ""
     hints: tuple[str, ...] = ()
     fog: tuple[str, ...] = ()
     presentation: Presentation = field(default_factory=Presentation)
@@ -117,6 +119,7 @@ class Step(ABC):
             id=step_id,
             title=title,
             text=text,
+            result=fields.take("result", str, "").strip(),
             hints=fields.texts("hints", []),
             fog=fields.texts("fog", []),
             presentation=Presentation.read(fields),

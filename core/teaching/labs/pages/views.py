@@ -281,6 +281,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "place": session.run.step,
         "step": session.step,
         "text": html(lesson_text(session.lab, session.step.text), pictures),
+        "result": html(lesson_text(session.lab, session.step.result), pictures) if record.passed is not None else "",
         "hidden_controls": _hidden_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
         "measurements": state.measurements,
