@@ -1,10 +1,12 @@
 """Joins the solution player to a `World`, so that a test can mix the commands of a solution with those of scenarios."""
 
+from core.lib.releases import is_at_least
 from core.models import Cluster
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.runner.placeholders import named, seen_in
 from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.runner.script import ONE_LANGUAGE
 from core.teaching.labs.runs.submissions import create_submission
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
 from core.terminal.kubectl.manifest.resources import row_of
@@ -42,7 +44,8 @@ def execute(desk, words, given):
     if words[0] == "begin":
         return begin(desk, [], "")
     if words[0] in (*WORDS, "kubectl"):
-        return desk.player.execute(Exchange(1, " ".join(words), given.splitlines(), [])).output
+        is_current = is_at_least(desk.lab.release, ONE_LANGUAGE)
+        return desk.player.execute(Exchange(1, " ".join(words), given.splitlines(), [], is_current)).output
     return commands.execute(desk, named(words, desk.look), given)
 
 
