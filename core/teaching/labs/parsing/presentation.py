@@ -10,6 +10,7 @@ from core.teaching.labs.parsing.fields import Fields
 from core.web.dashboard.parts.names import parts_problem
 
 LAYOUTS = ("diagram", "terminal", "editor", "ticket")
+EDITORS = ("nano",)
 LEVELS = ("overview", "components", "internals", "application", "objects", "traffic", "connections", "permissions")
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
@@ -28,6 +29,8 @@ class Presentation:
     highlight: tuple[str, ...] = ()
     parts: tuple[str, ...] = ()
     focus: tuple[str, ...] = ()
+    editor: str = ""
+    edit_at: str = ""
 
     @classmethod
     def read(cls, fields: Fields) -> Self:
@@ -38,6 +41,8 @@ class Presentation:
             _subjects(fields, "highlight"),
             _parts(fields),
             _subjects(fields, "focus"),
+            _choice(fields, "editor", EDITORS),
+            fields.take("edit_at", str, "").strip(),
         )
 
     def with_defaults(self, lab: Self) -> Self:
@@ -48,6 +53,8 @@ class Presentation:
             self.highlight or lab.highlight,
             self.parts or lab.parts,
             self.focus or lab.focus,
+            self.editor or lab.editor,
+            self.edit_at or lab.edit_at,
         )
 
     def with_default_focus(self, text: str) -> Self:
