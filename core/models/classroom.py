@@ -109,6 +109,9 @@ class Assignment(models.Model):
     )
     debriefs_open = models.FloatField(null=True, help_text="wall-clock seconds; if null, `holds_debriefs` decides")
     holds_debriefs = models.BooleanField(default=False, help_text="without a date, its debriefs stay closed")
+    refuses_preparation = models.BooleanField(
+        default=False, help_text="students cannot have a lab's steps done for them"
+    )
     requires_campus_login = models.BooleanField(default=False, help_text="a word does not open this exam")
     is_open_book = models.BooleanField(
         null=True, default=False, help_text="an exam leaves other work open; null for an earlier exam, which does too"

@@ -45,6 +45,8 @@ class Record:
     awarded  of a written answer: the points from an instructor
     setup    the journal position at which the step's set-up ended; None if the cluster does not have the set-up
     setup_error  why the last set-up failed
+    is_supplied   the solution has done the step, or its answer was revealed, so it cannot be passed now
+    was_supplied  it has ever been supplied
     """
 
     began: Mark
@@ -81,6 +83,8 @@ class Record:
     answers: list[list[Any]] = field(default_factory=list)
     gains: list[list[float]] = field(default_factory=list)
     check: dict[str, Any] = field(default_factory=dict)
+    is_supplied: bool = False
+    was_supplied: bool = False
 
 
 def record_of(kept: dict[str, Any]) -> Record:

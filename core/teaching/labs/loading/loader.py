@@ -130,6 +130,7 @@ def _read_files(
         pictures=reader.pictures,
         release=release,
         controls=read_controls(card, default=() if kind_of(steps) == kinds.LAB.name else CONTROLS),
+        prepares=card.take("prepare", bool, False),
         requires=read_requirements(card),
     )
     problems += _unknown_parts(card, lab)

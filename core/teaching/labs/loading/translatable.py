@@ -22,7 +22,7 @@ from core.teaching.labs.worlds.world import Want, World
 SAID: dict[type, tuple[str, ...]] = {
     Lab: ("title", "about", "concepts", "misconceptions", "steps"),
     Misconception: ("belief",),
-    Step: ("title", "text", "hints", "result"),
+    Step: ("title", "text", "hints", "result", "if_skipped"),
     **dict.fromkeys((Predict, Observe, Arrange), ("question",)),
     Question: ("ask", "answer", "misled"),
     Choice: ("choices",),

@@ -38,6 +38,7 @@ class Lab:
     kind       the name of its kind in `core.teaching.labs.kinds`
     modified   the modification times of its files, if it comes from the catalog
     release    the release that it was written for, if `lab.yaml` names one
+    prepares   whether its steps can be prepared from `solution.txt`
     requires   the optional programs of the server that the student needs
     """
 
@@ -60,6 +61,7 @@ class Lab:
     release: str = ""
     controls: tuple[str, ...] = CONTROLS
     requires: tuple[str, ...] = ()
+    prepares: bool = False
 
     @property
     def installation_advice(self) -> str:

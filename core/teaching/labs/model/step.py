@@ -87,6 +87,7 @@ class Step(ABC):
     fog     components that are hidden until the step is passed; `kubelet` means that of every node
     points  what a pass earns
     setup   changes the cluster before the step opens
+    if_skipped  what stays missing if the student skips the step
     lines   the line of each field in `lesson.md`, for error messages
     """
 
@@ -99,6 +100,7 @@ class Step(ABC):
     title: str
     text: str
     result: str = ""
+    if_skipped: str = ""
     hints: tuple[str, ...] = ()
     fog: tuple[str, ...] = ()
     presentation: Presentation = field(default_factory=Presentation)
@@ -120,6 +122,7 @@ class Step(ABC):
             title=title,
             text=text,
             result=fields.take("result", str, "").strip(),
+            if_skipped=fields.take("if_skipped", str, "").strip(),
             hints=fields.texts("hints", []),
             fog=fields.texts("fog", []),
             presentation=Presentation.read(fields),
