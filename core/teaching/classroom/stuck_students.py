@@ -15,7 +15,7 @@ from core.lib.language import language
 from core.models import Assignment, Cluster, LabRun
 from core.teaching.classroom import progress
 from core.teaching.classroom.progress import Row, Seat
-from core.teaching.labs.clauses import Must
+from core.teaching.labs.clauses import FileGoal, Must
 from core.teaching.labs.drills.drill_lab import DrillLab
 from core.teaching.labs.drills.goal_list import goal_names
 from core.teaching.labs.drills.steps import Repair
@@ -98,7 +98,7 @@ def _unmet_goal(session: LabSession) -> str:
     if not isinstance(session.step, ActStep):
         return ""
     findings = session.judge().findings
-    rules = {clause.say for clause in session.step.wants if not isinstance(clause, Must)}
+    rules = {clause.say for clause in session.step.wants if not isinstance(clause, Must | FileGoal)}
     unmet = [each for each in findings if each.standing == StepStatus.WRONG]
     unmet += [each for each in findings if each.standing == StepStatus.OPEN and each.say not in rules]
     return session.lab.translations.say(unmet[0].say) if unmet else ""

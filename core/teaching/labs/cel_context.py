@@ -3,7 +3,7 @@
 Only the variables that an expression names are read, because goals are checked after every change and journals get long.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from operator import attrgetter
 from sys import maxsize
@@ -18,6 +18,7 @@ from core.analysis.readmodel.packets import read as send
 from core.journal.reading import after, of_kinds
 from core.kubernetes.runtime.records import Drained
 from core.lib.kube.resources import CHATTER
+from core.linux.kernel.inodes import Tree
 from core.linux.network.topology import WalkResult
 from core.models import KernelTable, Revision
 from core.models.prepared import prepared
@@ -57,6 +58,9 @@ class CelContext:
     draw          which fault of a diagnose step this is, from 0
     inputs        collects what the expressions read
     checked       what the last check found for each command goal, as in `Record.reasons`; None if it passed the step
+    is_passed     whether the record has a pass, which stands for the files and references that the history lacks
+    home_files    reads the student's home directory
+    namespace     limits `objects` and `history` for an expression that names no namespace
     """
 
     view: ClusterView
@@ -68,6 +72,9 @@ class CelContext:
     draw: int = 0
     inputs: Inputs = field(default_factory=Inputs)
     checked: Mapping[str, list[Any]] | None = field(default_factory=dict)
+    is_passed: bool = False
+    home_files: Callable[[], Tree] = dict
+    namespace: str = ""
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""
@@ -108,7 +115,18 @@ class CelContext:
 
     def read_objects(self, expression: Expression) -> dict[str, Any]:
         """Return the objects of the resources that the expression names."""
-        return {name: self.teacher.objects(self.view, stored_name(name)) for name in expression.resources}
+        return {
+            name: [
+                obj
+                for obj in self.teacher.objects(self.view, stored_name(name))
+                if self._is_in_scope(obj["metadata"], expression)
+            ]
+            for name in expression.resources
+        }
+
+    def _is_in_scope(self, metadata: Mapping[str, Any], expression: Expression) -> bool:
+        is_limited = self.namespace and expression.takes_namespace
+        return not is_limited or metadata.get("namespace", "") in ("", self.namespace)
 
     def read_history(self, expression: Expression) -> list[dict[str, Any]]:
         """Return the writes that the expression needs."""
@@ -132,6 +150,7 @@ class CelContext:
                 "object": orjson.loads(row.value or last.get(row.prev_revision) or "{}"),
             }
             for row in rows
+            if self._is_in_scope(_named(row), expression)
         ]
 
     def read_journal(self, expression: Expression) -> list[dict[str, Any]]:

@@ -1,17 +1,25 @@
 """The goals of a step: conditions that must become true, and things that must never happen."""
 
+import posixpath
 import re
 from dataclasses import dataclass, replace
 from typing import Self
 
+from core.lib.language import noted
+from core.linux.kernel.encoding import from_text, to_bytes, to_text
+from core.linux.kernel.inodes import FILE
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import observation
+from core.teaching.labs.observations import observation, quote
 from core.teaching.labs.parsing.fields import Fields
+from core.teaching.labs.spelling import is_misspelling
 
 OUTSIDE = "outside"
 TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
+NO_FILE = noted("The file {verbatim} does not exist.")
+OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
+NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,9 +29,11 @@ class Must:
     say: str
     that: Expression
     unreachable: Expression | None = None
+    namespace: str = ""
 
     def check(self, context: CelContext) -> Finding:
         """Open until it is so; wrong once it is unreachable."""
+        context = replace(context, namespace=self.namespace)
         if _holds(context, self.that):
             return Finding(self.say, StepStatus.PASSED)
         is_lost = self.unreachable is not None and _holds(context, self.unreachable)
@@ -98,14 +108,55 @@ class CheckedGoal(CommandGoal):
         return Finding(self.say, StepStatus.PASSED if is_met else StepStatus.OPEN, output=output)
 
 
-Clause = Must | Never | CheckedGoal
+@dataclass(frozen=True, slots=True)
+class FileGoal:
+    """A file that must exist and contain a text. `path` starts with a slash, which stands for the home directory."""
+
+    say: str
+    path: str
+    contains: str = ""
+
+    @classmethod
+    def read(cls, say: str, fields: Fields) -> Self:
+        """Read `file` and `contains`. Raises BadLab."""
+        path = posixpath.normpath(fields.take("file", str).removeprefix("~/"))
+        if path.partition("/")[0] in ("", ".", "..", "~"):
+            fields.report("'file' must be a path in the home directory, such as web.yaml or ~/site/index.html", "file")
+        return cls(say, f"/{path}", fields.take("contains", str, ""))
+
+    def check(self, context: CelContext) -> Finding:
+        """Read the home directory, unless the step is passed."""
+        if context.is_passed:
+            return Finding(self.say, StepStatus.PASSED)
+        files, name = {path: each for path, each in context.home_files().items() if each.kind == FILE}, f"~{self.path}"
+        if (file := files.get(from_text(self.path))) is None:
+            other = next(filter(self._is_near, map(to_text, sorted(files))), "")
+            reason = (
+                OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")) if other else NO_FILE.format(verbatim=name)
+            )
+            return Finding(self.say, StepStatus.OPEN, reason=reason)
+        if self.contains.encode() not in to_bytes(file.data):
+            return Finding(self.say, StepStatus.OPEN, reason=NO_TEXT.format(name=name, verbatim=self.contains))
+        return Finding(self.say, StepStatus.PASSED)
+
+    def _is_near(self, path: str) -> bool:
+        has_name = posixpath.basename(path) == posixpath.basename(self.path)
+        has_stem = posixpath.splitext(path)[0] == posixpath.splitext(self.path)[0]
+        return has_name or has_stem or is_misspelling(path, self.path)
+
+
+Clause = Must | Never | CheckedGoal | FileGoal
 
 
 def read_clause(fields: Fields, index: int = 0) -> Clause:
-    """`say`, and one of `never`, `run`, `request`, and `that` with an optional `unreachable`. Raises BadLab."""
+    """`say`, and one of `never`, `file`, `run`, `request`, and `that` with an optional `unreachable`. Raises BadLab."""
     say = fields.take("say", str)
     clause: Clause
-    if fields.has("run") or fields.has("request"):
+    if fields.has("file"):
+        if any(map(fields.has, ("that", "never", "run", "request"))):
+            raise fields.wrong("a goal with 'file' cannot have 'that', 'never', 'run' or 'request'")
+        clause = FileGoal.read(say, fields)
+    elif fields.has("run") or fields.has("request"):
         count = sum(map(fields.has, ("that", "never", "run", "request")))
         clause = replace(CheckedGoal.read(say, fields), key=str(index))
         if count > 1 or not (clause.run or clause.request).strip():

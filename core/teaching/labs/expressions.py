@@ -80,6 +80,13 @@ class Expression:
         return frozenset(_resources(self.program.tree))
 
     @cached_property
+    def takes_namespace(self) -> bool:
+        """Whether it reads objects that have a namespace, and says nothing about namespaces itself."""
+        rows = [REGISTRY.get(stored_name(name)) for name in self.resources]
+        is_namespaced = "history" in self.names or any(row is None or row.namespaced for row in rows)
+        return is_namespaced and not re.search(r"\bnamespaces?\b", self.text)
+
+    @cached_property
     def filters(self) -> dict[str, list[QueryFilter]]:
         """The entries of `history` and `journal` that it needs."""
         return {name: filters_of(self.text, name) for name in ("history", "journal")}

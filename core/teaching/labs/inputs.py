@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 
 from core.models import Cluster
+from core.models.homes import homes_with_id
 from core.models.prepared import prepared_cursor
 from core.teaching.labs import attribution
 from core.teaching.labs.expressions import Expression, stored_name
@@ -23,6 +24,7 @@ class Inputs:
     has_actions  whether it matters if a person writes an object or injects a fault
     has_instructor  whether an instructor has acted in the cluster, so that any write by a person matters
     is_volatile  whether something else was read, such as the time, the status or the network
+    home         the id and the revision of the home directory, if it was read
     """
 
     resources: set[str] = field(default_factory=set)
@@ -30,6 +32,7 @@ class Inputs:
     has_actions: bool = False
     has_instructor: bool = False
     is_volatile: bool = False
+    home: tuple[int, int] | None = None
 
     def add(self, expression: Expression) -> None:
         """Record the variables of an expression that is evaluated."""
@@ -43,6 +46,8 @@ class Inputs:
 
     def have_changed(self, cluster: Cluster, revision: int, seq: int) -> bool:
         """Whether an input that is not volatile may have changed between this position and that of the row `cluster`."""
+        if self.home and self.home not in [(each.pk, each.revision) for each in homes_with_id(self.home[0])]:
+            return True
         has_writes, has_entries = cluster.revision != revision, cluster.journal_seq != seq
         writes = [(LATER_WRITE, revision, resource) for resource in self.resources if has_writes]
         entries = [(LATER_ENTRY, seq, kind) for kind in self.kinds if has_entries]

@@ -42,6 +42,11 @@ def learner_files(run: LabRun) -> Tree:
     return {} if home_id is None else _load(home_id).files()
 
 
+def home_revision(run: LabRun) -> tuple[int, int] | None:
+    """Return the id and the revision of the learner's home directory, if it exists."""
+    return Home.objects.filter(pk=_home_of(run) or 0).values_list("pk", "revision").first()
+
+
 def student_files(work: AssignmentWork) -> Tree:
     """Return a student's own home directory as it is now."""
     home_id = existing_home(work)

@@ -30,7 +30,7 @@ from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.records import has_passed
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps.act import ActStep
-from core.terminal.workstation.task_files import encode_files, student_files
+from core.terminal.workstation.task_files import decode_files, encode_files, student_files
 
 Reason = FrozenSubmission.Reason
 
@@ -102,6 +102,7 @@ def _open_goals(submission: FrozenSubmission, lab: Lab, cluster: Cluster) -> Fin
     """Return what the goals find in the steps that were opened but not passed. A lab stores only passes."""
     run = LabRun(cluster=cluster, steps=submission.steps, has_teacher_faults=submission.has_teacher_faults)
     session, findings = LabSession(run, lab, is_read_only=True), {}
+    session.home_files = lambda: decode_files(submission.files)
     for position, step in enumerate(lab.steps):
         if isinstance(step, ActStep) and step.id in run.steps and not has_passed(run.steps[step.id]):
             with suppress(BadExpression):

@@ -20,6 +20,7 @@ from core.lib.releases import is_newer
 from core.simulator.engine.creation.clusters import BadCluster, check_shape
 from core.teaching.labs import kinds
 from core.teaching.labs.loading.format import Format, formats, kind_of
+from core.teaching.labs.loading.goal_scopes import with_goal_scopes
 from core.teaching.labs.loading.images import read_descriptions
 from core.teaching.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
 from core.teaching.labs.loading.releases import read_release, with_leniencies, without_release
@@ -114,6 +115,7 @@ def _read_files(
         return None
     defaults = Presentation.read(card)
     steps = tuple(replace(step, presentation=step.presentation.with_defaults(defaults)) for step in steps)
+    steps = with_goal_scopes(steps, card, release, problems)
     lab = Lab(
         name=lab_name(folder),
         title=card.take("title", str),

@@ -5,7 +5,7 @@ from functools import cache
 
 from core.lib.language import Phrase
 from core.teaching.labs.answer_types import Choice, Number, Order
-from core.teaching.labs.clauses import CheckedGoal, Must, Never
+from core.teaching.labs.clauses import CheckedGoal, FileGoal, Must, Never
 from core.teaching.labs.loading.format import formats
 from core.teaching.labs.model.lab import Lab, Misconception
 from core.teaching.labs.model.step import Step
@@ -33,7 +33,7 @@ SAID: dict[type, tuple[str, ...]] = {
     Build: ("code", "table"),
     Table: ("worlds",),
     World: ("name", "wants"),
-    **dict.fromkeys((Must, Never, CheckedGoal, Want), ("say",)),
+    **dict.fromkeys((Must, Never, CheckedGoal, FileGoal, Want), ("say",)),
 }
 """Class → its fields that are translatable texts, or contain some."""
 

@@ -164,6 +164,16 @@ class Step(ABC):
         """The subjects that fill the Application view. Hints and the set-up add none, because they can name a cause."""
         return self.presentation.with_default_focus(f"{self.text}\n{getattr(self, 'manifest', '')}").focus
 
+    @property
+    def subjects(self) -> tuple[str, ...]:
+        """The focus and the highlights."""
+        return tuple(dict.fromkeys(self.focus + self.presentation.highlight))
+
+    @property
+    def is_puzzle(self) -> bool:
+        """Whether the student has to find a cause that the step hides."""
+        return self.hides_cause or bool(self.fog) or bool(self.setup and self.setup.is_hidden)
+
     def take(self, text: str) -> Any:
         """Parse an answer into the value to store. Raises BadAnswer, also if the step has no question."""
         question: Question | None = getattr(self, "question", None)

@@ -346,7 +346,7 @@ def _triggers(session: LabSession) -> str:
     """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
     inputs = session.inputs
     is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
-    if inputs.is_volatile or session.run.fog or not is_in_feed:
+    if inputs.is_volatile or inputs.home or session.run.fog or not is_in_feed:
         return ANY_CHANGE
     return " ".join(sorted(inputs.resources | inputs.kinds))
 

@@ -8,7 +8,7 @@ Judging sees the whole cluster, including the components that the dashboard hide
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import asdict, replace
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any
 
 from django.db import transaction
@@ -16,6 +16,7 @@ from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, phrase, tr
+from core.linux.kernel.inodes import Tree
 from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
 from core.models.turns import turn
@@ -37,6 +38,7 @@ from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predic
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.steps.broken import broken_result
 from core.teaching.labs.steps.order import Arrange
+from core.terminal.workstation.task_files import home_revision, learner_files
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
@@ -97,6 +99,16 @@ class LabSession:
     def policy(self) -> Policy:
         """The rules of the run's assignment."""
         return policy_of_cluster(self.run.cluster)
+
+    @cached_property
+    def home_files(self) -> Callable[[], Tree]:
+        """Reads the student's home directory. A session that has its own files replaces it."""
+        return self._read_home
+
+    def _read_home(self) -> Tree:
+        self.inputs.home = self.inputs.home or home_revision(self.run)
+        self.inputs.is_volatile |= self.inputs.home is None
+        return learner_files(self.run)
 
     def refresh(self) -> None:
         """Discard the cached view of the cluster."""
@@ -324,6 +336,7 @@ class LabSession:
         first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
         teacher = self.teacher_faults(view)
         context = CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
+        context = replace(context, is_passed=first.passed is not None, home_files=cache(self.home_files))
         return replace(context, checked=first.reasons if first.passed is None else None)
 
     def _begin(self) -> None:

@@ -11,7 +11,7 @@ from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.records import Record, has_passed, record_of
 from core.teaching.labs.steps import Broken, Diagnose, Predict
-from core.teaching.labs.steps.act import command_goals
+from core.teaching.labs.steps.act import command_goals, has_file_goal
 from core.teaching.labs.steps.explain import Explain
 
 
@@ -78,7 +78,7 @@ class Result:
 
     def needs_seal(self, step: Step) -> bool:
         """Return whether only the seal of a submission can vouch for a pass of this step."""
-        return bool(command_goals(step))
+        return bool(command_goals(step)) or has_file_goal(step)
 
     def confirms(self, step: Step, record: Record, seed: int) -> bool | None:
         """Return whether the record alone supports a pass, or None to judge the step again from the history."""

@@ -1,8 +1,9 @@
 """Tells an author why a step is not passed. A student's page does not show the errors of expressions."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
-from core.teaching.labs.clauses import Must
+from core.teaching.labs.clauses import FileGoal, Must
 from core.teaching.labs.expressions import BadExpression, Expression, NotYet
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
@@ -17,6 +18,11 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     if isinstance(step, ActStep):
         expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
         yield from (f"{goal.say} {output}" for goal in command_goals(step) if (output := goal.check(context).output))
+        yield from filter(None, (goal.check(context).reason for goal in step.wants if isinstance(goal, FileGoal)))
+        if reference := step.broken_reference(context):
+            source = "/".join(filter(None, reference.source.address))
+            yield f"{source}: {reference.reason} If the step is meant to end like this, set `broken_references: true`."
+        context = replace(context, namespace=step.namespace)
     elif question:
         expressions = [each for each in (question.when, question.truth) if each]
     for expression in expressions:
@@ -30,5 +36,7 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
             yield f"{subject} gives the answer {value!r}"
         elif value is not True:
             yield f"{subject} is {'false' if value is False else repr(value)}"
+            if context.namespace and expression.takes_namespace:
+                yield f"it sees only the namespace {context.namespace}; the field `namespace` changes that"
             if found := context.explain(expression):
                 yield "{}: found {!r}, expected {!r}".format(*found.mismatch)

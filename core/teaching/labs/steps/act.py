@@ -1,16 +1,21 @@
 """act and make: something to do, by kubectl, by click or by a manifest. What counts is what the cluster then is."""
 
+import re
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
+from core.analysis.references.model import Reference
 from core.lib.language import Quote, phrase
+from core.teaching.labs.broken_references import broken_reference
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import CheckedGoal, Clause, Never, read_clause
+from core.teaching.labs.clauses import CheckedGoal, Clause, FileGoal, Never, read_clause
 from core.teaching.labs.model.step import Finding, Step, StepResult, StepStatus
 from core.teaching.labs.parsing.fields import Fields
 
 PREREQUISITE = phrase("Go back and pass “{title}” first.")
 UNCHECKED = phrase("After you make your changes, select Check my work.")
+BROKEN = phrase("The {kind} {name} has a broken reference: {reason} Fix it, or select Start over.")
+BROKEN_HIDDEN = phrase("An object of this step still has a broken reference.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,6 +24,8 @@ class ActStep(Step):
 
     after  the id of an earlier step that this one undoes. Without that step its goals would hold from the start, so
            they do not count until it is passed
+
+    The loader sets `checks_references` from the lab's release and `broken_references`, and resolves `namespace`.
     """
 
     kind: ClassVar[str] = "act"
@@ -26,6 +33,9 @@ class ActStep(Step):
 
     wants: tuple[Clause, ...]
     after: str = ""
+    namespace: str = ""
+    broken_references: bool = False
+    checks_references: bool = False
 
     @classmethod
     def own(cls, fields: Fields) -> dict[str, Any]:
@@ -37,6 +47,10 @@ class ActStep(Step):
         checked = [(not isinstance(clause, Never), clause.check(context)) for clause in self.wants]
         if self.setup and self.setup.is_hidden:  # the student has to find out what it has changed
             checked = [(is_goal, replace(finding, reason="")) for is_goal, finding in checked]
+        is_met = all(finding.standing == StepStatus.PASSED for _, finding in checked)
+        if is_met and (reference := self.broken_reference(context)):
+            context.inputs.is_volatile = True  # a process can open its port without a write
+            checked.append((True, self.reference_finding(reference, context)))
         if command_goals(self) and context.checked is not None:  # an old result must not complete the step
             checked.append((True, Finding(UNCHECKED, StepStatus.OPEN)))
         is_reached = all(finding.standing == StepStatus.PASSED for is_goal, finding in checked if is_goal)
@@ -48,6 +62,20 @@ class ActStep(Step):
                 for is_goal, finding in checked
             )
         )
+
+    def broken_reference(self, context: CelContext) -> Reference | None:
+        """Return the reference that keeps the step open, if any."""
+        if not self.checks_references or context.is_passed or context.teacher.has_last_change:
+            return None
+        return broken_reference(context.view, self.subjects, self.namespace)
+
+    def reference_finding(self, reference: Reference, context: CelContext) -> Finding:
+        """Describe a broken reference, as far as the step allows."""
+        resource, namespace, name = reference.source.address
+        kind = context.view.registry.by_name[resource].kind
+        name = name if namespace in ("", "default") else f"{namespace}/{name}"
+        text = BROKEN.format(kind=kind, name=name, reason=reference.reason or "")
+        return Finding(BROKEN_HIDDEN if self.is_puzzle else text, StepStatus.OPEN)
 
     def blocked(self, title: str) -> StepResult:
         """Return the verdict while the step that `after` names is not passed. `title` is that step's title."""
@@ -75,6 +103,24 @@ def command_goals(step: Step) -> list[CheckedGoal]:
     return [goal for goal in step.wants if isinstance(goal, CheckedGoal)] if isinstance(step, ActStep) else []
 
 
+def has_file_goal(step: Step) -> bool:
+    """Return whether a goal of a step reads the home directory."""
+    return isinstance(step, ActStep) and any(isinstance(goal, FileGoal) for goal in step.wants)
+
+
+def read_namespace(fields: Fields) -> str:
+    """Read the field `namespace` of a step or a lab, or return "" if it is missing."""
+    is_set, namespace = fields.has("namespace"), fields.take("namespace", str, "")
+    if is_set and not re.fullmatch(r"\*|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", namespace):
+        fields.report("""'namespace' must be the name of a namespace, or "*" for all""", "namespace")
+    return namespace
+
+
 def _goals(fields: Fields) -> dict[str, Any]:
     wants = tuple(read_clause(clause, index) for index, clause in enumerate(fields.inner("wants")))
-    return {"wants": wants, "after": fields.take("after", str, "")}
+    return {
+        "wants": wants,
+        "after": fields.take("after", str, ""),
+        "namespace": read_namespace(fields),
+        "broken_references": fields.take("broken_references", bool, False),
+    }

@@ -1,0 +1,44 @@
+"""Writes and plays lessons of a few steps."""
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.pages import step_state
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.solutions.player import Player, create_cluster
+
+CARD = {"title": "Goals", "about": "Goals.", "minutes": 1, "concepts": ["Pod"], "members": 1, "workers": 1}
+
+
+def task(*goals: str | dict[str, str], **fields: Any) -> dict[str, Any]:
+    wants = [{"say": "Do it."} | ({"that": goal} if isinstance(goal, str) else goal) for goal in goals]
+    return {"kind": "act", "wants": wants, **fields}
+
+
+def write_steps(folder: Path, *steps: dict[str, Any], release: str = "0.5.0", **card: Any) -> Path:
+    (folder / "lab.yaml").write_text(yaml.dump(CARD | card | {"release": release}))
+    heads = (yaml.dump({"title": f"Step {number}", **step}) for number, step in enumerate(steps, 1))
+    (folder / "lesson.md").write_text("".join(f"---\n{head}---\nText.\n\n" for head in heads))
+    return folder
+
+
+@contextmanager
+def played(folder: Path) -> Iterator[Player]:
+    lab = read_lab(folder)
+    with closing(Player(lab, create_cluster(lab))) as player:
+        yield player
+
+
+def shown(player: Player, *commands: str) -> str:
+    """Run the commands, and return the step's status and what the page adds to its goals."""
+    for command in commands:
+        result = player.execute(Exchange(1, command, [], []))
+        assert not result.status, result.output
+    verdict = step_state.judge(player.session).verdict
+    texts = [text for each in verdict.findings for text in (each.say, each.reason) if text not in ("", "Do it.")]
+    return " | ".join([verdict.standing, *texts])
