@@ -1,8 +1,10 @@
 title: ConfigMaps and Secrets
-release: 0.3.0
+release: 0.5.0
 about: Pass settings, files and passwords to a container, and find out when it sees a change.
-minutes: 20
-concepts: [ConfigMap, environment variable, volume, Secret, base64]
+minutes: 25
+prepare: true
+editor: nano
+concepts: [ConfigMap, environment variable, volume, subPath, Secret, base64]
 misconceptions:
   - belief: Changing a ConfigMap updates the environment variables of running containers.
     step: predict-variable
