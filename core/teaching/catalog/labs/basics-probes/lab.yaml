@@ -1,8 +1,10 @@
 title: Probes and resources
-release: 0.3.0
+release: 0.5.0
 about: Let Kubernetes detect a broken container, and control how much CPU and memory a container gets.
-minutes: 20
-concepts: [readiness probe, liveness probe, resource limit, OOMKilled, resource request]
+minutes: 25
+prepare: true
+editor: nano
+concepts: [readiness probe, liveness probe, startup probe, resource limit, OOMKilled, resource request]
 misconceptions:
   - belief: Kubernetes notices by itself when an application returns errors.
     step: predict-broken
