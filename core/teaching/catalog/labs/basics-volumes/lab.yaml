@@ -1,7 +1,9 @@
 title: Volumes
-release: 0.3.0
+release: 0.5.0
 about: Find out which files survive a restart, and give an application storage that outlives its Pod.
-minutes: 20
+minutes: 23
+prepare: true
+editor: nano
 concepts: [volume, emptyDir, PersistentVolumeClaim, PersistentVolume, StorageClass, reclaim policy]
 misconceptions:
   - belief: As with docker restart, a restarted container keeps its files.
