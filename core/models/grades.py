@@ -64,6 +64,7 @@ class ArchivedRun(models.Model):
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
     student = models.ForeignKey(AssignmentWork, null=True, on_delete=models.CASCADE, related_name="archived_runs")
     lab = models.CharField(max_length=63)
+    edition = models.CharField(max_length=48, blank=True, default="", help_text="that of a run outside a class")
     steps = JSONField(default=dict)
     experiments = JSONField(default=list, help_text="the number and the outcome of each run of a game day")
     ended = models.FloatField(default=0, help_text="wall-clock time at which its cluster was deleted")
@@ -86,6 +87,7 @@ class ArchivedRun(models.Model):
                     owner_id=run.cluster.owner_id,
                     student=work,
                     lab=run.lab,
+                    edition="" if work else run.edition,
                     steps=run.steps,
                     experiments=experiments,
                     ended=wall,

@@ -114,7 +114,7 @@ Showing = DemoRun  # a released name
 
 
 class Edition(models.Model):
-    """The files of the exercises that an assignment has pinned."""
+    """The files of the exercises that an assignment or a practice run has pinned."""
 
     name = models.CharField(max_length=32, unique=True, help_text="a hash of the files")
     archive = models.BinaryField(help_text="a zip file with a folder for each exercise")

@@ -10,7 +10,10 @@ from core.lib.releases import COMMITS
 CATALOG = Path(__file__).parent
 
 RELEASED = tuple(COMMITS[name] for name in ("Preview 2", "0.1.0", "0.2.0", "0.3.0"))
-"""The commits, oldest first, whose assignments kept no copy of a built-in exercise. Each also names an edition."""
+"""The commits, oldest first, whose assignments kept no copy of a built-in exercise."""
+
+ARCHIVED = tuple(COMMITS.values())[1:]
+"""The commits of all releases that have exercises, oldest first. Each also names an edition."""
 
 RELEASED_ARCHIVE = CATALOG / "released.tar.xz"
 """Their exercises, as `COMMIT/FOLDER/FILE`. `tests/support/upgrade/released_catalogs.py` builds it."""

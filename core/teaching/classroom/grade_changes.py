@@ -180,6 +180,8 @@ def set_maximum(assignment: Assignment, maximum: float, reason: Reason, *, scale
 def regrade(assignment: Assignment, reason: Reason, *, scales_manual_grades: bool = False) -> None:
     """Move the assignment to the current edition, and compute every score again. Checks of clusters run afterward."""
     with locked(assignment):
+        if why := pinning.regrade_refusal(assignment):
+            raise BadRequest(why)
         edition, scale, maximum = assignment.edition, assignment.scale, assignments.choice_of(assignment).maximum
         earlier = assignments.lab_of(assignment)
         pinning.update(assignment)

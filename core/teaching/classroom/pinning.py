@@ -10,10 +10,11 @@ from django.db.models import Q
 
 from core.lib.kube.leniencies import FIRST_RELEASE, Leniency, leniencies_named
 from core.lib.language import tr
-from core.models import Assignment, FrozenSubmission, LabRun
+from core.models import ArchivedRun, Assignment, FrozenSubmission, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.labs.loading import editions
+from core.teaching.labs.loading.curriculum import ORDER
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import (
     UnknownLab,
@@ -23,6 +24,7 @@ from core.teaching.labs.loading.registry import (
     pinned_folders,
 )
 from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
+from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import activities
 from core.teaching.labs.runs.points import scale_of
 from core.web.common.errors import BadRequest
@@ -61,6 +63,23 @@ def has_earlier_points(assignment: Assignment) -> bool:
     with suppress(UnknownLab):
         return bool(assignment.scale and assignment.scale != scale_of(lab_named(assignment.lab)))
     return False
+
+
+def regrade_refusal(assignment: Assignment) -> str:
+    """Return why the students' work in a built-in lab cannot move to its current edition, or an empty string."""
+    if assignment.lab not in ORDER or not assignment.students.exclude(joined=None).exists():
+        return ""
+    if _outline(lab_named(assignment.lab, edition=assignment.edition)) == _outline(lab_named(assignment.lab)):
+        return ""
+    return tr(
+        "this lab was rewritten after students started it, so the assignment keeps its edition; "
+        "to use the new lab, add another assignment"
+    )
+
+
+def _outline(lab: Lab) -> object:
+    """Return what the records and the cluster of a run depend on."""
+    return lab.beginning.objects, [(step.id, step.kind, step.setup and step.setup.commands) for step in lab.steps]
 
 
 def newest_edition(assignment: Assignment) -> str:
@@ -108,6 +127,6 @@ def pin_missing() -> None:
 
 def delete_unused() -> None:
     """Delete the editions that no assignment, run or frozen submission reads."""
-    tables = (Assignment.objects, LabRun.objects, FrozenSubmission.objects)
+    tables = (Assignment.objects, LabRun.objects, ArchivedRun.objects, FrozenSubmission.objects)
     used = {name for rows in tables for name in rows.order_by().values_list("edition", flat=True).distinct()}
     editions.delete_unused(used, WallClock().wall())

@@ -13,7 +13,7 @@ from tests.support.upgrade.clusters import FIXTURES
 def item_in(kind, file_name):
     with (FIXTURES / file_name).open("rb") as file:
         submission = read_submission(file)
-    run = LabRun(lab=submission.lab.name, steps=submission.steps)
+    run = LabRun(lab=submission.lab.name, steps=submission.steps, edition="4cfee4b9" if kind == "lab" else "")
     return Progress([Attempt(run)]).item(kind, run.lab)
 
 

@@ -5,7 +5,7 @@ import tarfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from core.teaching.catalog import RELEASED, RELEASED_ARCHIVE
+from core.teaching.catalog import ARCHIVED, RELEASED_ARCHIVE
 from tests.support.upgrade.exercises import git, shipped_folders
 
 
@@ -20,7 +20,7 @@ def released_files(commit: str) -> Iterator[tuple[str, bytes]]:
 
 def main() -> None:
     """Similar files are neighbors in the archive, so a further release adds little."""
-    files = {name: content for commit in RELEASED for name, content in released_files(commit)}
+    files = {name: content for commit in ARCHIVED for name, content in released_files(commit)}
     with tarfile.open(RELEASED_ARCHIVE, "w:xz") as archive:
         for name in sorted(files, key=lambda name: name.partition("/")[2]):
             member = tarfile.TarInfo(name)

@@ -11,7 +11,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from core.models import Assignment, Cluster, Course, Edition, FrozenSubmission, LabRun
-from core.teaching.catalog import RELEASED
+from core.teaching.catalog import ARCHIVED
 from core.teaching.classroom import exam_settings, pinning
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.verdict import Check
@@ -170,7 +170,7 @@ def test_a_model_repair_of_the_assigned_release_still_passes():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("commit", "count"), list(zip(RELEASED, (12, 97, 176, 196), strict=True)))
+@pytest.mark.parametrize(("commit", "count"), list(zip(ARCHIVED, (12, 97, 176, 196, 196), strict=True)))
 def test_every_released_exercise_loads(commit, count):
     labs = [lab_named(name, edition=commit) for name in registry.pinned_folders(commit)]
     assert len(labs) == count

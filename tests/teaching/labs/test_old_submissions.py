@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from core.teaching.labs.loading.curriculum import INTERNALS
-from core.teaching.labs.loading.registry import lab_catalog
+from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runs.grading import OTHER_EDITION, grade
 
 FOLDER = Path(__file__).parent / "submissions" / "6d0b96d3"
@@ -14,10 +14,10 @@ GRADES = yaml.safe_load((FOLDER / "grades.yaml").read_text())
 PREDICTION = {None: "", True: ", right", False: ", wrong"}
 
 
-def test_shipped_steps_keep_their_ids_and_order():
+def test_the_edition_of_earlier_runs_has_their_steps_in_order():
     """Progress, polls and submissions are stored by step id, and a run stores its place as an index."""
     released = {name: list(steps) for name, steps in GRADES.items() if not name.endswith("-skipped")}
-    labs = lab_catalog().labs
+    labs = {name: lab_named(name, edition="4cfee4b9") for name in INTERNALS}
     assert {name: [step.id for step in labs[name].steps] for name in INTERNALS} == released
 
 

@@ -1,4 +1,4 @@
-"""Editions: unchanging copies of exercises, from which an assignment and its runs read.
+"""Editions: unchanging copies of exercises, from which assignments and practice runs of built-in labs read.
 
 An edition is named by a hash of its files and stored in the database, or named by a released commit and shipped in the
 package. A host unpacks it into its data folder on first use. `HASH+COMMIT` names the exercises of both.
@@ -18,7 +18,7 @@ from django.conf import settings
 from core.models import Edition
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
-from core.teaching.catalog import RELEASED, RELEASED_ARCHIVE
+from core.teaching.catalog import ARCHIVED, RELEASED_ARCHIVE
 from core.teaching.labs.loading.format import formats
 from core.teaching.labs.loading.loader import CARD, LESSON
 from core.teaching.labs.parsing.translations import FILES
@@ -84,7 +84,7 @@ def _pack(files: dict[Path, bytes]) -> bytes:
 
 
 def _stored_files(name: str) -> dict[Path, bytes]:
-    if name in RELEASED:
+    if name in ARCHIVED:
         with tarfile.open(RELEASED_ARCHIVE) as released:
             members = ((each.name, released.extractfile(each)) for each in released if each.name.startswith(name))
             return {Path(path).relative_to(name): file.read() for path, file in members if file}

@@ -19,14 +19,15 @@ from django.http import Http404
 
 from core.kubernetes.runtime.descriptions.configmaps import name_in
 from core.lib.language import phrase, tr
+from core.lib.releases import COMMITS
 from core.moved.folders import locate, locations
-from core.teaching.catalog import CATALOG
+from core.teaching.catalog import ARCHIVED, CATALOG, RELEASED
 from core.teaching.labs.kinds import LAB
 from core.teaching.labs.loading.curriculum import ORDER
 from core.teaching.labs.loading.editions import EMPTY_EDITION as EMPTY_EDITION
 from core.teaching.labs.loading.editions import PARTS as PARTS
 from core.teaching.labs.loading.editions import editions_folder as editions_folder
-from core.teaching.labs.loading.editions import files_of, unpack
+from core.teaching.labs.loading.editions import files_of, pin, unpack
 from core.teaching.labs.loading.format import catalog_folder, formats
 from core.teaching.labs.loading.loader import CARD, folder_slug, lab_name, read_lab
 from core.teaching.labs.model.lab import Lab
@@ -146,6 +147,24 @@ def lab_named(name: str, seed: int = 0, edition: str = "") -> Lab:
     raise UnknownLab(
         tr("cannot find the lab {name!r}{why}; available labs: {names}", name=name, why=why, names=", ".join(labs))
     )
+
+
+def practice_edition(name: str) -> str:
+    """Pin a built-in lab, which an upgrade can rewrite. An added lab gets no edition, so its author sees each edit."""
+    return pin(current_folders([name]).values()) if name in ORDER else ""
+
+
+def as_submitted(lab: Lab, digest: str) -> Lab:
+    """Return the version of a built-in lab that grades a submission, which names its `Lab.edition` as `digest`.
+
+    Up to 0.4.0, releases kept the steps and only corrected them, so the labs of 0.4.0 grade all those submissions.
+    """
+    if lab.edition == digest or lab.name not in ORDER:
+        return lab
+    for commit in reversed(ARCHIVED):
+        if lab_named(lab.name, edition=commit).edition == digest:
+            return lab_named(lab.name, edition=COMMITS["0.4.0"] if commit in RELEASED else commit)
+    return lab
 
 
 def is_current(lab: Lab) -> bool:

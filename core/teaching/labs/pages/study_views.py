@@ -33,18 +33,21 @@ def lab_step(request: HtmxHttpRequest, lab: str, step: str) -> HttpResponse:
     if not any((each.lab, each.step) == (lab, step) for each in subjects_of(lab)):
         raise Http404
     item = progress_of(visitor).item(LAB, lab)
-    if item.exercise is None or (found := find_step(item.exercise.steps, step)) is None:
-        raise Http404
-    return render(request, "learn/step.html", _context(item, found, is_homework=_is_homework(visitor, item)))
+    begun = item.attempts[-1].lab if item.can_resume else None
+    for lesson in (begun, item.exercise):
+        if lesson and (found := find_step(lesson.steps, step)):
+            context = _context(item, lesson, found, is_homework=_is_homework(visitor, item))
+            return render(request, "learn/step.html", context)
+    raise Http404
 
 
-def _context(item: Item, step: Step, *, is_homework: bool) -> dict[str, Any]:
-    lab = item.exercise
+def _context(item: Item, lab: Lab, step: Step, *, is_homework: bool) -> dict[str, Any]:
     say, last = lab.translations.say, lab.steps[-1]
     has_summary = isinstance(last, Explain) and last is not step and not is_homework
     texts = [text for each in _with_lead_in(lab, step) for text in _texts(each)]
     return {
         "item": item,
+        "lab": lab,
         "topic": topic_of(lab.name),
         "heading": say(step.heading),
         "number": lab.steps.index(step) + 1,

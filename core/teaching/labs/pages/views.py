@@ -29,7 +29,7 @@ from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.course.topics import topic_of
 from core.teaching.labs.loading.private_uploads import check_visible, visible
-from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named
+from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named, practice_edition
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
 from core.teaching.labs.model.step import Step, StepResult, StepStatus
@@ -109,8 +109,9 @@ def start_lab(lab: Lab) -> LabRun:
     """Start a run outside a class. Raises BadCluster."""
     check_installed(lab.requires)
     seed = 1 + LabRun.objects.filter(lab=lab.name).count()  # so that each run differs
+    edition = practice_edition(lab.name)
     cluster = gallery.begin_with_free_name(lab.beginning, lab.name, seed)
-    return LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab).run
+    return LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab).run
 
 
 @ensure_csrf_cookie

@@ -10,6 +10,8 @@ from django.db.models import Q
 
 from core.models import ArchivedRun, DemoRun, Exam, ExamTask, ExperimentRun, LabRun
 from core.simulator.engine.clock import WallClock
+from core.teaching.labs.loading.registry import UnknownLab, lab_named
+from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.policy import policy_of
 from core.teaching.labs.runs.result import Status
 from core.web.common.access.visitor import Visitor
@@ -35,6 +37,14 @@ class Attempt:
     worked: float = 0
     archived_experiments: Sequence[ExperimentRun] = ()
 
+    @property
+    def lab(self) -> Lab | None:
+        """The exercise in the run's edition, or None if it cannot be read."""
+        try:
+            return lab_named(self.run.lab, edition=self.run.edition)
+        except UnknownLab:
+            return None
+
     def experiments(self) -> list[ExperimentRun]:
         """Return the runs of a game day's experiment."""
         return list(self.run.experiments.all() if self.run.pk else self.archived_experiments)
@@ -44,7 +54,7 @@ def attempts_of(visitor: Visitor) -> Iterator[Attempt]:
     """Yield the archived attempts and then those that have a cluster, each oldest first."""
     for archived in ArchivedRun.objects.filter(_owned_by(visitor)).select_related("student__classroom").order_by("pk"):
         run = archived.as_run()
-        run.edition = archived.student.classroom.edition if archived.student else ""
+        run.edition = archived.student.classroom.edition if archived.student else archived.edition
         yield Attempt(run, "", _last_step_time(archived), archived.experiment_runs())
     clusters = _in_own_cluster(visitor)
     for run in LabRun.objects.filter(clusters, exam_task=None).select_related("cluster").order_by("pk"):

@@ -27,7 +27,7 @@ from core.teaching.labs.runs.submissions import Origin, Submission, read_submiss
 from core.teaching.labs.steps import Predict, Step, Write
 
 LENT = "handed-in"
-OTHER_EDITION = "the lab has changed since this submission; it was graded against the current version"
+OTHER_EDITION = "the lab has changed since this submission; it was graded against a later version"
 NOT_SHOWN = "“{title}” is recorded as passed, but the cluster's history does not confirm it"
 NOT_GRADED = "“{title}” has a written answer that you have not graded; `lab grade --csv` prints it"
 NOT_KEPT = "“{title}” cannot be verified, because the file does not contain its history"

@@ -129,9 +129,10 @@ class Item:
     def first_try(self) -> FirstTry | None:
         """The answers in a lab's earliest finished run. In later runs, the learner knows them."""
         passed = [each for each, status in zip(self.attempts, self._statuses, strict=True) if status == Status.PASSED]
-        if self.kind != LAB or not passed or self.exercise is None:
+        if self.kind != LAB or not passed:
             return None
-        return first_try_of(min(passed, key=lambda attempt: attempt.worked).run, self.exercise)
+        earliest = min(passed, key=lambda attempt: attempt.worked)
+        return first_try_of(earliest.run, lab) if (lab := earliest.lab) else None
 
     @property
     def _rules(self) -> Result:

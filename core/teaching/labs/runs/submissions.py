@@ -20,7 +20,7 @@ from core.simulator.engine.history.clusterfile.type_checks import fits
 from core.simulator.engine.history.credentials import redacted, without_credentials
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
-from core.teaching.labs.loading.registry import UnknownLab, lab_named
+from core.teaching.labs.loading.registry import UnknownLab, as_submitted, lab_named
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.lab_run import LabSession, Record, record_of
 from core.teaching.labs.steps import Step
@@ -88,7 +88,7 @@ def read_submission(file: BinaryIO) -> Submission:
     examine(checkpoint := upgrade_nodes(checkpoint))
     (cluster,) = checkpoint.cluster
     with suppress(UnknownLab):
-        lab = lab_named(lab.name, cluster["seed"])
+        lab = as_submitted(lab_named(lab.name, cluster["seed"]), str(edition))
     known = {step.id: step for step in lab.steps}
     for step_id in steps.keys() & known.keys():
         if not _can_be(known[step_id], steps[step_id], cluster["revision"], cluster["journal_seq"]):
