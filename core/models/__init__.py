@@ -13,6 +13,7 @@
 - `ImageRecord` holds the images that a learner builds.
 - `campus.py` has the logins through OpenID Connect and LTI, and the outbox of scores.
 - `GradeChange` is the history of grades. `ArchivedRun` is the result of a run whose cluster was deleted.
+- `Review` keeps *Continue* from offering the same review twice.
 - `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
@@ -57,7 +58,7 @@ from core.models.faults import (
     wire_of,
 )
 from core.models.fields import adapt_text
-from core.models.grades import ArchivedRun, GradeChange
+from core.models.grades import ArchivedRun, GradeChange, Review
 from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
@@ -137,6 +138,7 @@ __all__ = [
     "ProxyMode",
     "ResilienceRun",
     "ResourceLink",
+    "Review",
     "Revision",
     "RoleState",
     "Sandbox",

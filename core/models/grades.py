@@ -1,10 +1,10 @@
-"""The history of grades, and the results of runs whose clusters were deleted."""
+"""The history of grades, the results of runs whose clusters were deleted, and reviews of mistakes."""
 
 from django.conf import settings
 from django.db import models
 
 from core.lib.language import marked
-from core.models.classroom import Assignment, AssignmentWork, Week
+from core.models.classroom import Assignment, AssignmentWork, Enrollment, Week
 from core.models.fields import JSONField
 from core.models.labs import DemoRun, ExperimentRun, LabRun
 
@@ -101,3 +101,15 @@ class ArchivedRun(models.Model):
     def experiment_runs(self) -> list[ExperimentRun]:
         """Return the runs of a game day, unsaved."""
         return [ExperimentRun(**fields) for fields in self.experiments]
+
+
+class Review(models.Model):
+    """A review that a learner has taken or declined. It belongs to a student, to a user, or else to the local user."""
+
+    owner = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
+    enrollment = models.ForeignKey(Enrollment, null=True, on_delete=models.CASCADE, related_name="reviews")
+    topic = models.CharField(max_length=63, help_text="the topic after which it was offered")
+    subjects = JSONField(default=list, help_text="the subjects or the lab step that it was about")
+
+    def __str__(self) -> str:
+        return f"review after {self.topic}"

@@ -49,6 +49,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "grades_sent_to": grade_recipients(enrollment),
         "votes": votes_of(enrollment),
+        "reviews": list(enrollment.reviews.values("topic", "subjects")),
         "files": files_of_student(enrollment),
     }
 

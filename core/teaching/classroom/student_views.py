@@ -26,6 +26,7 @@ from core.teaching.classroom.retention import kept_until
 from core.teaching.classroom.roster import NotJoined
 from core.teaching.classroom.week_grades import student_url
 from core.teaching.classroom.week_labels import overview_of
+from core.teaching.labs.learn.continue_views import redirect_to_review
 from core.teaching.labs.pages.forms import parse_index
 from core.teaching.labs.runs.policy import policy_of
 from core.web.common.access import student_sessions
@@ -143,6 +144,8 @@ def open_next_assignment(request: HtmxHttpRequest) -> HttpResponse:
     enrollment = _own_assignment(request, after)[1] if after else _enrollment(request)
     if enrollment is None:
         return redirect("join")
+    if (review := redirect_to_review(request)) is not None:
+        return review
     if assignment := next_assignment(work_of(enrollment), after):
         return open_or_wait(request, assignment, enrollment)
     messages.info(request, tr("No other exercise is open right now. This list shows your exams and what opens later."))

@@ -55,6 +55,7 @@ from core.models import (
     Prediction,
     ResilienceRun,
     ResourceLink,
+    Review,
     Revision,
     RoleState,
     Sandbox,
@@ -191,6 +192,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(MODELS)
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
+        - {Review}  # personal data without a page
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
         - {Edition, Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, UserCommand, Vote}

@@ -1,6 +1,7 @@
 """The view behind *Continue*, which starts or resumes an item of the course."""
 
 from http import HTTPStatus
+from random import Random
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
@@ -18,8 +19,13 @@ from core.teaching.labs.course.topics import DEMO, GAME_DAY, LAB
 from core.teaching.labs.demos.views import start_demo
 from core.teaching.labs.drills.starting import set_up_error, start_drill
 from core.teaching.labs.game_days.starting import start_game_day
+from core.teaching.labs.learn.reviews import Offer, close, offer_for
+from core.teaching.labs.pages.lab_references import lesson_text
 from core.teaching.labs.pages.next_item import NextItem
 from core.teaching.labs.pages.views import start_lab
+from core.teaching.labs.parsing.text import html_without_dashboard
+from core.teaching.labs.question import Truth
+from core.teaching.labs.records import Fact
 from core.teaching.labs.runs.progress import Item, progress_of
 from core.teaching.labs.runs.start_lock import start_lock
 from core.web.common.access.rights import Permission
@@ -33,10 +39,12 @@ from core.web.common.security import HtmxHttpRequest
 def continue_course(request: HtmxHttpRequest) -> HttpResponse:
     """Open the item `item`, the one that follows `after`, or else the next one. A GET only shows which that is."""
     visitor = visitor_of(request)
+    if visitor.enrollment is None and Permission.MAKE not in visitor.rights():
+        return refusal(request, visitor)
+    if (review := _review(request)) is not None:
+        return review
     if visitor.enrollment is not None:
         return _to_assignments(request)
-    if Permission.MAKE not in visitor.rights():
-        return refusal(request, visitor)
     if request.method == "GET":
         return _page(request, NextItem(request).item)
     with start_lock("user", visitor.user.pk if visitor.user else 0):  # a second click resumes what the first started
@@ -48,6 +56,45 @@ def continue_course(request: HtmxHttpRequest) -> HttpResponse:
             return _page(request, item, retold(str(error)))
         except JobFailed as error:
             return _page(request, item, set_up_error(item.name, error))
+
+
+def redirect_to_review(request: HtmxHttpRequest) -> HttpResponse | None:
+    """Return a redirect to the offer of a review, if one is due."""
+    return redirect(reverse("learn-continue", query=_position(request))) if offer_for(request) else None
+
+
+def _review(request: HtmxHttpRequest) -> HttpResponse | None:
+    """Show the offer, or store the response to it. Return None to go on to an exercise."""
+    if request.method == "POST" and "review" not in request.POST:
+        return None if "item" in request.POST else redirect_to_review(request)
+    if (offer := offer_for(request)) is None:
+        return None
+    context = {"offer": offer, "position": _position(request), **_question_context(request, offer)}
+    if request.POST.get("review") == offer.key:
+        if "check" not in request.POST:
+            close(offer, visitor_of(request))
+            return None
+        if context.get("fact"):
+            close(offer, visitor_of(request))
+    return render(request, "learn/continue.html", context)
+
+
+def _question_context(request: HtmxHttpRequest, offer: Offer) -> dict[str, object]:
+    if offer.question is None:
+        return {}
+    step, choices, correct = offer.question
+    given = request.POST.get("answer") if request.POST.get("review") == offer.key else None
+    return {
+        "text": html_without_dashboard(lesson_text(offer.mistake.lab, step.text)),
+        "choices": Random(offer.key).sample(list(choices.items()), len(choices)),
+        "fact": Fact(step.question, given, Truth(correct)) if given in choices else None,
+    }
+
+
+def _position(request: HtmxHttpRequest) -> dict[str, str]:
+    """Return the fields that say where Continue leads after the review."""
+    fields = request.POST or request.GET
+    return {name: fields.get(name, "") for name in ("after", "assignment") if name in fields}
 
 
 def _to_assignments(request: HtmxHttpRequest) -> HttpResponse:

@@ -24,6 +24,12 @@ def first_try_of(run: LabRun, lab: Lab) -> FirstTry:
     return FirstTry(sum(results), len(results), sum(record.get("hints", 0) for _, record in reached))
 
 
+def was_wrong(step: Step, record: Mapping[str, Any]) -> bool:
+    """Return whether the learner has answered a question, and was not correct on the first try."""
+    answer = record.get("given" if isinstance(step, Predict) else "first")
+    return answer is not None and _has_known_answer(step, record) and not _was_correct(step, record)
+
+
 def _has_known_answer(step: Step, record: Mapping[str, Any]) -> bool:
     if isinstance(step, Predict):
         return bool(record.get("truth"))
