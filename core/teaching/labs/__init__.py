@@ -18,6 +18,7 @@ They share these parts, each of which imports only those below it:
     authoring/, solutions/  `lab check` and uploads, and playing a `solution.txt`
     runs/, records          a student's run, its points and its grade
     loading/                reading labs from `core/teaching/catalog` and from an instructor's folder
+    advice/                 the reason below an open goal
     command_tester          testing a `run` or `request` goal, with its `random_values` and `home_files`
     steps/, worlds/, code/  the kinds of step, and the test scenarios and the interpreter of coding steps
     model/, question        what a lab consists of

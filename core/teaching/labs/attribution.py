@@ -14,6 +14,7 @@ from django.db.models import Q, QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.hidden_components import is_told
+from core.analysis.readmodel.history import name_of
 from core.journal.actors import TEACHER
 from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, ShellUsed
 from core.journal.reading import Entry, of_kinds
@@ -156,6 +157,19 @@ def has_acted(cluster: Cluster, revision: int, seq: int) -> bool:
     faults = of_kinds(cluster.pk, seq, (Intervened.kind,))
     has_injected = any(entry.event.by != TEACHER for entry in faults)
     return has_injected or bool(_first_student_write(cluster.pk, revision))
+
+
+def changed_by_student(cluster: Cluster, revision: int) -> list[tuple[str, str, str]]:
+    """Return the resource, namespace and name of the objects that the student wrote after `revision`, newest first."""
+    keys = dict.fromkeys(_student_keys(cluster.pk, revision))
+    paths = [(resource, name_of(key, resource).rpartition("/")) for resource, key in keys if key]
+    return [(resource, namespace, name) for resource, (namespace, _, name) in paths]
+
+
+@prepared
+def _student_keys(cluster_id: int, after: int) -> QuerySet[Revision, tuple[str, str]]:
+    writes = _student_writes(cluster_id).filter(revision__gt=after)
+    return writes.order_by("-revision").values_list("resource", "key")[:BATCH]
 
 
 def has_client_write(cluster: Cluster, revision: int) -> bool:

@@ -5,21 +5,15 @@ import re
 from dataclasses import dataclass, replace
 from typing import Self
 
-from core.lib.language import noted
-from core.linux.kernel.encoding import from_text, to_bytes, to_text
+from core.linux.kernel.encoding import from_text, to_bytes
 from core.linux.kernel.inodes import FILE
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression, NotYet
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import observation, quote
 from core.teaching.labs.parsing.fields import Fields
-from core.teaching.labs.spelling import is_misspelling
 
 OUTSIDE = "outside"
 TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
-NO_FILE = noted("The file {verbatim} does not exist.")
-OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
-NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,9 +31,7 @@ class Must:
         if _holds(context, self.that):
             return Finding(self.say, StepStatus.PASSED)
         is_lost = self.unreachable is not None and _holds(context, self.unreachable)
-        found = None if "traffic" in self.that.names else context.explain(self.that)  # it would change every second
-        reason = observation(found, context.list_objects) if found and not found.is_absent else ""
-        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN, reason=reason)
+        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN)
 
 
 def _holds(context: CelContext, expression: Expression) -> bool:
@@ -128,21 +120,9 @@ class FileGoal:
         """Read the home directory, unless the step is passed."""
         if context.is_passed:
             return Finding(self.say, StepStatus.PASSED)
-        files, name = {path: each for path, each in context.home_files().items() if each.kind == FILE}, f"~{self.path}"
-        if (file := files.get(from_text(self.path))) is None:
-            other = next(filter(self._is_near, map(to_text, sorted(files))), "")
-            reason = (
-                OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")) if other else NO_FILE.format(verbatim=name)
-            )
-            return Finding(self.say, StepStatus.OPEN, reason=reason)
-        if self.contains.encode() not in to_bytes(file.data):
-            return Finding(self.say, StepStatus.OPEN, reason=NO_TEXT.format(name=name, verbatim=self.contains))
-        return Finding(self.say, StepStatus.PASSED)
-
-    def _is_near(self, path: str) -> bool:
-        has_name = posixpath.basename(path) == posixpath.basename(self.path)
-        has_stem = posixpath.splitext(path)[0] == posixpath.splitext(self.path)[0]
-        return has_name or has_stem or is_misspelling(path, self.path)
+        file = context.home_files().get(from_text(self.path))
+        is_met = file is not None and file.kind == FILE and self.contains.encode() in to_bytes(file.data)
+        return Finding(self.say, StepStatus.PASSED if is_met else StepStatus.OPEN)
 
 
 Clause = Must | Never | CheckedGoal | FileGoal

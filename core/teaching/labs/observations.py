@@ -41,6 +41,13 @@ def observation(explanation: Explanation, objects: ListObjects) -> str:
         return _setting(obj, path)
     if not path.startswith(".status"):
         return _setting(obj, path) or (pod_status(obj) if obj["kind"] == "Pod" and is_unready(obj) else "")
+    return status_of(obj, objects)
+
+
+def status_of(obj: Obj, objects: ListObjects) -> str:
+    """Return the status of a Pod, the problem of a workload, or the phase of another built-in object, or ""."""
+    if "." in obj.get("apiVersion", ""):
+        return ""
     if obj["kind"] == "Pod":
         return pod_status(obj)
     if obj["kind"] in WORKLOADS:

@@ -1,14 +1,10 @@
-"""An unmet goal gives its author the compared values, and the learner a sentence."""
+"""An unmet goal gives its author the compared values."""
 
 import pytest
 
-from core.analysis.readmodel.cluster_view import ClusterView
-from core.teaching.labs.cel_context import CelContext, mark
-from core.teaching.labs.clauses import Must
 from core.teaching.labs.expression_mismatch import explain
 from core.teaching.labs.expressions import Expression
 from core.teaching.labs.mismatch import output_mismatch
-from tests.support.world import World
 
 CONTAINER = {"name": "web", "image": "ngnix", "ports": [{"containerPort": 53}, {"containerPort": 80, "hostPort": 81}]}
 PODS = [
@@ -53,26 +49,3 @@ def test_long_output_keeps_its_error_and_loses_control_characters():
     found = output_mismatch("x" * 9000 + "\0 refused\ncommand terminated with exit code 7\n").found
     assert found.endswith("x refused")
     assert len(found) < 300
-
-
-@pytest.mark.django_db
-def test_goal_of_a_lab_explains_a_wrong_object_but_no_missing_one_and_no_component():
-    world = World()
-
-    def reason(text):
-        world.cluster.reread()
-        view = ClusterView.bare(world.cluster)
-        return Must("", Expression(text)).check(CelContext(view, mark(view))).reason
-
-    assert reason(IMAGE) == ""
-    world.create("pods", PODS[1])
-    sentences = {
-        IMAGE: "The Pod web has image set to ngnix.",
-        WEB.format("p.status.containerStatuses[0].ready"): "The Pod web has the status Pending (READY 0/1).",
-        WEB.format("p.spec.?hostname.orValue('a') == 'b'"): "The Pod web has the status Pending (READY 0/1).",
-        "objects.pods.exists(p, p.metadata.name == 'webs')": "The Pod webs does not exist.",
-        "objects.pods.filter(p, false).exists(p, p.metadata.name == 'web')": "",
-        "objects.pods.exists(p, p.spec.restartPolicy == 'Never')": "",
-        "parts.scheduler == 'stopped'": "",
-    }
-    assert {text: reason(text) for text in sentences} == sentences

@@ -1,5 +1,7 @@
 """A step is judged again exactly when something that it reads has changed."""
 
+import io
+import re
 from collections import OrderedDict
 from unittest.mock import patch
 
@@ -9,7 +11,8 @@ from django.db.models import F
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from core.models import Cluster, LabRun
+from core.linux.kernel.inodes import FILE, Inode
+from core.models import Cluster, LabRun, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle import checkpoint
@@ -18,6 +21,9 @@ from core.teaching.labs.expressions import Expression
 from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.loading import registry
 from core.teaching.labs.pages import step_state
+from core.teaching.labs.runs.grading import grade
+from core.teaching.labs.runs.submissions import create_submission
+from core.terminal.workstation.home import HomeDirectory, home_of_user
 from tests.support.teaching.classroom.people import student_in
 from tests.support.teaching.labs.custom_lab import write_lab
 from tests.support.world import World
@@ -84,8 +90,9 @@ def open_page(tmp_path, settings, monkeypatch):
 )
 def test_only_a_write_of_its_resource_has_a_step_judged(open_page, that):
     page = open_page(ACT.format(that=that))
-    assert 'data-triggers="configmaps"' in page.text
-    page.create("secrets")
+    assert re.search('data-triggers="component configmaps( secrets)?"', page.text)
+    page.create("serviceaccounts")
+    Revision.objects.filter(resource="serviceaccounts").update(actor="system:controller", cause=0)
     with CaptureQueriesContext(connection) as queries:
         assert not page.poll()
     assert all(query["sql"].startswith("SELECT") for query in queries)
@@ -93,6 +100,22 @@ def test_only_a_write_of_its_resource_has_a_step_judged(open_page, that):
     page.create("configmaps")
     assert page.poll()
     assert 'data-standing="passed"' in page.text
+
+
+def test_a_saved_file_has_a_step_judged_and_its_pass_is_graded_from_the_record(open_page):
+    page, home = open_page(ACT.replace("that: {that}", "file: web.yaml")), HomeDirectory(home_of_user(None))
+    assert 'data-triggers="*"' in page.text
+    assert not page.poll()
+    home.reload()
+    for path, text in (("/web.yml", "but ~/web.yml does"), ("/web.yaml", 'data-standing="passed"')):
+        home.add({path: Inode(FILE, mtime=WallClock().wall())})
+        home.save()
+        assert page.poll()
+        assert text in page.text
+    home.replace({})
+    home.save()
+    graded = grade(io.BytesIO(create_submission(step_state.check(LabRun.objects.get())[0])))
+    assert (graded.rows[0].points, graded.notes) == (1, ())
 
 
 def test_a_journal_entry_of_its_kind_has_a_step_judged(open_page):

@@ -27,6 +27,7 @@ from core.teaching.labs.frozen.reports import Findings, reports_of
 from core.teaching.labs.frozen.session import exercise_of
 from core.teaching.labs.game_days.session import best_of, outcome_of
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.pages.feedback import with_reasons
 from core.teaching.labs.records import has_passed
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps.act import ActStep
@@ -107,7 +108,7 @@ def _open_goals(submission: FrozenSubmission, lab: Lab, cluster: Cluster) -> Fin
         if isinstance(step, ActStep) and step.id in run.steps and not has_passed(run.steps[step.id]):
             with suppress(BadExpression):
                 context = session.cel_context(position, session.cluster_view)
-                findings[step.id] = [clause.check(context) for clause in step.wants]
+                findings[step.id] = with_reasons(session, position, [clause.check(context) for clause in step.wants])
     return findings
 
 

@@ -1,16 +1,17 @@
 """What the lesson shows below the goals of a step."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from core.teaching.labs.attribution import has_acted
+from core.teaching.labs.advice.advisor import Advisor
 from core.teaching.labs.clauses import Must
-from core.teaching.labs.model.step import StepResult, StepStatus
-from core.teaching.labs.observations import is_about_status
+from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.recent_traffic import WINDOW, recent_traffic
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
+from core.teaching.labs.steps.observe import EARLY
 
 SERVICE = re.compile(r"""\btraffic\[['"]([^'"]+)['"]\]""")
 
@@ -40,19 +41,21 @@ def measurements(session: LabSession, verdict: StepResult) -> tuple[Measurement,
 
 def without_answers(verdict: StepResult) -> StepResult:
     """Keep only the reasons that cannot give away a graded answer."""
-    findings = (each if is_about_status(each.reason) else replace(each, reason="") for each in verdict.findings)
+    findings = (each if each.is_public else replace(each, reason="") for each in verdict.findings)
     return replace(verdict, findings=tuple(findings))
 
 
 def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
-    """Keep each reason once. Keep none before the student has acted, because nothing can be a mistake yet."""
-    reasons, record = [each.reason for each in verdict.findings], session.record(session.step)
-    if record is None or not any(reasons):
+    """Add what the goals have found, unless the step is passed or something else blocks it."""
+    step, texts = session.step, [each.say for each in verdict.findings]
+    goals = [goal.say for goal in step.wants] if isinstance(step, ActStep) else [EARLY]
+    if session.run.steps[step.id]["passed"] is not None or texts[: len(goals)] != goals:
         return verdict
-    has_begun = has_acted(session.run.cluster, record.began.revision, record.began.seq)
-    session.inputs.has_actions |= not has_begun
-    findings = (
-        each if has_begun and each.reason not in reasons[:index] else replace(each, reason="")
-        for index, each in enumerate(verdict.findings)
-    )
-    return replace(verdict, findings=tuple(findings))
+    return replace(verdict, findings=tuple(with_reasons(session, session.run.step, verdict.findings)))
+
+
+def with_reasons(session: LabSession, place: int, findings: Sequence[Finding]) -> list[Finding]:
+    """Add reasons to the findings of the step with the index `place`."""
+    run, steps, context = session.run, session.lab.steps[: place + 1], session.cel_context(place, session.cluster_view)
+    advisor = Advisor(steps, context, opened=run.moved or 0, has_fog=bool(run.fog), is_visitor=session.is_read_only)
+    return advisor.with_reasons(findings)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from core.teaching.labs.clauses import FileGoal, Must
+from core.teaching.labs.clauses import Must
 from core.teaching.labs.expressions import BadExpression, Expression, NotYet
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
@@ -18,7 +18,6 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     if isinstance(step, ActStep):
         expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
         yield from (f"{goal.say} {output}" for goal in command_goals(step) if (output := goal.check(context).output))
-        yield from filter(None, (goal.check(context).reason for goal in step.wants if isinstance(goal, FileGoal)))
         if reference := step.broken_reference(context):
             source = "/".join(filter(None, reference.source.address))
             yield f"{source}: {reference.reason} If the step is meant to end like this, set `broken_references: true`."

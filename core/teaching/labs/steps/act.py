@@ -45,8 +45,6 @@ class ActStep(Step):
     def judge(self, context: CelContext, given: Any) -> StepResult:
         """Clause by clause. An unbroken `never` stays open until the goals are reached, because it can still break."""
         checked = [(not isinstance(clause, Never), clause.check(context)) for clause in self.wants]
-        if self.setup and self.setup.is_hidden:  # the student has to find out what it has changed
-            checked = [(is_goal, replace(finding, reason="")) for is_goal, finding in checked]
         is_met = all(finding.standing == StepStatus.PASSED for _, finding in checked)
         if is_met and (reference := self.broken_reference(context)):
             context.inputs.is_volatile = True  # a process can open its port without a write

@@ -1,0 +1,217 @@
+"""Chooses the reason for each open goal: a missing object, a wrong field, a stopped component or a status."""
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from core.analysis.references.model import Address
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.language import noted, phrase
+from core.linux.kernel.encoding import from_text
+from core.teaching.labs.advice import differences
+from core.teaching.labs.advice.components import component_states, stopped_component
+from core.teaching.labs.advice.near_misses import Advice, deletion, find, mistaken_object, similar_file
+from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
+from core.teaching.labs.attribution import changed_by_student
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.clauses import FileGoal, Must
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.model.step import Finding, StepStatus
+from core.teaching.labs.observations import NO_OBJECT, quote, status_of
+from core.teaching.labs.steps import ActStep, Step
+from core.teaching.labs.steps.observe import Observe
+from core.teaching.labs.variables import VARIABLES
+
+DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start over.")
+FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create it, or use Start over to get it back.")
+NOT_SELECTED = noted("The Service {target} selects “{verbatim}”, but the Pod {name} has the labels “{found}”.")
+NO_FILE = noted("The file {verbatim} does not exist.")
+OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
+NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
+UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
+GENERATED = ("EndpointSlice", "Endpoints", "Event")
+FREE_TEXT = {"data", "value", "args", "command", "annotations"}  # these fields can hold a password
+
+
+class Advisor:
+    """Advises on the last of `steps`, which the student opened at the wall-clock time `opened`."""
+
+    def __init__(
+        self, steps: Sequence[Step], context: CelContext, *, opened: float, has_fog: bool, is_visitor: bool
+    ) -> None:
+        self.steps, self.step, self.opened, self.is_visitor = steps, steps[-1], opened, is_visitor
+        self.context = replace(context, namespace=getattr(self.step, "namespace", ""))
+        self.is_puzzle = has_fog or self.step.is_puzzle
+        self.targets, self.has_mistake = _targets(self.step), False
+
+    @cached_property
+    def changed(self) -> list[Address]:
+        """The objects that the student has written in this step."""
+        self.context.inputs.has_actions = True
+        return changed_by_student(self.context.view.cluster, self.context.since.revision)
+
+    @cached_property
+    def strays(self) -> list[Address]:
+        """Those of them that no goal names."""
+        return [address for address in self.changed if not any(each.names(address) for each in self.targets)]
+
+    @cached_property
+    def states(self) -> dict[str, str]:
+        """The states of the components, if one is down."""
+        return component_states(self.context)
+
+    @cached_property
+    def missing_subject(self) -> Advice | None:
+        """What became of a subject, unless the step's instructions can have removed it."""
+        if any(each.is_to_delete for each in self.targets) or re.search("(?i)delete|drain|uninstall", self.step.text):
+            return None
+        return self._missing(subject_targets(self.step.subjects, self.context.namespace), [])
+
+    def with_reasons(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Add reasons to the findings of a task or an observation. Each appears once."""
+        result = list(findings)
+        if isinstance(self.step, Observe):
+            advice = self._missing(self.targets, []) or self.missing_subject
+            return (
+                [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, is_public=not advice.reveals)]
+                if advice
+                else result
+            )
+        goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
+        met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
+        for index, (goal, finding) in enumerate(goals):
+            if finding.standing == StepStatus.PASSED or not isinstance(goal, Must | FileGoal):
+                continue
+            advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, all(met))
+            if advice is None or any(advice.text == each.reason for each in result):
+                continue
+            is_public = all(
+                re.search(rf"(?i)(?<![\w-]){re.escape(word)}(?![\w-])", goal.say) for word in advice.reveals
+            )
+            if is_public or not self.is_puzzle:
+                result[index] = replace(finding, reason=advice.text, is_public=is_public)
+                self.has_mistake |= advice.is_mistake
+        return result if all(met) else result + self._references()
+
+    def _references(self) -> list[Finding]:
+        if self.is_puzzle or self.has_mistake or not self.changed or not isinstance(self.step, ActStep):
+            return []
+        if (reference := self.step.broken_reference(self.context)) is None:
+            return []
+        fields = filter(None, (reference.source, reference.missing, *reference.found))
+        self.context.inputs.resources.update({"pods", *(each.resource for each in fields)})
+        return [self.step.reference_finding(reference, self.context)]
+
+    def _condition(self, goal: Expression) -> Advice | None:
+        targets = targets_of(goal, self.context.namespace)
+        missing = self._missing(targets, self.strays)
+        if missing or self.is_puzzle:
+            return missing or self.missing_subject
+        found = (self._labels(goal, targets) or self._difference(goal)) if self.changed or self.states else None
+        if found and found.is_mistake:
+            return found
+        sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps if self.states]
+        return self.missing_subject or stopped_component(self.context, self.states, goal, sources) or found
+
+    def _missing(self, targets: Iterable[Target], strays: Sequence[Address]) -> Advice | None:
+        to_delete = {(each.resource, each.name) for each in self.targets if each.is_to_delete}
+        for target in targets:
+            is_needed = (target.resource, target.name) not in to_delete
+            if is_needed and target.resource in self.context.view.registry.by_name and not find(self.context, target):
+                advice = mistaken_object(self.context, target, strays) or self._absence(target, strays)
+                if advice:
+                    return advice
+        return None
+
+    def _absence(self, target: Target, strays: Sequence[Address]) -> Advice | None:
+        resource, revision = deletion(self.context, target)
+        words = {"kind": self.context.view.registry.by_name[resource].kind, "name": target.name}
+        if revision > self.context.since.revision:
+            return Advice(DELETED.format(**words))
+        if self.step.setup or (target.is_owner and not revision):  # a set-up can delete it on purpose
+            return None
+        earlier = [each for step in self.steps[:-1] for each in _targets(step) if not each.is_owner]
+        earlier = [each for each in earlier if each.names((resource, target.namespace, target.name))]
+        if (not earlier[-1].is_to_delete) if earlier else revision:
+            return Advice(FROM_EARLIER.format(**words), (target.name,))
+        has_tried = any(each[0] == resource for each in strays)
+        return Advice(NO_OBJECT.format(**words), tuple(words.values()), False) if has_tried else None
+
+    def _is_changed(self, obj: Obj) -> bool:
+        """Whether the student has written the object, or the workload that it is named after."""
+        key, rows = key_of(obj), self.context.view.registry.by_name
+        for resource, namespace, name in self.changed:
+            is_same = name == key.name and resource in rows and rows[resource].kind == obj.get("kind")
+            is_owner = resource in WORKLOADS and controller_of(obj) and key.name.startswith(f"{name}-")
+            if namespace == key.namespace and (is_same or is_owner):
+                return True
+        return False
+
+    def _labels(self, goal: Expression, targets: Sequence[Target]) -> Advice | None:
+        """Compare a Pod that the goal expects among the endpoints of a Service with that Service's selector."""
+        name = re.search(r"targetRef\.name == .([\w.-]+)", goal.text)
+        service = next((find(self.context, each) for each in targets if each.resource == "services"), None)
+        if not name or not service or re.search(r"!(?!=|has)", goal.text):
+            return None
+        target, selector = Target("pods", key_of(service).namespace, name[1]), service["spec"].get("selector", {})
+        if (pod := find(self.context, target)) is None:
+            return mistaken_object(self.context, target, self.strays)
+        if selector.items() <= labels_of(pod).items() or not self._is_changed(pod):
+            return None
+        expected, found = differences.as_text(selector), differences.as_text(labels_of(pod))
+        text = NOT_SELECTED.format(target=key_of(service).name, verbatim=expected, name=name[1], found=found)
+        return Advice(text, (expected,))
+
+    def _difference(self, goal: Expression) -> Advice | None:
+        variables = {name: VARIABLES[name].read(self.context, goal) for name in goal.names & {"objects", "history"}}
+        found = differences.difference(goal.program.tree, variables, self._is_changed)
+        if (obj := found.obj) is None:
+            return self._describe(found, {}) if found.sentence == differences.COUNT else None
+        if found.is_status:
+            replicas = obj.get("spec", {}).get("replicas") if found.path[-1] == "readyReplicas" else None
+            if replicas is None or not found.expected.isdecimal() or found.expected == str(replicas):
+                text = status_of(obj, self.context.list_objects)
+                return Advice(text, (), False) if text else None
+            found = found._replace(sentence=differences.VALUE, path=("replicas",), found=str(replicas))
+        rows = self.context.view.registry.by_name
+        has_changed_other = any(each[0] in rows and rows[each[0]].kind == obj["kind"] for each in self.strays)
+        is_begun = has_changed_other or (self._is_changed(obj) and found.sentence != differences.REMAINS)
+        is_for_other_goal = not found.is_named and any(
+            f"'{found.found}'" in each.text for each in _expressions(self.step) if each != goal
+        )
+        is_useful = found.sentence and is_begun and not is_for_other_goal and obj["kind"] not in GENERATED
+        return self._describe(found, obj) if is_useful else None
+
+    def _describe(self, found: differences.Difference, obj: Obj) -> Advice:
+        sentence, kind = found.sentence, obj.get("kind", "")
+        is_private = (kind == "Secret" or self.is_visitor) and not FREE_TEXT.isdisjoint(found.path)
+        if is_private and sentence in (differences.VALUE, differences.NO_ENTRY):
+            sentence = differences.OTHER_VALUE
+        parents = [each for each in found.path[-2:-1] if each not in ("spec", "metadata", "containers")]
+        field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
+        text = sentence.format(kind=kind, name=name, target=field, found=found.found, verbatim=found.expected)
+        key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
+        return Advice(text, tuple(filter(None, (key, found.expected.strip("…")))), bool(obj) and not controller_of(obj))
+
+    def _file(self, goal: FileGoal, is_last: bool) -> Advice | None:
+        """The home directory also has the files of other labs, so an old file counts only once the rest is done."""
+        files, name, is_due = self.context.home_files(), f"~{goal.path}", is_last and bool(self.changed)
+        recent = {path: each for path, each in files.items() if is_due or each.mtime >= self.opened}
+        if from_text(goal.path) in files and goal.contains:
+            text = NO_TEXT.format(name=name, verbatim=goal.contains)
+            return Advice(text, (goal.path[1:], goal.contains)) if from_text(goal.path) in recent else None
+        if other := similar_file(recent, goal.path):
+            return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))
+        return Advice(NO_FILE.format(verbatim=name), (goal.path[1:],)) if is_due else None
+
+
+def _expressions(step: Step) -> list[Expression]:
+    if isinstance(step, Observe):
+        return [each for each in (step.question.when, step.question.truth) if each]
+    return [goal.that for goal in step.wants if isinstance(goal, Must)] if isinstance(step, ActStep) else []
+
+
+def _targets(step: Step) -> list[Target]:
+    return [target for each in _expressions(step) for target in targets_of(each, getattr(step, "namespace", ""))]

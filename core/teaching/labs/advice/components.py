@@ -1,0 +1,63 @@
+"""Finds a component that is not running, although the lesson has not asked the student to stop it."""
+
+import re
+from collections.abc import Mapping, Sequence
+
+from core.journal.events import ComponentChanged
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import node_of
+from core.lib.language import noted
+from core.models import Component
+from core.teaching.labs.advice.near_misses import Advice
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.observations import is_unready
+
+WRONG_COMPONENT = noted("You stopped {name}, but this goal is about {target}.")
+ONLY_PAUSED = noted("You paused {name}, but this goal needs you to kill it.")
+NOT_RUNNING = noted("The component {name} is not running, which can keep this goal open. Start it again.")
+
+
+def component_states(context: CelContext) -> dict[str, str]:
+    """Return the state of each component, or nothing if all run. That is cheaper to find out."""
+    context.inputs.kinds.add(ComponentChanged.kind)
+    is_any_down = Component.objects.filter(cluster=context.view.cluster).exclude(state="running").exists()
+    return context.read_parts() if is_any_down else {}
+
+
+def stopped_component(
+    context: CelContext, states: Mapping[str, str], goal: Expression, steps: Sequence[str]
+) -> Advice | None:
+    """`steps` has the source of the goals of each step, up to the current one."""
+    down = [name for name, state in states.items() if state != "running" and not _is_intended(name, steps)]
+    down.sort(key=lambda name: not name.startswith("node/"))  # a node takes its processes with it
+    for name in (each for each in states if _names(goal.text, each) and re.search("stopped|kill", goal.text)):
+        if states[name] == "paused":
+            return Advice(ONLY_PAUSED.format(name=name), (name,))
+        if states[name] == "running" and down:
+            return Advice(WRONG_COMPONENT.format(name=down[0], target=name), (name,))
+    return next((Advice(NOT_RUNNING.format(name=name), (name,)) for name in down if _blocks(context, name, goal)), None)
+
+
+def _names(source: str, name: str) -> bool:
+    return bool(re.search(rf"(parts\.|parts\[.|target == .){re.escape(name)}(?![\w/-])", source))
+
+
+def _is_intended(name: str, steps: Sequence[str]) -> bool:
+    node = f"node/{name.partition('/')[2]}"
+    naming = [each for each in steps if _names(each, name) or _names(each, node)]
+    return bool(naming) and (naming[-1] == steps[-1] or "running" not in naming[-1])
+
+
+def _blocks(context: CelContext, name: str, goal: Expression) -> bool:
+    kind, _, node = name.partition("/")
+    uses_network = "connect(" in goal.text or "traffic" in goal.text
+    needs_pods = uses_network or bool(re.search(r"\bstatus\b|\bpods\b|endpoint", goal.text))
+    if kind == "apiserver":
+        return not node and bool(goal.names & {"objects", "history"})
+    if kind == "controller-manager":
+        return not node and needs_pods
+    if kind == "kube-proxy":
+        return uses_network
+    waiting = {node_of(pod) or "" for pod in context.list_objects("pods") if is_unready(pod) or is_deleting(pod)}
+    return (kind == "node" and uses_network) or (needs_pods and node in waiting and bool(node or kind == "scheduler"))

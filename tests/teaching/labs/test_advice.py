@@ -1,0 +1,97 @@
+"""An open goal says what it found, and gives nothing away."""
+
+import pytest
+
+from core.lib.language import retold, speaking
+from core.teaching.labs.pages import step_state
+from core.teaching.labs.pages.feedback import without_answers
+from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def named(resource, condition="true", name="web"):
+    return f"objects.{resource}.exists(x, x.metadata.name == '{name}' && {condition})"
+
+
+POD, DEPLOY = "kubectl run web --image=nginx:1.27", "kubectl create deployment web --image=nginx:1.27"
+MAP, SECRET = "kubectl create configmap web --from-literal=", "kubectl create secret generic web --from-literal="
+SERVICE, DELETE = "kubectl create service clusterip web --tcp=80:81", "kubectl delete service web"
+READY = named("pods", "x.status.containerStatuses[0].ready")
+IMAGE = "x.spec.containers[0].image.endsWith('nginx:1.28')"
+OWNED = f"objects.pods.exists(x, x.metadata.name.startsWith('web-') && {IMAGE})"
+CONNECT = "connect('node/worker-1', 'service/default/web').all(a, a != '')"
+ENDPOINT = (
+    "objects.endpointslices.exists(s, s.metadata.labels['kubernetes.io/service-name'] == 'web' && "
+    "s.endpoints.exists(e, e.targetRef.name == 'web'))"
+)
+ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE')"
+CASES = {
+    "namespace": (named("deployments"), [f"{DEPLOY} -n kube-public"], "kube-public, but this goal needs it in default"),
+    "name": (OWNED, [DEPLOY.replace("web", "wbe")], "The Deployment web does not exist, but wbe does"),
+    "other name": (named("pods", name="store"), [POD], "The Pod store does not exist."),
+    "kind": (named("deployments"), [POD], "is a Pod, but this goal needs a Deployment"),
+    "deleted": (CONNECT, [SERVICE, DELETE], "The Service web was deleted"),
+    "image": (OWNED, [DEPLOY], "image set to “nginx:1.27”, but this goal needs “nginx:1.28”"),
+    "key": (named("configmaps", "has(x.data.GREETING)"), [f"{MAP}GRETING=a"], "“GREETING” in data. It has “GRETING”"),
+    "secret key": (named("secrets", "'PIN' in x.data"), [f"{SECRET}pin=a"], "It has “pin”"),
+    "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "a value in data.a that does not"),
+    "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
+    "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
+    "port": (named("services", "x.spec.ports.exists(p, p.port == 80 && p.targetPort == 8)"), [SERVICE], "to “81”"),
+    "field": (named("pods", "x.spec.?hostname.orValue('a') == 'b'"), [POD], "does not set hostname"),
+    "replicas": (named("deployments", "x.status.readyReplicas == 3"), [DEPLOY], "replicas set to “1”"),
+    "count": ("objects.pods.filter(p, has(p.spec.nodeName)).size() >= 2", [POD], "is 1, but this goal needs ≥ 2"),
+    "history": ("history.exists(h, h.resource == 'configmaps' && h.object.data.a == '2')", [f"{MAP}a=1"], "to “1”"),
+    "subject": (
+        "objects.rolebindings.exists(b, b.subjects.exists(s, s.kind == 'ServiceAccount'))",
+        ["kubectl create rolebinding web --role=web --user=web"],
+        "names a User, not the ServiceAccount",
+    ),
+    "status": (READY, [POD.replace("1.27", "1.72")], "The Pod web has the status"),
+    "scheduler": (READY, ["kill scheduler", POD], "scheduler is not running"),
+    "node": (READY, ["kill node/worker-1", POD], "node/worker-1 is not running"),
+    "wrong component": ("parts.scheduler == 'stopped'", ["kill apiserver"], "apiserver, but this goal is about sch"),
+    "paused": ("parts.scheduler == 'stopped'", ["pause scheduler"], "You paused scheduler"),
+}
+
+
+@pytest.mark.parametrize(("goal", "commands", "expected"), CASES.values(), ids=CASES)
+def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expected):
+    with played(write_steps(tmp_path, task(goal))) as player:
+        assert shown(player) == "open"
+        _, reason = shown(player, *commands, "run 2s").split(" | ")
+    assert expected in reason
+    with speaking("de"):
+        assert not {"the", "this", "has", "is"} & set(retold(reason).lower().split())
+
+
+def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
+    goals = named("configmaps"), named("secrets"), named("configmaps", name="web2"), READY
+    with played(write_steps(tmp_path, task(*goals, "parts['controller-manager'] == 'stopped'"))) as player:
+        assert shown(player, f"{MAP}a=1", "kill controller-manager") == "open"
+
+
+def test_puzzle_reports_only_what_the_student_deleted(tmp_path):
+    step = task(named("services", "x.spec.selector.app == 'webs'"), hide_cause=True)
+    with played(write_steps(tmp_path, step)) as player:
+        assert shown(player, SERVICE) == "open"
+        assert "was deleted" in shown(player, DELETE)
+
+
+def test_later_steps_miss_an_earlier_object_unless_a_goal_removed_it(tmp_path):
+    service = named("services")
+    question = {"kind": "observe", "ask": "Port?", "number": {}, "when": service, "truth": "80"}
+    steps = task(service), question, task(READY, focus=["service/default/web"]), task(f"!{service}"), task(service)
+    with played(write_steps(tmp_path, *steps)) as player:
+        assert "The Service web" in shown(player, SERVICE, "next", DELETE, "answer 80")
+        assert "from an earlier step is missing" in shown(player, "open Step 3")
+        assert shown(player, "open Step 5") == "open"
+
+
+def test_graded_work_repeats_only_what_the_goal_says(tmp_path):
+    goals = [{"that": named("configmaps", f"has(x.data.{key})"), "say": "web has COLOR."} for key in ("COLOR", "SIZE")]
+    with played(write_steps(tmp_path, task(*goals))) as player:
+        assert "SIZE" in shown(player, f"{MAP}COLR=a")
+        findings = without_answers(step_state.judge(player.session).verdict).findings
+        assert [bool(each.reason) for each in findings] == [True, False]
