@@ -1,7 +1,9 @@
 title: Pods
-release: 0.3.0
-about: Run a container in a cluster, read its logs, open a shell in it, and describe it in a manifest.
-minutes: 20
+release: 0.5.0
+prepare: true
+editor: nano
+about: Run a container in a cluster, read its logs, run a command in it, and describe it in a manifest.
+minutes: 25
 concepts: [cluster, node, kubectl, Pod, kubelet, restart policy, manifest]
 misconceptions:
   - belief: As with docker run, a container that exits stays stopped.
