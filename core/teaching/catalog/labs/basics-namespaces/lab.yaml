@@ -1,7 +1,10 @@
 title: Finding and inspecting objects
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
+namespace: shop
 about: Find Pods in other namespaces, recover the log of a crash, and repair a Pod that cannot start.
-minutes: 15
+minutes: 20
 concepts: [namespace, label, Event]
 misconceptions:
   - belief: The API server rejects an image that does not exist.
@@ -55,3 +58,31 @@ spec:
     - name: index
       image: polinux/stress
       command: [stress, --vm, "1", --vm-bytes, 80M, --vm-hang, "0"]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: billing}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: default, namespace: billing}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: invoices, namespace: billing}
+spec:
+  volumes: [{name: state, emptyDir: {}}]
+  containers:
+    - {name: proxy, image: "nginx:1.27"}
+    - name: mailer
+      image: busybox:1.37
+      command:
+        - sh
+        - -c
+        - |
+          echo INFO starting
+          if [ -e /state/started ]; then exec sleep infinity; fi
+          touch /state/started
+          echo FATAL cannot send invoice 742
+          exit 69
+      volumeMounts: [{name: state, mountPath: /state}]
