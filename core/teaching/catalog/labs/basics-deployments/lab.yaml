@@ -1,7 +1,9 @@
 title: Deployments and rolling updates
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Keep several copies of an application running, scale it, release a new version, and go back.
-minutes: 15
+minutes: 20
 concepts: [Deployment, replica, desired state, ReplicaSet, rolling update, rollback]
 misconceptions:
   - belief: A deleted Pod of a Deployment comes back under the same name.
