@@ -1,7 +1,9 @@
 title: Services, DNS and Ingress
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Give Pods a stable name and address, repair a Service, and reach your application from outside the cluster.
-minutes: 20
+minutes: 25
 concepts: [Service, ClusterIP, DNS, selector, EndpointSlice, NodePort, Ingress]
 misconceptions:
   - belief: The DNS name of a Service resolves to the addresses of its Pods.
@@ -36,8 +38,3 @@ spec:
     metadata: {labels: {app: docs}}
     spec:
       containers: [{name: echo, image: "hashicorp/http-echo:1.0", args: ["-text=Welcome to the docs"]}]
----
-apiVersion: v1
-kind: Service
-metadata: {name: docs}
-spec: {selector: {app: doc}, ports: [{port: 80, targetPort: 5678}]}
