@@ -1,6 +1,7 @@
 """The editor's endpoints: validate, apply and save a manifest, and get the schemas for completion."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
+from dataclasses import replace
 
 import orjson
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
@@ -15,6 +16,7 @@ from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.manifest import applying, editing
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.documents import InvalidManifest, LineError
+from core.terminal.kubectl.manifest.indentation import explained
 from core.terminal.kubectl.object_actions import place
 from core.terminal.kubectl.target import Target
 from core.web.common.forms import EditorForm
@@ -37,7 +39,11 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
     try:
         outcomes = applying.apply(client, form["text"], is_try=is_try, force=form["verb"].endswith(FORCE))
     except InvalidManifest as error:
+        error.faults = list(explained(form["text"], error.faults, client.registry))
         return render(request, OUTCOME, {"why": words.unreadable(error), **marks(error.faults), "faults": error.faults})
+    if invalid := next((each for each in outcomes if each.faults), None):
+        advice = explained(form["text"], invalid.faults, client.registry)
+        outcomes[outcomes.index(invalid)] = replace(invalid, faults=advice)
     faults = [fault for outcome in outcomes for fault in (*outcome.faults, *map(words.owned, outcome.conflicts))]
     why = words.applied(outcomes, is_try=is_try)
     judged = words.judged(outcomes, is_try=is_try)
@@ -52,6 +58,7 @@ def save(request: HtmxHttpRequest, name: str) -> HttpResponse:
     client = Client.of(cluster_named(name), person(request))
     target = Target.at(form["target"], client.registry)
     saved = editing.save(client, target, form["text"], form["original"])
+    saved = replace(saved, faults=explained(form["text"], saved.faults, client.registry))
     why = words.saved(saved)
     context = {"saved": saved, "why": why, "faults": saved.faults, "target": target, **marks(saved.faults)}
     if saved.is_done:
@@ -76,7 +83,8 @@ def registry_of(name: str) -> Registry:
 @require_POST
 def checked(request: HttpRequest, name: str = "") -> JsonResponse:
     """What the schema finds wrong with a text, while it is written."""
-    found: Sequence[LineError] = check(EditorForm.read(request.POST)["text"], registry_of(name))
+    text, registry = EditorForm.read(request.POST)["text"], registry_of(name)
+    found = explained(text, check(text, registry), registry)
     return JsonResponse({"faults": [list(fault) for fault in found]})
 
 
