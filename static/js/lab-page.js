@@ -40,7 +40,7 @@ function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
   const { level, parts = '' } = article().dataset;
   const needsHeight = Boolean(parts) || ['components', 'internals', 'objects', 'traffic', 'application', 'connections', 'permissions'].includes(level);
-  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]'), needsHeight });
+  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasManifest: has('[data-manifest]'), hasCommand: has('.prose [data-type]'), needsHeight });
 }
 
 function showChart() {

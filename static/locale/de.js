@@ -93,6 +93,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "between a number and its tenths\u0004.": ",",
 "Budget spent": "Verbraucht",
 "Copy": "Kopieren",
+"line {line}: {message}": "Zeile {line}: {message}",
 "{count} Pod": [
 "{count} Pod",
 "{count} Pods"
@@ -281,6 +282,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Not saved: {error}": "Nicht gespeichert: {error}",
 "Saved": "Gespeichert",
 "Unsaved draft restored": "Ungespeicherter Entwurf wiederhergestellt",
+"nano · Ctrl+O: apply · Ctrl+X: close · Ctrl+K, Ctrl+U: cut and paste a line · Ctrl+F: search · Esc, then Tab: leave the editor": "nano · Strg+O: anwenden · Strg+X: schließen · Strg+K, Strg+U: Zeile ausschneiden und einfügen · Strg+F: suchen · Esc, dann Tab: Editor verlassen",
 "nano · Ctrl+O: save · Ctrl+X: close · Ctrl+K, Ctrl+U: cut and paste a line · Ctrl+F: search · Esc, then Tab: leave the editor": "nano · Strg+O: speichern · Strg+X: schließen · Strg+K, Strg+U: Zeile ausschneiden und einfügen · Strg+F: suchen · Esc, dann Tab: Editor verlassen",
 "The server is not responding.": "Der Server antwortet nicht.",
 "in the editor\u0004Completions": "Vorschläge",

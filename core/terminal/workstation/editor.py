@@ -11,11 +11,13 @@ from core.linux.kernel.inodes import FILE
 from core.linux.kernel.jobs import STOPPED
 from core.linux.programs.node.forwarding import EDITORS, NEW_FILE
 from core.terminal.workstation.events import OpenEditor, OpenPanel, Output
+from core.terminal.workstation.image import HOME
 from core.terminal.workstation.limits import EDITED_BYTES
 from core.terminal.workstation.screen import printable
 from core.terminal.workstation.viewer import TerminalProcess, Viewer, viewing
 
 VIMRC_LINES = 200
+EDITOR_VARIABLES = ("KUBE_EDITOR", "EDITOR")
 DEFAULT_FLAGS = {"nano": ("-E", "-i", "-l", "-w"), "vim": ("-f", "-n", "-N")}
 """The flags that ask for what the editor does anyway."""
 NO_EDITOR = "error: a script cannot use an editor; use sed -i"
@@ -90,8 +92,18 @@ async def _show(process: TerminalProcess, name: str, keys: str, commands: list[s
     path = f"{process.node}:{path}" if process.node and path else path
     async with viewing(process, path) as closed:
         await process.report(Output(f"{tr(EDITING, path=printable(name) or '[No Name]')}\n"))
-        await process.report(OpenEditor(path, text, keys, tuple(commands)))
+        is_default = process.name not in EDITORS and not any(map(process.env.get, EDITOR_VARIABLES))
+        await process.report(OpenEditor(path, text, keys, tuple(commands), _command_line(process), is_default))
         return await closed
+
+
+def _command_line(process: TerminalProcess) -> str:
+    """Return the line that starts the process in a new shell, or nothing if it runs on a node or in a container."""
+    names = filter(process.env.get, ("KUBECONFIG", *EDITOR_VARIABLES))
+    variables = "".join(f"{name}={shlex.quote(process.env[name])} " for name in names)
+    directory = "" if process.cwd == HOME else f"cd {shlex.quote(process.cwd)} && "
+    line = directory + variables + shlex.join([process.name, *process.args])
+    return line if line.isprintable() and not process.node else ""
 
 
 async def _vimrc(process: TerminalProcess) -> list[str]:

@@ -64,12 +64,15 @@ class OpenEditor(NamedTuple):
     """The page is to open a file. The command waits for `Terminal.close_editor`.
 
     `keys` is `vim` or `nano`. `commands` are Vim's commands to run first, or for nano a line number.
+    `reopen` is the command that opens it in a new shell. `is_default` means that kubectl chose the editor.
     """
 
     path: str
     text: str
     keys: str = "nano"
     commands: tuple[str, ...] = ()
+    reopen: str = ""
+    is_default: bool = False
 
 
 class CloseEditor(NamedTuple):

@@ -11,6 +11,9 @@ import { helpFrom } from './help.js';
 import { look } from './look.js';
 import { pasteBlocks } from './paste.js';
 import { phrases } from './phrases.js';
+import { refreshed, swapStored } from './reopening.js';
+import { goToStepLine, showFaults, yamlTyping } from './shared.js';
+import { usesNano } from './step.js';
 import { replay } from './typeahead.js';
 
 const STOPPED = 148; // the status that suspends the editor's command
@@ -20,17 +23,21 @@ const openPane = (name) => document.dispatchEvent(new CustomEvent('pane:open', {
 let current = null; // the page has one editor
 const cursors = new Map(); // of the suspended editors, by path
 
+addEventListener('pagehide', () => current && swapStored(current.home, current.snapshot));
+
 const COMPONENT_CONFIGURATION = /^apiVersion: *"?(\w+\.config|kubeadm|audit|apiserver)\.k8s\.io\//m;
 
 /** Whether the server can check a text. It cannot check the files of Helm, Kustomize or a component such as the kubelet. */
-const isManifest = (path, text) => /^apiVersion:/m.test(text) && !/\{\{|\$\{|^kind: *(Kustomization|Component|Config)\b/m.test(text)
+const isManifest = (path, text) => /^(apiVersion|kind: [A-Z]\w+\nmetadata):/m.test(text) && !/\{\{|\$\{|^kind: *(Kustomization|Component|Config)\b/m.test(text)
   && !COMPONENT_CONFIGURATION.test(text) && !path.endsWith('/Chart.yaml');
 
 /** Open the editor with the keys of `options.keys`, and give it those that `options.nextKey` has waiting. */
 export async function openFile(options) {
-  const isVim = options.keys === 'vim';
+  const replacesVi = options.is_default && usesNano();
+  const isVim = options.keys === 'vim' && !replacesVi;
   const { Keys } = await (isVim ? import('./vim.js') : import('./nano.js'));
-  const editor = new FileEditor({ ...options, Keys, isVim });
+  const editor = new FileEditor({ ...options, Keys, isVim, commands: replacesVi ? [] : options.commands });
+  editor.part('default').hidden = !replacesVi;
   let key;
   while (!editor.isLeaving && (key = options.nextKey())) replay(editor.view, key);
   return editor;
@@ -38,14 +45,18 @@ export async function openFile(options) {
 
 class FileEditor {
   /** `save(text, target)` resolves to the reason of a failure. `home` identifies the learner, whose drafts no other learner gets. */
-  constructor({ path, text: content, home, save, closed, focusTerminal, commands, Keys, isVim }) {
+  constructor({ path, text: content, home, save, closed, focusTerminal, commands, Keys, isVim, reopen, original, interrupted }) {
     current?.close();
     current = this;
     const text = content.replace(/\r\n?/g, '\n').replace(/\n$/, isVim ? '' : '\n'); // Vim shows no line after the last line feed
-    Object.assign(this, { path, isVim, saved: text, store: save, closed, focusTerminal, draft: new Draft(`home/${home}`, path), keys: new Keys(this) });
+    Object.assign(this, { path, home, reopen, original, isVim, saved: text, store: save, closed, focusTerminal, draft: new Draft(`home/${home}`, path), keys: new Keys(this) });
     root.replaceChildren(template.content.cloneNode(true));
     this.name = path.replace(/^\/home\/learner\//, '~/');
     this.left = this.draft.read();
+    if (interrupted && path.startsWith('/tmp/kubectl-edit-')) {
+      const isCurrent = refreshed(interrupted.original, content) === content;
+      this.left = { text: refreshed(interrupted.text, text), original: isCurrent ? text : null };
+    }
     const isRestored = this.left?.original === text;
     this.part('restore').hidden = !this.left || isRestored || this.left.text === text;
     this.view = new EditorView({ state: EditorState.create({ doc: isRestored ? this.left.text : text, extensions: this.extensions() }), parent: this.part('code') });
@@ -55,6 +66,7 @@ class FileEditor {
     root.hidden = false;
     openPane('editor');
     this.view.focus();
+    goToStepLine(this.view);
     this.keys.start(commands);
     if (cursors.has(path)) this.view.dispatch({ selection: { anchor: Math.min(cursors.get(path), this.text.length) }, scrollIntoView: true });
     cursors.delete(path);
@@ -63,6 +75,11 @@ class FileEditor {
   /** Whether the text differs from the file, once a save that is under way has succeeded. */
   get isChanged() {
     return this.text !== (this.sent ?? this.saved);
+  }
+
+  /** What a new shell needs to open this editor again, in a lab that asks for that. */
+  get snapshot() {
+    return usesNano() && this.reopen ? { reopen: this.reopen, text: this.text, original: this.original } : null;
   }
 
   get text() {
@@ -79,6 +96,7 @@ class FileEditor {
     const command = (key, action) => ({ key, preventDefault: true, run: () => Boolean(action()) });
     return [
       this.keys.extensions(), highlightActiveLineGutter(), history(), drawSelection(this.isVim ? { cursorBlinkRate: 0 } : {}), bracketMatching(), search({ top: true }),
+      isYaml && usesNano() && !this.isVim ? yamlTyping : [],
       isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete], activateOnTyping: this.keys.completesWhileTyping }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
       keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': this.path || '[No Name]', tabindex: '0' }), look, phrases, pasteBlocks, diagramLink,
@@ -88,14 +106,10 @@ class FileEditor {
 
   /** The mistakes in a manifest, each on its line. */
   async check() {
-    const { doc } = this.view.state;
-    if (!isManifest(this.path, this.text)) return [];
+    if (!isManifest(this.path, this.text)) return showFaults(this.view, []);
     const request = { method: 'POST', body: new URLSearchParams({ text: this.text }), headers: { 'X-CSRFToken': token() } };
     const { faults = [] } = await fetch(template.dataset.check, request).then((response) => response.json()).catch(() => ({}));
-    return faults.filter(([number]) => number >= 1 && number <= doc.lines).map(([number, message]) => {
-      const line = doc.line(number);
-      return { from: line.from + line.text.search(/\S|$/), to: line.to, severity: 'error', message };
-    });
+    return showFaults(this.view, faults);
   }
 
   changed(message) {

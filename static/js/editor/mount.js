@@ -5,12 +5,16 @@ import {
   linter, lintGutter, lintKeymap, search, searchKeymap, setDiagnostics, yaml,
 } from '../../vendor/codemirror.js';
 import { token } from '../commands.js';
+import { tr } from '../language.js';
 import { diagramLink } from './diagram-link.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
+import { ManifestKeys } from './nano.js';
 import { pasteBlocks } from './paste.js';
 import { phrases } from './phrases.js';
+import { goToStepLine, showFaults, yamlTyping } from './shared.js';
+import { usesNano } from './step.js';
 
 export function mount(form, { focus }) {
   const area = form.elements.text;
@@ -21,12 +25,23 @@ export function mount(form, { focus }) {
   if (left && area.value === server.text) restore(left); // nothing was written before the editor came
   const afresh = form.querySelector('[data-afresh]');
   let refused = { text: null, faults: [] }; // what the API server said, and of which text
+  const part = (name) => form.querySelector(`[data-part="${name}"]`);
+  const nano = usesNano() && new ManifestKeys({
+    part,
+    get view() { return view; },
+    get text() { return area.value; },
+    save: () => form.querySelector('[data-main]').click(),
+    quit: () => form.querySelector('[data-close-editor]:not([data-inspect])').click(),
+    render: (message) => part('fault').replaceChildren(message),
+  });
+  if (nano) part('keys').textContent = tr('nano · Ctrl+O: apply · Ctrl+X: close · Ctrl+K, Ctrl+U: cut and paste a line · Ctrl+F: search · Esc, then Tab: leave the editor');
 
   const view = new EditorView({ state: EditorState.create({ doc: area.value, extensions: extensions() }) });
   area.hidden = true;
   area.after(view.dom);
   window.htmx.process(form);
   note();
+  goToStepLine(view);
 
   function restore({ text, original: base }) {
     area.value = text;
@@ -36,9 +51,10 @@ export function mount(form, { focus }) {
   function extensions() {
     const help = helpFrom(form.dataset.schema);
     return [
-      lineNumbers(), highlightActiveLineGutter(), lintGutter(), history(), drawSelection(), indentUnit.of('  '), yaml(), bracketMatching(), closeBrackets(),
-      autocompletion({ override: [help.complete] }), help.explain, highlightActiveLine(), highlightSelectionMatches(), search({ top: true }),
-      linter(check, { delay: 500 }), look, phrases, pasteBlocks, diagramLink,
+      nano ? [nano.extensions(), yamlTyping] : [closeBrackets(), highlightSelectionMatches()],
+      lineNumbers(), highlightActiveLineGutter(), lintGutter(), history(), drawSelection(), indentUnit.of('  '), yaml(), bracketMatching(),
+      autocompletion({ override: [help.complete], activateOnTyping: !nano }), help.explain, highlightActiveLine(), search({ top: true }),
+      linter(async () => showFaults(view, await check()), { delay: 500 }), look, phrases, pasteBlocks, diagramLink,
       keymap.of([
         { key: 'Mod-Enter', run: () => { form.querySelector('[data-main]').click(); return true; } },
         ...closeBracketsKeymap, ...completionKeymap, ...lintKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab,
@@ -53,19 +69,12 @@ export function mount(form, { focus }) {
     area.value = view.state.doc.toString();
     if (area.value === server.text) draft.forget();
     else draft.write(area.value, original?.value);
-    if (afresh) afresh.hidden = area.value === server.text;
+    if (afresh) afresh.hidden = !server.text || area.value === server.text;
+    form.toggleAttribute('data-is-sent', refused.text === area.value);
   }
 
   function write(text, from = 0) {
     view.dispatch({ changes: { from, to: view.state.doc.length, insert: text } });
-  }
-
-  /** [[line, message], …] as what is underlined: the line's text, without its indentation. */
-  function underlined(faults) {
-    return faults.filter(([line]) => line <= view.state.doc.lines).map(([number, message]) => {
-      const line = view.state.doc.line(number);
-      return { from: line.from + line.text.search(/\S|$/), to: line.to, severity: 'error', message };
-    });
   }
 
   async function check() {
@@ -73,9 +82,9 @@ export function mount(form, { focus }) {
     if (!text.trim()) return [];
     try {
       const answer = await fetch(form.dataset.check, { method: 'POST', body: new URLSearchParams({ text }), headers: { 'X-CSRFToken': token() } });
-      if (answer.status === 413) return underlined([[1, (await answer.json()).error]]);
+      if (answer.status === 413) return [[1, (await answer.json()).error]];
       const faults = answer.ok ? (await answer.json()).faults : [];
-      return underlined(refused.text === text && refused.faults.length ? refused.faults : faults); // that may have come first, and knows more
+      return refused.text === text && refused.faults.length ? refused.faults : faults; // that may have come first, and knows more
     } catch {
       return []; // the page says itself that nobody answers
     }
@@ -98,10 +107,11 @@ export function mount(form, { focus }) {
       original.value = outcome.querySelector('[data-original]').value;
       server.text = original.value;
       write(text.value);
-      note();
     }
     refused = { text: view.state.doc.toString(), faults: JSON.parse(outcome.dataset.marks || '[]') };
-    view.dispatch(setDiagnostics(view.state, underlined(refused.faults)));
+    note();
+    view.dispatch(setDiagnostics(view.state, showFaults(view, refused.faults)));
+    if (refused.faults.length) show(refused.faults[0][0]);
   }
 
   /** An example comes in the place of nothing, or of another example; else behind what is there. */
@@ -114,7 +124,7 @@ export function mount(form, { focus }) {
   }
 
   const panel = form.closest('[data-here]');
-  const answers = [['[data-line]', ({ line }) => show(Number(line))], ['[data-example]', ({ example }) => begin(example)], ['[data-afresh]', () => { if (original) original.value = server.original; write(server.text); }]];
+  const answers = [['[data-line]', ({ line }) => show(Number(line))], ['[data-example]', ({ example }) => begin(example)], ['[data-afresh]', () => { if (original) original.value = server.original; write(server.text); goToStepLine(view); }]];
   const click = (event) => {
     for (const [selector, answer] of answers) {
       const found = event.target.closest(selector);

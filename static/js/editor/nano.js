@@ -12,9 +12,10 @@ import {
   undo,
 } from '../../vendor/codemirror.js';
 import { tr } from '../language.js';
+import { usesNano } from './step.js';
 
 export class Keys {
-  completesWhileTyping = true;
+  completesWhileTyping = !usesNano(); // Enter would accept a completion that a beginner has not asked for
   cutText = '';
   query = '';
   /** @type {{doc: unknown, head: number} | null} where the last cut has left the cursor */ afterCut = null;
@@ -135,5 +136,16 @@ export class Keys {
   /** @param {number} anchor */
   goTo(anchor) {
     this.editor.view.dispatch({ selection: { anchor }, scrollIntoView: true });
+  }
+}
+
+/** The same keys for a manifest, which has no file name and keeps its draft when you close it. */
+export class ManifestKeys extends Keys {
+  write() {
+    this.editor.save();
+  }
+
+  exit() {
+    this.editor.quit();
   }
 }

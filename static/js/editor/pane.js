@@ -1,6 +1,5 @@
 // The editor pane. It shows a file of the terminal, a manifest or a lab's program: the first of these that it has (editor.css).
 import { tr } from '../language.js';
-import { Draft } from './drafts.js';
 
 const pane = document.getElementById('editor'); // absent for a read-only visitor
 const send = (type) => document.dispatchEvent(new CustomEvent(type, { detail: { name: 'editor' } }));
@@ -72,7 +71,6 @@ export class ManifestEditor {
     this.panel.replaceChildren();
     this.panel.dataset.here = subject;
     this.isPassive = isPassive;
-    seedDraft(subject);
     try {
       await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap: 'innerHTML' });
     } catch {
@@ -94,14 +92,9 @@ export class ManifestEditor {
     const form = this.panel.querySelector('form[data-editor]:not([data-alive])');
     if (!form) return;
     form.dataset.alive = 'true';
+    const link = manifestLink(this.subject);
+    if (link) form.elements.text.defaultValue = link.dataset.manifest;
     const { mount } = await import('./mount.js');
     if (form.isConnected) mount(form, { focus: !this.isPassive });
   }
-}
-
-/** A lab step's manifest is the first draft under its own subject, so each step keeps what the learner made of it. */
-function seedDraft(subject) {
-  const link = manifestLink(subject);
-  const draft = new Draft(location.pathname, subject);
-  if (link && !draft.read()) draft.write(link.dataset.manifest);
 }

@@ -5,7 +5,7 @@
 // The editor needs height, so it hides a pane that shares its column, until that pane is opened again. A low window has no room
 // to share: there, the inspector gets its own column, and a game day's chart takes turns with the diagram.
 // In a lab and in the Application view, the diagram stays above the editor (`keepsDiagram`). Unless the window is tall, the editor
-// then takes turns with the terminal.
+// then takes turns with the terminal. With `favorsEditor`, it takes its turn beside the diagram, at full height.
 
 const DIAGRAM_FULL = 836; // the width at which the diagram is drawn at full size (layout/scale.js)
 const DIAGRAM_USABLE = 690;
@@ -30,15 +30,17 @@ const lessonWidth = (width) => clamp(width * 0.32, 320, 500);
 const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
 
 /** The visible panes as columns, each from top to bottom. User sizes play no part, so that dragging never rearranges the panes. */
-export function columnsOf(open, width, height = Infinity, keepsDiagram = false) {
+export function columnsOf(open, width, height = Infinity, keepsDiagram = false, favorsEditor = false) {
   const rivals = open.filter((name) => name === 'chart' || name === 'diagram');
   const covered = height < TALL ? rivals.at(-2) : null;
   const has = (name) => open.includes(name) && name !== covered;
   const isBehindEditor = (name) => open.indexOf(name) < open.indexOf('editor');
   const rest = width - (has('lesson') ? lessonWidth(width) : 0);
-  const hasEditorColumn = has('editor') && has('diagram') && rest >= DIAGRAM_USABLE + EDITOR_USABLE;
+  const isWide = rest >= DIAGRAM_USABLE + EDITOR_USABLE;
+  const isFavored = favorsEditor && isBehindEditor('terminal') && rest >= MINIMUM.width.diagram + MINIMUM.width.editor;
+  const hasEditorColumn = has('editor') && has('diagram') && (isWide || isFavored);
   const inCenter = { chart: !isBehindEditor('chart'), diagram: hasEditorColumn || keepsDiagram || !isBehindEditor('diagram'), editor: !hasEditorColumn, terminal: true };
-  const takesTurns = keepsDiagram && !hasEditorColumn && height < TALL && ['diagram', 'editor', 'terminal'].every(has);
+  const takesTurns = keepsDiagram && !isWide && (favorsEditor || height < TALL) && ['diagram', 'editor', 'terminal'].every(has);
   if (takesTurns) inCenter[isBehindEditor('terminal') ? 'terminal' : 'editor'] = false;
   const center = Object.keys(inCenter).filter((name) => has(name) && inCenter[name]);
   const [lesson, editor, inspector] = [has('lesson') ? ['lesson'] : [], hasEditorColumn ? ['editor'] : [], []];
@@ -66,7 +68,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
     const other = rows.includes('terminal') ? 0.34 : 0.6;
     return Object.fromEntries(rows.map((name) => [`${name}.height`, height * (name === 'terminal' ? terminal : other)]));
   }
-  const isTight = columns.length > 2 && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
+  const isTight = columns.length > 2 && columns[2][0] !== 'editor' && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
   const rest = width - (columns[0][0] === 'lesson' ? lessonWidth(width) : 0);
   const isBelowEditor = columns.some((column) => column.includes('editor') && column.includes('terminal'));
   const wanted = Math.max(columns[0][0] === 'lesson' ? TERMINAL_USABLE : 0, favorsTerminal ? 0.48 * height : 0);
@@ -107,12 +109,12 @@ function divide(names, flexible, dimension, total, sizes) {
  * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
- * `space` is {width, height, isTabs, favorsTerminal, keepsDiagram}. With `isTabs`, there is only one column. With `favorsTerminal`, the
+ * `space` is {width, height, isTabs, favorsTerminal, favorsEditor, keepsDiagram}. With `isTabs`, there is only one column. With `favorsTerminal`, the
  * terminal gets up to half of the height by default.
  */
 export function arrange({ open, sizes }, space) {
   const { width, height, isTabs } = space;
-  const columns = isTabs ? [rowsOf(open, space)] : columnsOf(open, width, height, space.keepsDiagram);
+  const columns = isTabs ? [rowsOf(open, space)] : columnsOf(open, width, height, space.keepsDiagram, space.favorsEditor);
   const wanted = { ...defaultSizes(columns, space), ...sizes };
   const heads = columns.map(([name]) => name);
   const center = heads.findIndex((name) => name !== 'lesson');

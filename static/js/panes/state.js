@@ -36,11 +36,11 @@ export function resized(state, key, size) {
  * The panes that a step opens and closes. A step that names no layout gets one from its content, and does not close the terminal,
  * whose output the step may ask about. The page itself chooses `chart` for a game day's run.
  */
-export function panesOfStep({ layout, hasProgram = false, hasCommand = false }) {
+export function panesOfStep({ layout, hasProgram = false, hasManifest = false, hasCommand = false }) {
   if (layout === 'ticket') return { open: ['terminal'], close: ['editor', 'inspector', 'diagram'] };
   if (layout === 'chart') return { open: ['diagram', 'chart'], close: ['editor', 'inspector', 'terminal'] };
-  if (layout === 'editor' || (!layout && hasProgram)) {
-    const beside = { diagram: !hasProgram, terminal: hasCommand, inspector: false }; // a program does not run in the cluster
+  if (layout === 'editor' || (!layout && (hasProgram || hasManifest))) {
+    const beside = { diagram: !hasProgram, terminal: hasCommand || hasManifest, inspector: false }; // a program does not run in the cluster
     const names = (isOpen) => Object.keys(beside).filter((name) => beside[name] === isOpen);
     return { open: [...names(true), 'editor'], close: names(false) };
   }

@@ -1,5 +1,6 @@
 // A shell on the workstation, with its sessions on nodes and in Pods. The page edits each line, so a key echoes at once. The server says
 // when a line is wanted.
+import { swapStored } from '../editor/reopening.js';
 import { tr } from '../language.js';
 import { Transfers } from '../transfers/transfers.js';
 import { Connection } from './connection.js';
@@ -94,6 +95,16 @@ export class Shell {
     this.screen.note(greeting);
     Object.assign(this, { hello, problem: '', mode: 'busy', past: hello.history.toReversed() });
     this.changed();
+    this.reopenEditor();
+  }
+
+  /** After a reload or a lost connection, no command waits for the editor. */
+  async reopenEditor() {
+    const editor = await this.editor;
+    this.interrupted = editor ? editor.snapshot : swapStored(this.hello.home, null);
+    if (!this.interrupted) return;
+    editor?.close();
+    this.run(this.interrupted.reopen);
   }
 
   /** The line stays, and you can go on editing it. */
@@ -111,6 +122,7 @@ export class Shell {
   setMode(mode, isRemote, prompt) {
     if (this.screen.drawn) this.screen.finish('');
     Object.assign(this, { mode, isRemote });
+    if (mode === 'command' && !this.commands.length) Object.assign(this, { firstEdit: null, interrupted: null });
     if (mode !== 'busy' && !this.paging) this.screen.ask(mode === 'input' ? undefined : prompt, this.line);
     this.continue();
   }
@@ -236,7 +248,9 @@ export class Shell {
       this.connection.send({ t: 'closed', status });
     };
     const save = (text, target) => this.save(message.path, text, target);
-    const options = { ...message, home: this.hello.home, save, closed, nextKey: () => this.keys.shift(), focusTerminal: () => this.terminal.focus() };
+    if (this.firstEdit?.path !== message.path) this.firstEdit = message; // kubectl opens a rejected file again
+    const history = { original: this.firstEdit.text, interrupted: this.firstEdit === message && this.interrupted };
+    const options = { ...message, ...history, home: this.hello.home, save, closed, nextKey: () => this.keys.shift(), focusTerminal: () => this.terminal.focus() };
     const editor = import('../editor/file.js').then(({ openFile }) => openFile(options));
     this.editor = editor;
     editor.catch((error) => {

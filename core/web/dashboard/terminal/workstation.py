@@ -96,8 +96,8 @@ class WorkstationConsumer(ShellConsumer):
                 await self.send_json(t="remote", mode=mode)
             case HistoryChanged(commands):
                 await self.send_json(t="history", history=commands)
-            case OpenEditor(path, text, keys, commands):
-                await self.send_json(t="edit", path=path, text=text, keys=keys, commands=commands)
+            case OpenEditor():
+                await self.send_json(t="edit", **event._asdict())
             case Page(name, options, text, is_complete, is_first):
                 await self.send_json(
                     t="page", name=name, options=options, text=text, first=is_first, complete=is_complete

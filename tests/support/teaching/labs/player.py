@@ -186,6 +186,7 @@ class Player:
         """The step's manifest, written anew in the editor."""
         link = self.column.get_by_role("link", name="Open in the editor")
         if self.column.locator("article[data-layout=editor]").count():
+            self.hand.show("editor")  # a command may have put the terminal in its place
             expect(link).to_be_hidden()
         elif link.is_visible():
             self.hand.press(link)
