@@ -6,10 +6,11 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from core.models import ArchivedRun, Assignment, Enrollment, Exam, Review
+from core.models import ArchivedRun, Assignment, Enrollment, Exam, LabRun, Review
 from core.teaching.classroom import assignments, personal_data, roster, runs
 from core.teaching.labs.course.topics import topic_named
 from core.teaching.labs.learn import continue_views
+from core.teaching.labs.learn.mistakes import Mistake
 from core.teaching.labs.loading.registry import lab_named
 from tests.support.teaching.classroom.assignments import Assigned
 
@@ -133,3 +134,13 @@ def test_a_student_gets_a_question_once_the_assignment_allows_it():
     assert personal_data.export(ada)["reviews"] == [{"topic": "deployments", "subjects": ["basics-pods/delete"]}]
     roster.forget(ada)
     assert not Review.objects.exists()
+
+
+@pytest.mark.parametrize(
+    ("name", "step_id", "subjects"),
+    [("basics-configuration", "decode", ["secrets"]), ("operations-image-builds", "cache", [])],
+)
+def test_an_observation_has_the_subject_of_its_task_only_if_it_names_it(name, step_id, subjects):
+    lab = lab_named(name, edition=EDITION)
+    (step,) = (each for each in lab.steps if each.id == step_id)
+    assert [each.name for each in Mistake(LabRun(), lab, step, was_supplied=False).subjects] == subjects

@@ -41,7 +41,11 @@ class Mistake:
         """What `topics.yaml` says that the step teaches, or else the task that it asks about."""
         taught = subjects_of(self.lab.name)
         own = [each for each in taught if self.step.id in (each.step, CHALLENGE)]
-        return own or [each for each in taught if each.step == self._task_of(self.step).id]
+        of_task = [each for each in taught if each.step == self._task_of(self.step).id]
+        if isinstance(self.step, Observe):  # it can turn to something new, so it must also name the subject
+            text = f"{self.step.heading} {self.step.question.ask}".lower()
+            of_task = [each for each in of_task if any(term.lower() in text for term in each.terms)]
+        return own or of_task
 
     @property
     def keys(self) -> list[str]:
