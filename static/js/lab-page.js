@@ -49,7 +49,7 @@ function showChart() {
   document.getElementById('chart')?.replaceChildren(...(content?.children ?? []));
 }
 
-const NEWS = ['#step-results .predictions > div', '.hints > li'];
+const NEWS = ['#step-results .predictions > div', '.hints > li, #supplied'];
 const counts = NEWS.map((selector) => column.querySelectorAll(selector).length);
 const isChecking = () => Boolean(column.querySelector('#checking'));
 let awaitsVerdict = isChecking();
@@ -98,14 +98,15 @@ document.addEventListener('htmx:after:swap', ({ detail }) => {
 
 // What is half answered stays as it is, whatever is renewed around it.
 column.addEventListener('input', (event) => event.target.form.setAttribute('hx-morph-skip', ''));
-column.addEventListener('toggle', ({ target }) => target.closest('form')?.toggleAttribute('hx-morph-skip', target.open), true);
+column.addEventListener('toggle', ({ target }) => target.closest('form')?.toggleAttribute('hx-morph-skip', Boolean(target.open)), true);
 column.addEventListener('submit', ({ target }) => {
   for (const form of [target, column.querySelector('form:has(.steps)')]) form?.removeAttribute('hx-morph-skip');
+  target.querySelector(':popover-open')?.hidePopover();
 }, true);
 
 // *Start over* restores the cluster, so the forms and the editor start again too.
 document.addEventListener('htmx:before:swap', ({ detail: { ctx } }) => {
-  if (ctx.request.submitter?.id !== 'lab-over') return;
+  if (!['lab-over', 'lab-prepare', 'lab-supply'].includes(ctx.request.submitter?.id)) return;
   for (const form of column.querySelectorAll('[hx-morph-skip]')) form.removeAttribute('hx-morph-skip');
   document.dispatchEvent(new Event('step:restarted'));
 });

@@ -37,6 +37,7 @@ from core.simulator.processes.limits import limit_self
 MEMORY_MAX = 4 << 30  # bytes of address space
 WORK_MIN = 0.01  # CPU seconds between two heartbeats; a job that hangs uses less
 TRIAL_SECONDS = 20
+RESERVED_IDS = 1 << 30  # new clusters get higher ids, so that a copy can have the id of its original
 DATABASE_URL = "sqlite://:memory:"
 
 OUT_OF_MEMORY = noted("the simulation exceeded its memory limit; try fewer workloads")
@@ -98,6 +99,8 @@ def set_up_django() -> None:
         for model in apps.get_app_config("core").get_models():
             editor.create_model(model)
     connection.disable_constraint_checking()  # users are not copied, so a cluster's owner does not exist here
+    with connection.cursor() as cursor:
+        cursor.execute("INSERT INTO sqlite_sequence VALUES ('core_cluster', %s)", [RESERVED_IDS])
 
 
 def serve(client: Connection, function: Callable[..., Any], cpu_max: int) -> None:

@@ -31,6 +31,7 @@ class Schedule:
     debriefs_open: float | None = None
     attempts: int = 1
     answer_attempts: int | None = None
+    refuses_preparation: bool = False
 
     def __post_init__(self) -> None:
         if self.opens is not None and self.due is not None and self.due < self.opens:

@@ -287,6 +287,7 @@ def _values(assignment: Assignment) -> dict[str, str]:
     return {
         "title": assignment.title,
         "attempts": str(assignment.attempts),
+        "refuses_preparation": "on" if assignment.refuses_preparation else "",
         "answer_attempts": str(assignment.answer_attempts or ""),
         **{name: dates.as_field(getattr(assignment, name), zone) for name in IS_DEADLINE},
     }

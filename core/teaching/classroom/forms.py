@@ -175,6 +175,7 @@ class ScheduleForm(CommandForm):
     debriefs_open = ShortText()
     attempts = Count()
     answer_attempts = Count()
+    refuses_preparation = forms.BooleanField(required=False)
 
 
 class AssignmentActionForm(CommandForm):

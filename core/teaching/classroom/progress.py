@@ -14,7 +14,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classroom.gradebook import counted, grade_in
 from core.teaching.classroom.grades import Work
 from core.teaching.labs.model.lab import Lab
-from core.teaching.labs.records import has_passed
+from core.teaching.labs.records import counts_as_supplied, has_passed
 
 STUCK = 240.0  # wall seconds at one step after which a student may want help
 AWAY = 60.0  # wall seconds without a request
@@ -57,6 +57,7 @@ class Row(NamedTuple):
     steps: int
     title: str
     passed: int
+    supplied: int
     tries: int
     hints: int
     points: float | None
@@ -120,6 +121,7 @@ def _progress(assignment: Assignment, lab: Lab | None, seat: Seat, parts: Mappin
         steps=len(lab.steps) if lab else 0,
         title=lab.translations.say(step.heading) if lab and step else "",
         passed=sum(map(has_passed, records.values())),
+        supplied=sum(map(counts_as_supplied, records.values())),
         tries=tries,
         hints=hints,
         points=seat.points,

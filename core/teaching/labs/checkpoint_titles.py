@@ -10,12 +10,15 @@ from core.lib.language import Phrase, retold
 from core.models import Cluster
 from core.teaching.labs.demos.script_registry import added_files, demo_scripts, read_added
 from core.teaching.labs.loading.registry import lab_catalog
+from core.teaching.labs.runs.prepared_state import OWN_STATE
 
 
 def with_titles_of(text: str, cluster: Cluster) -> str:
     """Translate a phrase, with the current title of the step or demo that it names. Other text is unchanged."""
     if not isinstance(text, Phrase):
         return text
+    if OWN_STATE in text:
+        return text.said(retold)
     lab = lab_catalog().labs.get(cluster.run.lab) if hasattr(cluster, "run") else None
     return text.said((lambda step_id: lab.translations.say(lab.title_of(step_id))) if lab else partial(_act, cluster))
 

@@ -47,6 +47,12 @@ class Record:
     setup_error  why the last set-up failed
     is_supplied   the solution has done the step, or its answer was revealed, so it cannot be passed now
     was_supplied  it has ever been supplied
+    revealed      the answer that the lab has shown
+    is_replayed   a preparation has replaced the history of its pass
+    is_ahead      a preparation has taken the cluster back to an earlier step
+    preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
+    prepared      the journal position of the step's last preparation, or 0
+    supplied_files, backups  what the run's last preparation did in the home directory
     """
 
     began: Mark
@@ -85,6 +91,14 @@ class Record:
     check: dict[str, Any] = field(default_factory=dict)
     is_supplied: bool = False
     was_supplied: bool = False
+    revealed: Any = None
+    is_replayed: bool = False
+    is_ahead: bool = False
+    preparation: dict[str, Any] = field(default_factory=dict)
+    preparation_error: str = ""
+    prepared: int = 0
+    supplied_files: dict[str, str] = field(default_factory=dict)
+    backups: list[str] = field(default_factory=list)
 
 
 def record_of(kept: dict[str, Any]) -> Record:
@@ -97,6 +111,11 @@ def record_of(kept: dict[str, Any]) -> Record:
 def has_passed(record: Mapping[str, Any]) -> bool:
     """Return whether a stored step has ever been passed."""
     return record.get("passed") is not None or bool(record.get("has_earlier_pass"))
+
+
+def counts_as_supplied(record: Mapping[str, Any]) -> bool:
+    """Return whether a stored step was supplied, and has not been passed since."""
+    return bool(record.get("was_supplied")) and not has_passed(record)
 
 
 def share_of(record: Mapping[str, Any]) -> float:

@@ -26,7 +26,7 @@ from core.web.common.policies import (
 
 LAB_ZIP = BodyLimit(PACKED_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
 ANSWER = replace(WORK, student_only=True)
-LAB_ACTION = replace(ANSWER, clock_actions=("over", "rewind", "start-experiment"))
+LAB_ACTION = replace(ANSWER, clock_actions=("over", "prepare", "supply", "rewind", "start-experiment"))
 
 urlpatterns = [
     # The first two views also require a login or a class.

@@ -86,9 +86,14 @@ def _exported_path(row: HomeFile) -> str:
     return directory + to_text(row.path)
 
 
+def kubeconfig_path(cluster: Cluster) -> str:
+    """Return the path of the cluster's own kubeconfig in a home directory."""
+    return f"/.kube/config-{cluster.name}"
+
+
 def kubeconfig_files(cluster: Cluster, login: str) -> Tree:
     """Return the cluster's own kubeconfig, and `~/.kube/config` as a link to it."""
-    path, content = f"/.kube/config-{cluster.name}", Kubeconfig.initial(cluster, login).encode()
+    path, content = kubeconfig_path(cluster), Kubeconfig.initial(cluster, login).encode()
     return {
         "/.kube": OWN_DIRECTORY,
         "/.kube/config": Inode(SYMLINK, HOME + path, 0o777, UID, UID, BUILT_AT),
@@ -150,10 +155,17 @@ class HomeDirectory:
             if path in self._tree and self._tree[path].kind == DIRECTORY:
                 if inode.kind == DIRECTORY:
                     continue
-                for below in [each for each in self._tree if each.startswith(f"{path}/")]:
-                    self._tree.pop(below)
+                self.remove(path)
             self._tree[path] = inode
             self.has_changes = True
+
+    def remove(self, path: str) -> Tree:
+        """Remove a file or a whole directory in memory, and return what was there."""
+        removed = {each: inode for each, inode in self._tree.items() if f"{each}/".startswith(f"{path}/")}
+        for each in removed:
+            self._tree.pop(each)
+            self.has_changes = True
+        return removed
 
     def replace(self, files: Tree) -> None:
         """Like `add`, but also remove every other file that is not an unchanged part of a kit."""

@@ -13,7 +13,7 @@ from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
 from core.models import AssignmentWork, Cluster, Exam, ExamTask, Home, LabRun, StudentHome
 from core.models.turns import turn
-from core.terminal.workstation.home import HomeDirectory, home_of_user
+from core.terminal.workstation.home import HomeDirectory, home_of_student, home_of_user
 from core.terminal.workstation.image import UID
 
 TICKET = "ticket"
@@ -45,6 +45,14 @@ def learner_files(run: LabRun) -> Tree:
 def home_revision(run: LabRun) -> tuple[int, int] | None:
     """Return the id and the revision of the learner's home directory, if it exists."""
     return Home.objects.filter(pk=_home_of(run) or 0).values_list("pk", "revision").first()
+
+
+def learner_home(run: LabRun, *, creates: bool) -> HomeDirectory | None:
+    """Return the learner's home directory. A student who has opened no terminal has none, unless this `creates` it."""
+    home_id = _home_of(run)
+    if home_id is None and creates and (work := AssignmentWork.owning(run.cluster_id)):
+        home_id = home_of_student(work.enrollment)
+    return None if home_id is None else _load(home_id)
 
 
 def student_files(work: AssignmentWork) -> Tree:

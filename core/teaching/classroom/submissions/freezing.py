@@ -105,7 +105,8 @@ def _open_goals(submission: FrozenSubmission, lab: Lab, cluster: Cluster) -> Fin
     session, findings = LabSession(run, lab, is_read_only=True), {}
     session.home_files = lambda: decode_files(submission.files)
     for position, step in enumerate(lab.steps):
-        if isinstance(step, ActStep) and step.id in run.steps and not has_passed(run.steps[step.id]):
+        record = run.steps.get(step.id)
+        if isinstance(step, ActStep) and record and not has_passed(record) and not record.get("is_supplied"):
             with suppress(BadExpression):
                 context = session.cel_context(position, session.cluster_view)
                 findings[step.id] = with_reasons(session, position, [clause.check(context) for clause in step.wants])

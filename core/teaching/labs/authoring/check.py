@@ -48,6 +48,8 @@ class Check:
         if has_solution or any(step.setup for step in self.lab.steps):
             try:
                 yield from JobClient("check").results(lambda: (proofs.prove, folder.resolve()))
+                if self.lab.prepares:
+                    yield from JobClient("check").results(lambda: (proofs.prove_preparation, folder.resolve()))
             except JobStalled:
                 raise
             except JobFailed:

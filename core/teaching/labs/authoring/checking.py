@@ -11,6 +11,7 @@ from core.teaching.labs.authoring.static_checks import static_problems
 from core.teaching.labs.expressions import TOO_COSTLY
 from core.teaching.labs.loading.loader import CARD, read_leniently
 from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.requirements import needs_server
 from core.teaching.labs.parsing.fields import text_of
 from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.parsing.sections import split_card
@@ -25,6 +26,9 @@ def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False
     lab = read_leniently(folder, problems)
     if lab is not None:
         problems += lab.translations.problems
+    if lab is not None and lab.prepares:
+        with problems.collecting():
+            _check_solution(folder, lab)
     if lab is not None and not is_trusted:
         is_lenient = is_upload and UPLOAD_CHECKS.name in lab.beginning.leniencies
         problems += (each for each in static_problems(lab) if not is_lenient or str(each).endswith(TOO_COSTLY))
@@ -36,6 +40,13 @@ def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False
 def upload_warnings(lab: Lab) -> list[BadLab]:
     """Return the problems that do not stop the upload of an earlier release's exercise."""
     return static_problems(lab) if UPLOAD_CHECKS.name in lab.beginning.leniencies else []
+
+
+def _check_solution(folder: Path, lab: Lab) -> None:
+    from core.teaching.labs.solutions import proofs  # it imports the shell, which would delay the start
+
+    if not proofs.has_solution(folder) or needs_server(proofs.read_solution(folder, lab.release), lab.requires):
+        raise BadLab(CARD, 1, f"'prepare' needs a {proofs.SOLUTION} that runs no program from 'requires'")
 
 
 def _rejections(folder: Path, lab: Lab) -> Iterator[BadLab]:

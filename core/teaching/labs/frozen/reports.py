@@ -14,7 +14,7 @@ from core.teaching.labs.drills.steps import Cause, Repair
 from core.teaching.labs.frozen.session import FrozenSession
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, Step, StepStatus
-from core.teaching.labs.records import has_passed
+from core.teaching.labs.records import counts_as_supplied, has_passed
 from core.teaching.labs.runs.points import points_on_scale
 from core.teaching.labs.steps.act import ActStep
 
@@ -94,6 +94,7 @@ def _step_verdict(submission: FrozenSubmission, lab: Lab, step: Step) -> Json:
         "step": step.id,
         "name": lab.translations.say(step.heading),
         "met": has_passed(record),
+        "is_supplied": counts_as_supplied(record),
         "answer": _answer(lab, step, record.get("given")),
         "passing_answer": _answer(lab, step, record.get("passing_answer")),
         **step_score(submission, lab, step.id),

@@ -135,6 +135,8 @@ def _read_files(
         prepares=card.take("prepare", bool, False),
         requires=read_requirements(card),
     )
+    if lab.prepares and lab.kind != kinds.LAB.name:
+        card.report(f"only a lab can have 'prepare'; remove it from this {lab.kind}", "prepare")
     problems += _unknown_parts(card, lab)
     card.end()
     if not problems:

@@ -23,6 +23,7 @@ from core.teaching.labs.runner import checks
 from core.teaching.labs.runs import goal_checks
 from core.teaching.labs.runs.lab_run import LabSession, is_revealed
 from core.teaching.labs.runs.result import lab_of
+from core.teaching.labs.solutions import preparation
 from core.teaching.labs.steps import Predict
 
 ANNOUNCED_MAX = 5  # actions
@@ -47,8 +48,10 @@ def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
     panel = page_of(session.lab).panel(session)
     position = None
-    if session.run.steps[session.step.id].get("check"):
+    record = session.run.steps[session.step.id]
+    if record.get("check") or record.get("preparation"):
         goal_checks.resume(session.run)
+        preparation.resume(session)
         position, session.inputs.is_volatile = checks.position(session.run.pk) or 0, True
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
     verdict = with_useful_reasons(session, verdict)

@@ -6,7 +6,7 @@ student, and after each change in the cluster that can affect the step.
 
 from collections.abc import Callable
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from hashlib import sha256
 from typing import Any, NamedTuple
 
@@ -33,7 +33,7 @@ from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_nam
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.requirements import check_installed
 from core.teaching.labs.model.step import Step, StepResult, StepStatus
-from core.teaching.labs.pages import step_state
+from core.teaching.labs.pages import preparation, step_state
 from core.teaching.labs.pages.feedback import without_answers
 from core.teaching.labs.pages.forms import DraftForm, StepActionForm, parse_index
 from core.teaching.labs.pages.lab_list import lab_list
@@ -45,7 +45,7 @@ from core.teaching.labs.pages.study import study_links
 from core.teaching.labs.parsing.controls import CONTROLS, mentioned_controls
 from core.teaching.labs.parsing.pictures import picture_urls
 from core.teaching.labs.parsing.text import html
-from core.teaching.labs.records import Fact, has_passed
+from core.teaching.labs.records import Fact, counts_as_supplied, has_passed
 from core.teaching.labs.runner import jobs
 from core.teaching.labs.runs import goal_checks, submissions
 from core.teaching.labs.runs.first_try import first_try_of
@@ -53,6 +53,7 @@ from core.teaching.labs.runs.lab_run import CheckpointGone, LabSession
 from core.teaching.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
 from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
+from core.teaching.labs.solutions.preparation import cancel
 from core.teaching.labs.steps import Diagnose
 from core.teaching.labs.steps.act import command_goals
 from core.web.common.access import staff
@@ -273,6 +274,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     assert record is not None, "a step where somebody is has begun"
     question = getattr(session.step, "question", None)
     say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
+    is_done = record.passed is not None or record.is_supplied
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup or command_goals(step) for step in session.lab.steps):
         jobs.prepare()
@@ -282,7 +284,9 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "place": session.run.step,
         "step": session.step,
         "text": html(lesson_text(session.lab, session.step.text), pictures),
-        "result": html(lesson_text(session.lab, session.step.result), pictures) if record.passed is not None else "",
+        "result": html(lesson_text(session.lab, session.step.result), pictures) if is_done else "",
+        "last_hint": html(say(session.step.hints[-1]), pictures) if record.is_supplied and session.step.hints else "",
+        "preparation": preparation.context_of(session, record),
         "hidden_controls": _hidden_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
         "measurements": state.measurements,
@@ -365,7 +369,10 @@ def _points(session: LabSession) -> dict[str, Any]:
 def mark_of(session: LabSession, place: int, step: Step) -> StepMarker:
     """Return the progress marker of a step."""
     record = session.record(step)
-    standing = StepStatus.PASSED if has_passed(session.run.steps.get(step.id, {})) else StepStatus.OPEN
+    stored = session.run.steps.get(step.id, {})
+    standing: str = StepStatus.PASSED if has_passed(stored) else StepStatus.OPEN
+    if counts_as_supplied(stored):
+        standing = "supplied" if stored.get("revealed") is None else "revealed"
     return StepMarker(
         place, session.lab.translations.say(step.heading), standing, record is not None, place == session.run.step
     )
@@ -393,6 +400,9 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
     "to": _to,
     "hint": lambda session, _: session.hint(),
     "over": lambda session, _: session.start_over(),
+    "prepare": partial(preparation.request, completes=False),
+    "supply": partial(preparation.request, completes=True),
+    "cancel": lambda session, _: cancel(session),
     "check": lambda session, _: goal_checks.request_check(session),
 }
 """The student's actions, by the last segment of their URL."""

@@ -59,7 +59,7 @@ def request_check(session: LabSession) -> None:
             earned, files = _pass_fields(session), checked_files(learner_files(run), command_goals(step))
             saved = checkpoints.keep(run.cluster, SavedCheckpoint.Why.ASKED, ABOUT, found=take(run.cluster, past=0))
             check = {"checkpoint": saved.pk, "files": encode_files(files), "earned": earned}
-            if not _store(run, step.id, {}, {"check": check, "verdict": [], "reasons": {}}):
+            if not store_if(run, step.id, "check", {}, {"check": check, "verdict": [], "reasons": {}}):
                 saved.delete()
             resume(run)
 
@@ -82,7 +82,7 @@ def check_now(session: LabSession, state: Checkpoint, home: Tree) -> None:
     """Check the current step in this process."""
     with suppress(BadExpression):  # the step's result reports it
         earned, goals = _pass_fields(session), command_goals(session.step)
-        _store(session.run, session.step.id, {}, evaluate(state, goals, checked_files(home, goals), earned))
+        store_if(session.run, session.step.id, "check", {}, evaluate(state, goals, checked_files(home, goals), earned))
 
 
 def _pass_fields(session: LabSession) -> RecordFields:
@@ -109,16 +109,16 @@ def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:
     except Exception:
         logger.exception("Cannot check a step of run %s", run_id)
         result = {"verdict": ["not evaluated"]}
-    _store(run, step_id, check, result | {"check": {}})
+    store_if(run, step_id, "check", check, result | {"check": {}})
     with turn():
         saved.delete()
 
 
-def _store(run: LabRun, step_id: str, check: dict[str, Any], fields: RecordFields) -> bool:
-    """Update the step's record if it still has this `check`, which *Start over* removes. Return whether it did."""
+def store_if(run: LabRun, step_id: str, name: str, request: dict[str, Any], fields: RecordFields) -> bool:
+    """Update the step's record if its field `name` still has this `request`. Return whether it did."""
     with turn(), transaction.atomic():
         row = LabRun.objects.select_for_update().filter(pk=run.pk).first()
-        if row is None or row.steps[step_id].get("check", {}) != check:
+        if row is None or row.steps[step_id].get(name, {}) != request:
             return False
         row.steps[step_id] |= fields
         row.save(update_fields=["steps"])

@@ -30,6 +30,7 @@ LENT = "handed-in"
 OTHER_EDITION = "the lab has changed since this submission; it was graded against a later version"
 NOT_SHOWN = "“{title}” is recorded as passed, but the cluster's history does not confirm it"
 NOT_GRADED = "“{title}” has a written answer that you have not graded; `lab grade --csv` prints it"
+SUPPLIED = "“{title}” was supplied by the lab, so it earns no points"
 NOT_KEPT = "“{title}” cannot be verified, because the file does not contain its history"
 
 
@@ -117,7 +118,7 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
         return row
     row = replace(row, begun=True, tries=record.tries, hints=record.hints)
     if record.passed is None:
-        return row
+        return replace(row, note=SUPPLIED.format(title=step.title)) if record.was_supplied else row
     row = replace(row, passed=True, seconds=round(record.passed - record.began.time, 1))
     rules = result_rules(session.lab)
     is_confirmed = rules.confirms(step, record, session.run.cluster.seed)
@@ -131,7 +132,8 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     if context is None:  # then there is the page's word alone, and of a file that was changed not even that
         is_trusted = submission.origin != Origin.CHANGED
         right = _is_right(step, record, None) if is_trusted else None
-        return replace(row, passed=is_trusted, right=right, note=NOT_KEPT.format(title=step.title))
+        note = "" if record.is_replayed and submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title)
+        return replace(row, passed=is_trusted, right=right, note=note)
     if not _is_passed(step, record, context):
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
     return replace(row, right=_is_right(step, record, context))

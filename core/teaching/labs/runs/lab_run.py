@@ -15,9 +15,10 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events import Continued
 from core.lib.language import marked, phrase, tr
 from core.linux.kernel.inodes import Tree
-from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
+from core.models import Assignment, Cluster, JournalEntry, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -30,7 +31,7 @@ from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
-from core.teaching.labs.records import Fact, Record, has_passed, record_of
+from core.teaching.labs.records import Fact, Record, counts_as_supplied, has_passed, record_of
 from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.labs.runs.result import hidden_parts
@@ -43,6 +44,10 @@ from core.terminal.workstation.task_files import home_revision, learner_files
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
 ANSWERS_MAX = 20  # that a step keeps for a regrade
+LASTING_FIELDS = (  # of a record, which *Start over* keeps
+    *("tries", "hints", "kept", "first", "setup", "gains", "answers"),
+    *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups"),
+)
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
 LOCKED = phrase("The answer is known, so this prediction is locked.")
@@ -53,6 +58,8 @@ NOT_SET_UP = phrase(
 )
 SETUP_ERROR = phrase("Details for the author: {problem}")
 CHANGED_LATER = phrase("A later step has changed your cluster. Select Start over to work on this step.")
+WENT_BACK = phrase("Your cluster has returned to an earlier step. Select Start over to work on this step.")
+SUPPLIED = phrase("The lab did this step for you, so it takes no answer.")
 NO_PART = phrase("choose a component from the list")
 
 
@@ -122,6 +129,7 @@ class LabSession:
 
     def judge(self) -> StepResult:
         """Return the current result of the step, and store a pass."""
+        self._notice_restores()
         record = self._own()
         self.inputs.is_volatile |= type(self.step) not in EXPRESSION_STEPS
         if (result := self._without_judging(record)) is not None:
@@ -132,6 +140,7 @@ class LabSession:
         except BadExpression as error:
             return broken_result(str(error))
         if verdict.standing == StepStatus.PASSED and record.passed is None:
+            self._notice_restores()  # one may have happened during judging
             is_measured = self.step is self.lab.experiment and record.answered > 0
             earned = record.answered if is_measured else WallClock().wall()
             if self.policy.is_closed(earned):
@@ -141,22 +150,43 @@ class LabSession:
                 record = replace(record, gains=[[earned, 1.0]])
             self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self.here(), sent=context.sent))
             self.lock_predictions()
+        if verdict.standing == StepStatus.PASSED and record.is_ahead:
+            self._keep(self.step, replace(self._own(), is_ahead=False))
         self._veil()
         return verdict
 
     def _without_judging(self, record: Record) -> StepResult | None:
-        """Return the result of a step that is blocked by its failed set-up, by a later set-up or by an earlier step."""
+        """Return the result of a step that a preparation, a set-up or an earlier step decides."""
+        is_passed = record.passed is not None
+        if record.is_supplied or (
+            is_passed and record.is_replayed and not record.is_ahead and record.passing_answer is None
+        ):
+            self._veil()
+            return StepResult(StepStatus.PASSED if is_passed else StepStatus.OPEN)
+        if record.is_ahead and not is_passed and self._lacks_previous_task():
+            return StepResult.over((Finding(WENT_BACK, StepStatus.OPEN),))
         if self.step.setup and record.setup_error:
             details = [] if self.step.setup.is_hidden else [SETUP_ERROR.format(problem=record.setup_error)]
             return StepResult(StepStatus.OPEN, tuple(Finding(say, StepStatus.WRONG) for say in (NOT_SET_UP, *details)))
         later = self.lab.steps[self.run.step + 1 :]
         if isinstance(self.step, ActStep | Diagnose) and any(setup_runner.is_applied(self.run, each) for each in later):
-            is_passed = record.passed is not None
             return StepResult.over(() if is_passed else (Finding(CHANGED_LATER, StepStatus.OPEN),))
         if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
             self._veil()
             return self.step.blocked(self.lab.title_of(self.step.after))
         return None
+
+    def _lacks_previous_task(self) -> bool:
+        tasks = [step for step in self.lab.steps[: self.run.step] if isinstance(step, ActStep)]
+        needs_cluster = isinstance(self.step, ActStep | Diagnose) or self.step.looks_back
+        return bool(needs_cluster and tasks and self.run.steps.get(tasks[-1].id, {}).get("is_ahead"))
+
+    def _notice_restores(self) -> None:
+        """Supply a step again if the student has returned to it, and has then restored a state from before that."""
+        for step in self.lab.steps:
+            stored = self.run.steps.get(step.id, {})
+            if counts_as_supplied(stored) and not stored["is_supplied"] and _is_undone(self.run, stored["prepared"]):
+                self._keep(step, replace(record_of(stored), is_supplied=True))
 
     @property
     def can_check(self) -> bool:
@@ -195,6 +225,8 @@ class LabSession:
         return self.policy.answer_refusal(self.step, self._own().tries, WallClock().wall())
 
     def _step_refusal(self) -> str:
+        if self._own().is_supplied:
+            return SUPPLIED
         if isinstance(self.step, Diagnose):
             return "" if self._own().given is None else DIAGNOSED
         if not isinstance(self.step, Predict):
@@ -243,19 +275,29 @@ class LabSession:
         if kept is None:
             raise CheckpointGone(tr(GONE))
         self.lock_predictions()
-        is_locked, record = isinstance(self.step, Predict) and self.locked(), self._own()
+        record = self._own()
         forks.reset(self.run.cluster, checkpoints.opened(kept))
         for step in self.lab.steps[self.run.step + 1 :]:
             if later := self.record(step):
                 self._keep(step, replace(later, judged=None, setup=None))
+        for step in self.lab.steps[: self.run.step] if record.is_ahead else ():
+            if earlier := self.record(step):
+                self._keep(step, replace(earlier, is_ahead=False))
+        if record.setup is not None and record.setup > kept.seq:  # a preparation has repeated the set-up since
+            self._keep(self.step, replace(record, setup=kept.seq))
         self.refresh()
+        self.reopen()
+
+    def reopen(self) -> None:
+        """Begin the step again in a cluster that has just been restored."""
+        record = self._own()
+        is_locked = isinstance(self.step, Predict) and (
+            record.truth or is_revealed(self.run.cluster, self.step) or self._policy_refusal()
+        )
         if is_locked and record.truth:
             return
-        fresh = Record(
-            mark(self.cluster_view), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first
-        )
-        fresh = replace(fresh, has_earlier_pass=has_passed(asdict(record)), setup=record.setup)
-        fresh = replace(fresh, gains=record.gains, answers=record.answers)
+        lasting = {name: getattr(record, name) for name in LASTING_FIELDS}
+        fresh = Record(mark(self.cluster_view), has_earlier_pass=has_passed(asdict(record)), **lasting)
         if isinstance(self.step, Write):
             fresh = replace(fresh, given=record.given, answered=record.answered, awarded=record.awarded)
         if is_locked:  # by the class's poll: this run has yet to show the answer
@@ -313,8 +355,9 @@ class LabSession:
         return attribution.teacher_faults(view)
 
     def _is_pending(self, step_id: str) -> bool:
-        """Whether the student has opened this step and has not passed it."""
-        return step_id in self.run.steps and self.run.steps[step_id]["passed"] is None
+        """Whether the student has opened this step and neither the student nor the solution has done it."""
+        record = self.run.steps.get(step_id)
+        return bool(record and record["passed"] is None and (record.get("is_ahead") or not record.get("is_supplied")))
 
     def _own(self) -> Record:
         record = self.record(self.step)
@@ -341,6 +384,7 @@ class LabSession:
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
+        self._notice_restores()
         if self.is_read_only:
             if self.record(self.step) is None:
                 self.run.steps[self.step.id] = asdict(Record(mark(self.cluster_view)))
@@ -372,6 +416,8 @@ class LabSession:
             self.run.save(update_fields=["fog"])
 
     def _move(self, place: int) -> None:
+        if self._own().preparation:
+            self._keep(self.step, replace(self._own(), preparation={}))
         self.run.step, self.run.moved = place, WallClock().wall()
         self.run.save(update_fields=["step", "moved"])
         if (record := self.record(self.step)) and record.setup_error:
@@ -405,13 +451,22 @@ def _assignments(cluster_id: int) -> QuerySet[Assignment]:
     return Assignment.objects.filter(students__cluster=cluster_id).only("told", "revealed")
 
 
+def _is_undone(run: LabRun, seq: int) -> bool:
+    """Whether the cluster has gone back to before the preparation at this journal position, which leaves a gap."""
+    entries = JournalEntry.objects.filter(cluster_id=run.cluster_id)
+    restores = entries.filter(kind=Continued.kind, seq__gte=seq).order_by("seq").values_list("seq", flat=True)
+    return restores.first() not in (None, seq) and entries.filter(seq__lt=seq).exists()
+
+
 def _is_kept_for_regrade(step: Step, record: Record, given: Any) -> bool:
     has_answer_key = isinstance(step, Arrange) or (isinstance(step, Write) and bool(step.accepted))
     return has_answer_key and len(record.answers) < ANSWERS_MAX and all(given != each for _, each in record.answers)
 
 
 def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:
-    """Whether a parallel request has locked the answer that `new` would change."""
+    """Whether a parallel request has locked the answer that `new` would change, or has supplied the step."""
+    if stored.get("is_supplied") and any(new.get(name) is not None for name in ("passed", "given")):
+        return True
     if isinstance(step, Predict):
         return bool(stored.get("truth") and new.keys() & {"given", "truth"})
     if isinstance(step, Write):

@@ -48,6 +48,7 @@ class Policy:
     extra_minutes: int = 0
     is_graded: bool = False
     holds_without_date: bool = False
+    refuses_preparation: bool = False
 
     def is_closed(self, now: float) -> bool:
         """Return whether it is too late to start, and to earn points outside a running exam."""
@@ -100,6 +101,7 @@ def policy_in(assignment: Assignment, grants: Grants) -> Policy:
         assignment.extra_minutes + grants.extra_minutes,
         is_graded,
         assignment.holds_debriefs,
+        assignment.refuses_preparation,
     )
 
 

@@ -41,11 +41,9 @@ class Result:
         return Status.PASSED if is_passed else Status.STARTED
 
     def is_finished(self, run: LabRun, lab: Lab) -> bool:
-        """Return whether every step is passed. A prediction or a broken step may be impossible, so a visit is enough."""
-        return all(
-            step.id in run.steps and (isinstance(step, Predict | Broken) or has_passed(run.steps[step.id]))
-            for step in lab.steps
-        )
+        """Return whether every step is passed or revealed. For a prediction or a broken step, a visit is enough."""
+        done = {key for key, record in run.steps.items() if has_passed(record) or record.get("revealed") is not None}
+        return all(step.id in (run.steps if isinstance(step, Predict | Broken) else done) for step in lab.steps)
 
     def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
         """Return which of the cluster's `parts` are hidden, each with the reason.
@@ -54,7 +52,7 @@ class Result:
         because the student can still return and answer it.
         """
         begun = [(step, record_of(run.steps[step.id])) for step in lab.steps if run.steps.get(step.id)]
-        diagnoses = [(step, record) for step, record in begun if isinstance(step, Diagnose)]
+        diagnoses = [(step, record) for step, record in begun if isinstance(step, Diagnose) and not record.is_supplied]
         found = {
             step.id: record.given
             for step, record in diagnoses
@@ -63,7 +61,7 @@ class Result:
         suspects = [target for step, record in diagnoses if record.given is None for target in step.targets]
         hidden = {part: WHY_HIDDEN for part in covered(suspects, parts) if part not in found.values()}
         step, record = begun[-1]
-        is_solved = record.passed is not None or step.id in found
+        is_solved = record.passed is not None or record.is_supplied or step.id in found
         if step.hides_cause and (isinstance(step, Explain) or not is_solved):  # an explanation passes when it opens
             hidden[CAUSES] = WHY.format(title=step.title)
         if is_solved:

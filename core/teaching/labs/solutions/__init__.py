@@ -4,6 +4,7 @@
     editor                  the manifest editor that those commands use
     reasons                 why a step is not passed
     proofs                  what `lab check` reports about a solution and the set-ups
+    preparation, replay     the request to prepare a learner's step, and its job
 
 Start with: `player.py`.
 """

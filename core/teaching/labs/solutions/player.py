@@ -56,9 +56,9 @@ class VirtualSession(LabSession):
         self._open(Record(mark(self.cluster_view)))
 
 
-def create_cluster(lab: Lab, name: str = "") -> VirtualCluster:
+def create_cluster(lab: Lab, name: str = "", seed: int = SEED) -> VirtualCluster:
     """Return the lab's cluster, with its objects running. Raises ScriptFailed."""
-    cluster = VirtualCluster.create(lab.beginning, SEED, START, name)
+    cluster = VirtualCluster.create(lab.beginning, seed, START, name)
     cluster.run(NODES_READY)
     for request in requests_for(lab.beginning.objects):
         if errors := cluster.send([request]):

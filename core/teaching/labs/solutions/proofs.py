@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
+from typing import Any
 
 from core.lib.kube.leniencies import SOLUTION_OUTPUT
 from core.teaching.labs.loading.loader import LESSON, read_lab
-from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.requirements import needs_server
 from core.teaching.labs.parsing.fields import find_file, text_of
 from core.teaching.labs.parsing.problems import BadLab, Problems
@@ -17,9 +18,10 @@ from core.teaching.labs.runner.script import Script, read_script, written_for
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, expect
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
 from core.teaching.labs.solutions.reasons import reasons
-from core.teaching.labs.steps import ActStep, Predict
+from core.teaching.labs.steps import ActStep, Observe, Predict
 
 SOLUTION = "solution.txt"
+OTHER_SEED, OTHER_NAME = 2, "another-cluster"
 NOT_PLAYED = f"not played, because it has no {SOLUTION}"
 NEEDS_SERVER = f"not played, because {SOLUTION} needs a running server; try it in the terminal"
 NEEDS_TASKS = re.compile(r"NotFound|(?<!command )not found|was not met|did not print")
@@ -58,6 +60,52 @@ def prove(folder: Path) -> Iterator[Note]:
         yield from (Note(str(problem)) for problem in error.problems)
     except ScriptFailed as error:
         yield Note(str(error))
+
+
+def prove_preparation(folder: Path) -> Iterator[Note]:
+    """Yield the problem that a preparation would have in a cluster with another seed and name."""
+    lab = read_lab(folder)
+    yield Note(f"playing it again with the seed {OTHER_SEED}, because the lab sets 'prepare'", False)
+    try:
+        with create_cluster(lab, OTHER_NAME, OTHER_SEED) as cluster, closing(Player(lab, cluster)) as player:
+            list(completed_steps(player, read_solution(folder, lab.release)))
+    except ScriptFailed as error:
+        yield Note(f"{error}\n    with 'prepare', the solution must work with any seed and cluster name")
+
+
+def completed_steps(player: Player, script: Script) -> Iterator[Any]:
+    """Play a solution without comparing output. Yield each step's answer before the next opens. Raises ScriptFailed."""
+    steps, line = player.lab.steps, 1
+    for exchange in script.commands:
+        word, _, name = exchange.command.partition(" ")
+        line = exchange.line
+        if word == "next":
+            yield _answer_of(player, line)
+            if not player.session.go_on():
+                return
+        elif word == "open" and (target := find_step(steps[player.session.run.step :], name)):
+            while player.session.step is not target:
+                yield _answer_of(player, line)
+                player.session.go_on()
+        else:
+            player.execute(exchange)
+    yield _answer_of(player, line)
+    if player.session.step is not steps[-1]:
+        raise ScriptFailed(f"{SOLUTION}:{line}: the solution ends before the last step")
+
+
+def _answer_of(player: Player, line: int) -> Any:
+    """The answer to an observation comes from the run, because it can depend on the seed."""
+    session = player.session
+    place, step = session.run.step, session.step
+    session.judge()
+    session.lock_predictions()
+    if isinstance(step, Observe) and (truth := step.question.known(session.cel_context(place, session.cluster_view))):
+        return truth.value
+    if not has_passed(session.run.steps[step.id]):
+        problem = f"{SOLUTION}:{line}: the solution does not pass the step “{step.title}”"
+        raise ScriptFailed("\n    ".join([problem, *reasons(session, place)]))
+    return session.run.steps[step.id]["given"]
 
 
 def _play(lab: Lab, script: Script) -> Iterator[Note]:

@@ -1,0 +1,77 @@
+"""Adds the files of a lab's solution to a home directory, and moves the learner's versions to a backup directory."""
+
+from collections.abc import Mapping
+from hashlib import sha256
+from itertools import count
+from typing import NamedTuple
+
+from core.lib.language import noted
+from core.linux.kernel.encoding import to_bytes
+from core.linux.kernel.inodes import DIRECTORY, Inode, Tree, parent_of
+from core.models import LabRun
+from core.terminal.workstation.home import OWN_DIRECTORY, kubeconfig_path
+from core.terminal.workstation.kit_files import KitData
+from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+from core.terminal.workstation.task_files import are_used_by_exam, learner_home
+
+USED_BY_EXAM = noted("A running exam uses one of this lab’s files. Try again after the exam.")
+FULL = noted("Your home directory is full. Delete some files, and try again.")
+
+
+class FilesRefused(Exception):
+    """The home directory cannot take the files. The message is a `noted` sentence."""
+
+
+class SuppliedFiles(NamedTuple):
+    """The digest of each file that came from the solution, by path, and the paths of the backups."""
+
+    digests: dict[str, str]
+    backups: list[str]
+
+
+def supply_files(run: LabRun, files: Tree, earlier: Mapping[str, str]) -> SuppliedFiles:
+    """Write `files`, and reset the cluster's kubeconfig. Raises FilesRefused.
+
+    `earlier` has the digests of the previous call. Its other files are removed, because they could pass a later step.
+    """
+    if (home := learner_home(run, creates=bool(files))) is None:
+        return SuppliedFiles({}, [])
+    own = home.files()
+    paths = {*files, *earlier, kubeconfig_path(run.cluster)}
+    changed = {path for path in paths if _digest(own.get(path)) != _digest(files.get(path))}
+    if are_used_by_exam(changed, home.id):
+        raise FilesRefused(USED_BY_EXAM)
+    directory = next(name for number in count(1) if (name := f"/backup-{number}") not in own)
+    backups = []
+    for path in sorted(changed & own.keys()):
+        removed = home.remove(path)
+        if _digest(own[path]) != earlier.get(path):
+            backups.append(directory + path)
+            home.add(_with_parents({directory + name: inode for name, inode in removed.items()}))
+    home.add({path: files[path] for path in changed & files.keys()})
+    if changed and _exceeds_quota(home.files()):
+        raise FilesRefused(FULL)
+    home.save()
+    supplied = files.keys() & {*changed, *earlier}
+    return SuppliedFiles({path: _digest(files[path]) for path in supplied if files[path].kind != DIRECTORY}, backups)
+
+
+def _digest(inode: Inode | None) -> str:
+    if inode is None:
+        return ""
+    if inode.kind == DIRECTORY:
+        return DIRECTORY
+    return sha256(to_bytes(f"{inode.kind} {inode.zeros} {inode.data}")).hexdigest()[:16]
+
+
+def _with_parents(files: Tree) -> Tree:
+    tree = dict(files)
+    for path in files:
+        while (path := parent_of(path)) != "/":
+            tree.setdefault(path, OWN_DIRECTORY)
+    return tree
+
+
+def _exceeds_quota(files: Tree) -> bool:
+    sizes = [len(inode.data) + inode.zeros for inode in files.values() if not isinstance(inode.data, KitData)]
+    return len(sizes) > HOME_FILES + 1 or sum(sizes) > HOME_BYTES
