@@ -124,6 +124,7 @@ BUDGETS = {
 }
 BUDGETS |= {f"shop_{name}": each for name, each in BUDGETS.items() if name.startswith("class_") and "rss" not in name}
 
+PREPARATION_BUDGETS = {"prepare_cpu_s": Budget(high=1.5)}
 LESSON_BUDGETS = {  # `make bench` does not run the lesson
     "lesson_join_s": BUDGETS["class_join_s"],
     "lesson_page_s": Budget(high=5),

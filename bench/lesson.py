@@ -17,7 +17,8 @@ from pathlib import Path
 import orjson
 from websockets.exceptions import WebSocketException
 
-from bench.budgets import LESSON_BUDGETS, Budget
+from bench import preparation
+from bench.budgets import LESSON_BUDGETS, PREPARATION_BUDGETS, Budget
 from bench.classroom import CLASS_SIZE, CONSOLE_EVERY, LAB, STUDENTS
 from bench.connection import HttpError
 from bench.instance import SharedInstance, instructor_of
@@ -125,7 +126,7 @@ class Student:
         return self.seconds | {"feed": feed, "rollout": rollout}
 
 
-def main(budgets: Mapping[str, Budget] = LESSON_BUDGETS) -> None:
+def main(budgets: Mapping[str, Budget] = LESSON_BUDGETS | PREPARATION_BUDGETS) -> None:
     side = f"{STUDENTS} students"
     samples = alternate({side: ROOT}, on_new_instance, int(os.environ.get("ROUNDS") or 1))
     print_with_budgets(samples, side, budgets)
@@ -141,6 +142,7 @@ def on_new_instance(folder: Path) -> Figures:
     with machine:
         yield from join_figures(machine, min(JOINS, STUDENTS))
         yield from figures(machine, STUDENTS)
+        yield from preparation.figures(machine)
 
 
 def join_figures(machine: Machine, count: int = JOINS) -> Figures:
