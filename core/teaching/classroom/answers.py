@@ -17,6 +17,7 @@ from core.teaching.labs.answer_types import Choice, Say
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
 from core.teaching.labs.records import has_passed
+from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.steps import Predict, Step
 
 FIELDS = ("student", "step", "kind", "first", "answer", "truth", "right", "tries", "hints", "passed")
@@ -79,7 +80,7 @@ def polls(assignment: Assignment, lab: Lab | None, seats: list[Seat], say: Say =
         return []
     records = [seat.records for seat in seats]
     found = (
-        poll_of(step, step.question, records, Reveal(assignment.told.get(step.id, "")), say)
+        poll_of(step, shuffled(step.question, lab, assignment), records, Reveal(assignment.told.get(step.id, "")), say)
         for step in lab.steps
         if hasattr(step, "question")
     )
@@ -87,7 +88,7 @@ def polls(assignment: Assignment, lab: Lab | None, seats: list[Seat], say: Say =
 
 
 def poll_of(step: Step, question: Question, records: list[dict[str, Any]], shown: Reveal, say: Say) -> Poll:
-    """Choices in the order of the lab, everything else by number."""
+    """Choices in the order of the question, everything else by number."""
     kept = [record[step.id] for record in records if record.get(step.id, {}).get("given") is not None]
     truths = {question.answer.tell(record["truth"]["value"]) for record in kept if record.get("truth")}
     given = [(question.answer.tell(record["given"]), record["given"]) for record in kept]

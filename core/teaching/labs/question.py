@@ -27,6 +27,7 @@ class Question:
     when    must be true before `truth` counts; without it, `truth` counts as soon as it can be evaluated
     shown   the cluster time at which the answer became visible, in seconds
     misled  wrong choice → the explanation that a student gets for it
+    shuffle whether the choices are shuffled; None leaves it to the lab's release
     """
 
     name: str
@@ -36,6 +37,7 @@ class Question:
     when: Expression | None = None
     shown: Expression | None = None
     misled: dict[str, str] | None = None
+    shuffle: bool | None = None
 
     def known(self, context: CelContext) -> Truth | None:
         """Return the correct answer, or None if the run has not shown it yet."""
@@ -64,7 +66,10 @@ def read_question(fields: Fields) -> Question:
         fields.expression("when") if fields.has("when") else None,
         fields.expression("shown") if fields.has("shown") else None,
         {key_of(key): str(value) for key, value in fields.take("misled", dict, {}).items()},
+        fields.take("shuffle", bool) if fields.has("shuffle") else None,
     )
+    if question.shuffle is not None and not isinstance(answer, Choice):
+        fields.report("'shuffle' applies only to a question with 'choices'", "shuffle")
     if words and (unknown := [key for key in question.misled or () if key not in getattr(answer, "choices", ())]):
         fields.report(f"'misled' names {unknown[0]!r}, which is not one of the choices", "misled")
     return question

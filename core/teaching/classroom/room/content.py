@@ -18,6 +18,7 @@ from core.teaching.classroom.room.own_polls import active_poll, own_chart
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.runs.activities import LabActivity, activities
 from core.teaching.labs.runs.result import is_finished
+from core.teaching.labs.runs.shuffling import shuffled
 
 PROGRESS_BARS = 6  # a longer lab has several steps in each bar
 
@@ -66,7 +67,8 @@ def _projected_chart(assignment: Assignment, lab: Lab) -> Chart | None:
     if step is None or not hasattr(step, "question"):
         return None
     records = [seat.records.get(step.id, {}) for seat in seats_of(assignment)]
-    return lab_chart(lab, step, step.question, records, Reveal(assignment.told.get(step.id, "")))
+    question = shuffled(step.question, lab, assignment)
+    return lab_chart(lab, step, question, records, Reveal(assignment.told.get(step.id, "")))
 
 
 def _step_bars(assignment: Assignment, lab: Lab) -> tuple[Bar, ...]:

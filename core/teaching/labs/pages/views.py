@@ -53,6 +53,7 @@ from core.teaching.labs.runs.lab_run import CheckpointGone, LabSession
 from core.teaching.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
 from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
+from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.solutions.preparation import cancel
 from core.teaching.labs.steps import Diagnose
 from core.teaching.labs.steps.act import command_goals
@@ -294,7 +295,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "check_position": state.check_position,
         "record": record,
         "game_day": state.panel,
-        "question": question,
+        "question": question and shuffled(question, session.lab, session.run),
         "locked": state.locked,
         "answer_attempts": _answer_attempts(session),
         "teacher_faults": state.teacher_faults,
