@@ -37,16 +37,20 @@ def test_an_introduction_requires_only_earlier_labs():
         assert number == 1 or 0 < max(required, default=0) < number, lab.name
 
 
+def markdown_of(lab):
+    return {text for step in lab.steps for text in (step.text, *step.hints, step.result)}
+
+
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_no_built_in_lesson_shows_a_catalog_number(language):
     with translation.override(language):
-        texts = [lesson_text(lab, step.text) for lab in lab_catalog().labs.values() for step in lab.steps]
+        texts = [lesson_text(lab, text) for lab in lab_catalog().labs.values() for text in markdown_of(lab)]
     assert re.findall(r"\b[Ll]abs?\s(?:\*[^*]+\*(?:,|\s\w+)\s)*\d+", "\n".join(texts)) == []
 
 
 def test_only_the_text_of_a_step_refers_to_a_lab_by_number():
     for lab in lab_catalog().labs.values():
-        others = {each.words for each in texts_of(lab)} - {step.text for step in lab.steps}
+        others = {each.words for each in texts_of(lab)} - markdown_of(lab)
         assert re.findall(r"\b[Ll]abs?\s\d+", "\n".join(others)) == [], lab.name
 
 

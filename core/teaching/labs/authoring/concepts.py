@@ -9,8 +9,8 @@ from core.teaching.labs.parsing.text import displayed_text
 
 
 def concept_problems(lab: Lab) -> list[BadLab]:
-    """Report each concept that no step's text mentions. Case does not matter, and a word may have an ending."""
-    text = " ".join(displayed_text(step.text) for step in lab.steps)
+    """Report each concept that no step mentions. Case does not matter, and a word may have an ending."""
+    text = " ".join(displayed_text(each) for step in lab.steps for each in (step.text, step.result))
     return [
         BadLab(CARD, 1, f"the concept {concept!r} does not occur in {LESSON}; teach it or remove it from 'concepts'")
         for concept in lab.concepts

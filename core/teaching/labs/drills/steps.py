@@ -24,7 +24,7 @@ class DrillStep(Step):
     @classmethod
     def read(cls, fields: Fields, text: str) -> Self:
         """Create the step. Raises BadLab."""
-        for name in ("id", "title", "fog", "setup", *(() if cls.takes_hints else ("hints",))):
+        for name in ("id", "title", "fog", "setup", "result", *(() if cls.takes_hints else ("hints",))):
             if fields.has(name):
                 fields.report(f"a {cls.kind} step has no field {name!r}", name)
         fields.found |= cls.identity(fields)

@@ -53,7 +53,8 @@ def _context(item: Item, lab: Lab, step: Step, *, is_homework: bool) -> dict[str
         "number": lab.steps.index(step) + 1,
         "texts": [html_without_dashboard(lesson_text(lab, text)) for text in texts],
         "manifest": getattr(step, "manifest", ""),
-        "hints": [] if is_homework else [html_without_dashboard(say(hint)) for hint in step.hints],
+        "hints": [] if is_homework else [html_without_dashboard(lesson_text(lab, hint)) for hint in step.hints],
+        "result": "" if is_homework else html_without_dashboard(lesson_text(lab, step.result)),
         "summary": html_without_dashboard(lesson_text(lab, last.text)) if has_summary else "",
     }
 
@@ -70,7 +71,7 @@ def _with_lead_in(lab: Lab, step: Step) -> list[Step]:
 
 
 def _is_homework(visitor: Visitor, item: Item) -> bool:
-    """The hints and the summary of an assigned lab can answer its graded questions."""
+    """The hints, results and summary of an assigned lab can answer its graded questions."""
     enrollment = visitor.enrollment
     return (
         enrollment is not None and not item.is_passed and enrollment.course.assignments.filter(lab=item.name).exists()

@@ -274,7 +274,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     record = session.record(session.step)
     assert record is not None, "a step where somebody is has begun"
     question = getattr(session.step, "question", None)
-    say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
+    say, pictures = partial(lesson_text, session.lab), picture_urls(session.lab.pictures, session.run.cluster.name)
     is_done = record.passed is not None or record.is_supplied
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup or command_goals(step) for step in session.lab.steps):
@@ -284,8 +284,8 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "lab": session.lab,
         "place": session.run.step,
         "step": session.step,
-        "text": html(lesson_text(session.lab, session.step.text), pictures),
-        "result": html(lesson_text(session.lab, session.step.result), pictures) if is_done else "",
+        "text": html(say(session.step.text), pictures),
+        "result": html(say(session.step.result), pictures) if is_done else "",
         "last_hint": html(say(session.step.hints[-1]), pictures) if record.is_supplied and session.step.hints else "",
         "preparation": preparation.context_of(session, record),
         "hidden_controls": _hidden_controls(session),
@@ -341,6 +341,8 @@ def _hidden_controls(session: LabSession) -> list[str]:
     begun = (step for step in session.lab.steps if step.id in session.run.steps)
     needed = {*session.lab.controls, *(name for step in begun for name in step.controls)}
     needed |= mentioned_controls(session.step.text, *session.step.hints)
+    if has_passed(stored := session.run.steps.get(session.step.id, {})) or counts_as_supplied(stored):
+        needed |= mentioned_controls(session.step.result)
     return [name for name in CONTROLS if name not in needed]
 
 
