@@ -119,6 +119,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "lab_page_watcher": "core.teaching.classroom.notices.watcher.watching",
     "lab_progress": "core.teaching.labs.learn.overview.Overview",
     "student_home": "core.teaching.classroom.student_views.home_url",
+    "withheld_incidents": "core.teaching.labs.pages.withheld_incidents.withheld_incidents",
 }
 LOGIN_URL = "login"
 

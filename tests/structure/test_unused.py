@@ -56,7 +56,8 @@ ENTRIES = {
     "tools/docs/messages.py",
     "tools/site/__main__.py",
     *FORMATS,
-    "core/teaching/labs/checkpoint_titles.py",  # this and the next four are named in the settings
+    "core/teaching/labs/checkpoint_titles.py",  # this and the next five are named in the settings
+    "core/teaching/labs/pages/withheld_incidents.py",
     "core/web/dashboard/templatetags/addresses.py",
     "core/web/dashboard/templatetags/extensions.py",
     "core/web/dashboard/templatetags/glossary.py",

@@ -59,6 +59,13 @@ def lab_page_watcher() -> Callable[[Any, int], AbstractContextManager[None]]:
     return _hook("lab_page_watcher", lambda consumer, cluster_id: nullcontext())
 
 
+def withheld_incidents(cluster: Cluster, found: Sequence[object]) -> Sequence[object]:
+    """Return those of the incidents that would give away a later step of the cluster's lab."""
+    if not found or not hasattr(cluster, "run"):
+        return ()
+    return tuple(_hook("withheld_incidents", lambda run, found: ())(cluster.run, found))
+
+
 def _hook(name: str, default: Callable[..., Any]) -> Callable[..., Any]:
     path = settings.DASHBOARD_HOOKS.get(name)
     hook: Callable[..., Any] = import_string(path) if path else default

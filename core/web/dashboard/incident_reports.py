@@ -1,6 +1,6 @@
 """Describes incidents for the top bar, the incident pane, the text view and `manage.py why`."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import Any
 from zlib import crc32
@@ -33,6 +33,7 @@ from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 from core.models import Cluster
 from core.simulator.faults import NothingToDo
+from core.web.common import hooks
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diff_of, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
@@ -115,6 +116,12 @@ def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: b
     }
 
 
+def explained_incidents(view: ClusterView, found: Sequence[Incident]) -> list[Incident]:
+    """Return the incidents that the pane and the line above the diagram may explain during an exercise."""
+    withheld = found if view.hidden else hooks.withheld_incidents(view.cluster, found)
+    return [each for each in found if each not in withheld]
+
+
 def pane_context(
     view: ClusterView, found: list[Incident], *, may_work: bool, seen: Iterable[float] = ()
 ) -> dict[str, Any]:
@@ -123,9 +130,10 @@ def pane_context(
     An incident that existed at one of the times `seen`, and has ended since, gets an impact report.
     """
     found = [] if view.hidden else found
-    shown = [_for_pane(view, incident, may_work) for incident in found[:INCIDENTS_SHOWN]]
+    explained = explained_incidents(view, found)
+    shown = [_for_pane(view, incident, may_work) for incident in explained[:INCIDENTS_SHOWN]]
     ended = [_impact(view, each, may_work) for each in ended_incidents(view, seen, found)]
-    return {"incidents": shown, "more_incidents": len(found) - len(shown), "ended_incidents": ended}
+    return {"incidents": shown, "more_incidents": len(explained) - len(shown), "ended_incidents": ended}
 
 
 def pane_html(cluster: Cluster, context: dict[str, Any]) -> str:

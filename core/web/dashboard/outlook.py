@@ -17,7 +17,13 @@ from core.lib.language import tr
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
-from core.web.dashboard.incident_reports import diagram_fields, health_fields, pane_context, pane_html
+from core.web.dashboard.incident_reports import (
+    diagram_fields,
+    explained_incidents,
+    health_fields,
+    pane_context,
+    pane_html,
+)
 from core.web.dashboard.time_links import seconds_on_clock
 
 SUBJECTS_MAX = 40
@@ -30,8 +36,8 @@ Tracker = Callable[[ClusterView, list[Incident]], Sequence[float]]
 
 def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Outlook | None:
     """Describe the first incident. None if there is none, or if an exercise hides a part of the cluster."""
-    found = incidents(view) if found is None else found
-    if view.hidden or not found:
+    found = explained_incidents(view, incidents(view) if found is None else found)
+    if not found:
         return None
     problems = sorted(found[0].problems, key=lambda each: min(each.source, Source.OBJECT))  # their timers matter most
     if any(each.source == Source.SILENT_NODE for each in problems):
@@ -86,6 +92,7 @@ def report_of(
     context = pane_context(view, found, may_work=may_work, seen=track(view, found) if track else seen)
     if pane := pane_html(view.cluster, context):
         fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
+        fields["explained"] = len(context["incidents"]) + context["more_incidents"]
     return fields
 
 

@@ -81,7 +81,7 @@ export class IncidentPane {
 
   /** @param {boolean} isSecret whether an exercise hides what happens next */
   draw(isSecret) {
-    const { pane = '', incidents = 0 } = (isSecret ? null : report()) ?? {};
+    const { pane = '', incidents: all = 0, explained: incidents = all } = (isSecret ? null : report()) ?? {};
     this.root.toggleAttribute('data-pending', !report());
     if (pane === this.html) return;
     const isInLog = document.activeElement?.closest('#story');

@@ -1,0 +1,43 @@
+"""Finds the incidents that would give away a later step. The dashboard calls this module through a hook."""
+
+from fnmatch import fnmatchcase
+
+from core.analysis.incidents.grouping import CauseState, Incident, Origin
+from core.analysis.incidents.problem import Source
+from core.models import LabRun
+from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.model.step import Step
+from core.teaching.labs.runs.result import lab_of
+from core.web.dashboard.application.objects import path_patterns
+
+
+def withheld_incidents(run: LabRun, found: list[Incident]) -> list[Incident]:
+    """Return the incidents that the lab has caused itself, and that are not about the current step."""
+    try:
+        lab = lab_of(run)
+    except UnknownLab:
+        return []
+    if lab.kind != "lab" or not run.steps or run.step >= len(lab.steps):
+        return []
+    step, *later = lab.steps[run.step :]
+    first_revision = min(record["began"]["revision"] for record in run.steps.values())
+    others = [each for each in found if _is_from_lab(each, first_revision) and not _is_about(step, each)]
+    # A step without subjects can be about anything that no later step names.
+    return [each for each in others if step.focus or any(_is_about(one, each) for one in later)]
+
+
+def _is_from_lab(incident: Incident, first_revision: int) -> bool:
+    """Whether an application fails because of the lab's initial objects or a set-up."""
+    if any(problem.source not in (Source.OBJECT, Source.REQUESTS) for problem in incident.problems):
+        return False
+    if cause := incident.cause:
+        return bool(cause.resource) and cause.number <= first_revision
+    return incident.origin == Origin.NEW or incident.cause_state == CauseState.HIDDEN
+
+
+def _is_about(step: Step, incident: Incident) -> bool:
+    paths = list(path_patterns(each for problem in incident.problems for each in (problem.subject, *problem.affected)))
+    patterns = path_patterns((*step.focus, *step.presentation.highlight))
+    if any(fnmatchcase(path, pattern) for pattern in patterns for path in paths):
+        return True
+    return not step.presentation.focus and any(f"`{path.rpartition('/')[2]}`" in step.text for path in paths)
