@@ -15,8 +15,8 @@ from core.teaching.labs.attribution import INSTANT
 from core.teaching.labs.demo_saving.draft import Scene
 from core.teaching.labs.demo_saving.names import replace_names
 from core.teaching.labs.demos.commands import DEMO_WORDS
+from core.teaching.labs.parsing.here_documents import HERE_DOCUMENT
 from core.teaching.labs.runner.actions import PATH, PATH_MAX
-from core.teaching.labs.runner.scenario import HERE_DOCUMENT
 from core.terminal.workstation.image import HOME
 
 WAIT_MIN, WAIT_MAX = 30, 600  # cluster seconds; a scene waits for less by itself

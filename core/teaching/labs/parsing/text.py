@@ -18,6 +18,7 @@ from markdown_it.token import Token
 
 from core.lib.glossary import find_term, similar_names, term_link
 from core.lib.language import tr
+from core.teaching.labs.parsing.here_documents import HERE_DOCUMENT
 
 THING = re.compile(r"\[\[([^\]|]+)(?:\|([^\]]+))?\]\]")
 TERM = re.compile(r"\[\[term:([^\[\]|]*)(?:\|([^\[\]]*))?\]\]")
@@ -71,12 +72,26 @@ def _fence(renderer: RendererHTML, tokens: list, place: int, options: object, en
     """Render a code block with a *Copy* button. A kubectl command or a block marked `sh` also gets *Run in terminal*."""
     text = escape(tokens[place].content.rstrip("\n"))
     buttons = f'<button class="button small" type="button" data-copy="{text}">{tr("Copy")}</button>'
+    shown: str = text
     if text.startswith("kubectl ") or tokens[place].info.strip() == "sh":
         buttons = (
             f'<button class="button small" type="button" data-type="{text}">{tr("Run in terminal")}</button>{buttons}'
         )
-    shown = OPTION.sub(r"<span>\g<0></span>", text)
+        shown = "".join(_command_lines(tokens[place].content.rstrip("\n")))
     return f'<div class="typed"><pre tabindex="0"><code>{shown}</code></pre><p>{buttons}</p></div>'
+
+
+def _command_lines(script: str) -> Iterator[str]:
+    """Mark the lines that may wrap. In a here-document or an indented line, that would look like indentation."""
+    delimiter = ""
+    for line in script.splitlines(keepends=True):
+        if delimiter or (line.startswith(" ") and not OPTION.search(line)):
+            delimiter = "" if line.strip() == delimiter else delimiter
+            yield escape(line)
+        else:
+            delimiter = found[1] if (found := HERE_DOCUMENT.search(line)) else ""
+            words = OPTION.sub(r"<span>\g<0></span>", escape(line))
+            yield f'<span class="command-line">{words}</span>'
 
 
 def _render_picture(
@@ -196,4 +211,5 @@ def html_without_dashboard(text: str) -> SafeString:
     for token in tokens:
         if token.type == "fence":
             token.type = "code_block"
+            token.attrs["tabindex"] = "0"  # so that the keyboard can scroll it
     return SafeString(_markdown.renderer.render(tokens, _markdown.options, {"pictures": {}}))

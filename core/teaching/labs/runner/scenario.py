@@ -10,10 +10,9 @@ Tests are written in it (`tests/e2e/scenarios`), the solutions of labs, and what
 commands there are is for whoever plays it to say.
 """
 
-import re
 from dataclasses import dataclass
 
-HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? *["']?([A-Za-z_]\w*)""")
+from core.teaching.labs.parsing.here_documents import HERE_DOCUMENT
 
 
 @dataclass(slots=True)
