@@ -12,25 +12,31 @@ import { openTerminal } from './widget.js';
 
 const KILLED = 137; // the exit status of a shell that did not end by itself
 const KEYS = { interrupt: '\x03', suspend: '\x1a' };
+const WORKSTATION_COMMAND = /^(\$ )?(kubectl|helm|ssh|docker) /;
 
 export class Shell {
-  /** `open` opens a panel, `leave` moves the focus out, `exited` closes the tab, and `changed` reports a new `status`. */
-  constructor(room, { address, open, leave, exited, changed }) {
-    Object.assign(this, { exited, changed, mode: 'busy', isRemote: false, line: EMPTY, past: [], hello: null, problem: '' });
+  /**
+   * `open` opens a panel, `leave` moves the focus out, `exited` closes the tab, `changed` reports a new `status`, and
+   * `redirect` runs a command in another tab.
+   */
+  constructor(room, { address, open, leave, exited, changed, redirect }) {
+    Object.assign(this, { exited, changed, redirect, mode: 'busy', isRemote: false, line: EMPTY, past: [], hello: null, problem: '' });
     this.keys = []; // that were pressed while a command ran
     this.commands = []; // from buttons, which wait for the prompt
+    this.unconfirmed = ''; // the command that runs on a node or in a Pod if its button is selected again
     this.saves = []; // the callbacks of the editor's saves that are under way
     this.terminal = openTerminal(room, leave, () => this.needsEscape);
     this.screen = new Screen(this.terminal);
     this.terminal.registerLinkProvider(names(this.terminal, open));
     this.terminal.onData((key) => this.press(key));
     this.connection = new Connection(address, (message) => this.receive(message), (problem) => this.disconnected(problem));
-    this.transfers = new Transfers(this.connection, (text) => this.above(() => this.screen.note(text)));
+    this.transfers = new Transfers(this.connection, (text) => this.note(text));
   }
 
   /** What the tab's header says. */
   get status() {
     if (this.problem || !this.hello) return this.problem;
+    if (this.commands.length && this.editor) return tr('The next command runs when you close the editor.');
     if (this.commands.length) return tr('The next command is waiting. Ctrl-C ends the current one.');
     return this.hello.builtin ? tr('Simulated shell · built-in kubectl') : tr('Simulated shell · real kubectl');
   }
@@ -51,7 +57,7 @@ export class Shell {
     return !this.paging && (this.mode === 'busy' || this.isCompleting);
   }
 
-  /** Run a command from a button at the next prompt, which can be that of a node or a Pod. */
+  /** Run a command from a button at the next prompt. */
   run(command) {
     this.terminal.scrollToBottom();
     this.commands.push(command.trimEnd());
@@ -121,7 +127,7 @@ export class Shell {
   /** A program and a remote shell have written their own prompt. */
   setMode(mode, isRemote, prompt) {
     if (this.screen.drawn) this.screen.finish('');
-    Object.assign(this, { mode, isRemote });
+    Object.assign(this, { mode, isRemote, unconfirmed: '' });
     if (mode === 'command' && !this.commands.length) Object.assign(this, { firstEdit: null, interrupted: null });
     if (mode !== 'busy' && !this.paging) this.screen.ask(mode === 'input' ? undefined : prompt, this.line);
     this.continue();
@@ -129,15 +135,29 @@ export class Shell {
 
   /** Take up the keys and commands that have waited. */
   continue() {
-    if (this.mode === 'command' && !this.isBusy && this.commands.length && this.connection.isOpen) {
+    while (this.mode === 'command' && !this.isBusy && this.commands.length && this.connection.isOpen) this.start(this.commands.shift());
+    while (this.keys.length && !this.isBusy) this.press(this.keys.shift());
+    this.changed();
+  }
+
+  /** A button does not say which machine its command is for, so a node or a Pod gets it only after a confirmation. */
+  start(command) {
+    if (this.isRemote && WORKSTATION_COMMAND.test(command)) {
+      this.redirect(command);
+    } else if (this.isRemote && command !== 'exit' && command !== this.unconfirmed) {
+      this.unconfirmed = command;
+      this.note(tr('This shell is in a container or on a node. To run the command here, select its button again. To run it on the workstation, enter exit first.'));
+    } else {
       const typed = this.line;
       this.line = EMPTY;
-      this.press(this.commands.shift());
+      this.press(command);
       this.press('\r');
       this.line = typed;
     }
-    while (this.keys.length && !this.isBusy) this.press(this.keys.shift());
-    this.changed();
+  }
+
+  note(text) {
+    this.above(() => this.screen.note(text));
   }
 
   /** Write output, and then call `shown`. */

@@ -19,7 +19,16 @@ export class Tabs {
 
   /** Run a command in the current shell, but not in a container that a Pod's panel has opened. */
   run(command) {
-    const tab = this.current?.session?.startsWith('kubectl') ? this.idleTab() : this.ensure();
+    this.runIn(this.current?.session?.startsWith('kubectl') ? this.idleTab() : this.ensure(), command);
+  }
+
+  runOnWorkstation(command) {
+    const tab = this.idleTab();
+    tab.shell.note(tr('This command runs on the workstation. Your shell in the container or on the node stays open in its tab.'));
+    this.runIn(tab, command);
+  }
+
+  runIn(tab, command) {
     this.select(tab);
     tab.shell.terminal.focus();
     tab.shell.run(command);
@@ -57,6 +66,7 @@ export class Tabs {
       open: (subject) => { location.hash = subject; },
       leave: () => this.leave(),
       exited: () => this.remove(tab),
+      redirect: (command) => this.runOnWorkstation(command),
       changed: () => {
         if (tab.shell.isIdle) tab.session = null;
         this.render();
