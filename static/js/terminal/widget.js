@@ -12,6 +12,14 @@ Terminal.strings.tooMuchOutput = tr('Too much output to announce, navigate to ro
 
 guardAgainstCtrlW();
 
+// xterm.js copies a screen reader's selection, and throws "invalid range" if the part inside the terminal is empty.
+// A double click beside the terminal can select up to its first row.
+addEventListener('selectionchange', (event) => {
+  const selection = getSelection();
+  const ends = [selection.anchorNode, selection.focusNode].filter((node) => node?.parentElement?.closest('.xterm-accessibility'));
+  if (ends.length && !selection.isCollapsed && (ends.length === 1 || !String(selection))) event.stopPropagation();
+}, true);
+
 /** Whether a key is left to the browser: Ctrl-V pastes, and Ctrl-C copies while text is selected. */
 const isClipboardKey = (terminal, { ctrlKey, altKey, key }) => ctrlKey && !altKey && (key === 'v' || (key === 'c' && terminal.hasSelection()));
 
