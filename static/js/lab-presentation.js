@@ -1,4 +1,7 @@
 // Presents each lab step once, when it opens. The page reloads the step often, and must not undo a level that the learner chose since.
+import { asked } from './address.js';
+import { setLevel } from './level.js';
+import { setParts } from './parts/open.js';
 import { present } from './presentation.js';
 
 let current = null;
@@ -14,4 +17,9 @@ function presentStep() {
 }
 
 document.addEventListener('htmx:after:swap', presentStep);
+
+// After a reload, the address has the learner's choice.
+const [askedLevel, askedParts] = ['level', 'parts'].map(asked);
 presentStep();
+if (askedLevel) setLevel(askedLevel);
+if (askedLevel || askedParts) setParts(askedParts?.split(',') ?? []);

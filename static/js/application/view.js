@@ -1,6 +1,7 @@
 // @ts-check
 // The levels `application` and `traffic`. The server decides what the cards and lines say. stage-page.js loads this on first use.
 /** @import {Card, Document, Row} from './types.js' */
+import { asked, keepAsked } from '../address.js';
 import { SMALLEST } from '../draw/letters.js';
 import { withFailures } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
@@ -19,6 +20,7 @@ import { firstProblem, layOut } from './layout.js';
 import { Schedule } from './schedule.js';
 import { loadDocument } from './source.js';
 
+const ALL_NAMESPACES = '*';
 const OBJECT_SUBJECT = /^(object|pod|service|claim|volume)\//;
 const SCALE_MAX = document.body.classList.contains('showing') ? 1.6 : undefined; // a demo's cards can match its caption
 
@@ -33,11 +35,12 @@ export class ApplicationView {
   schedule = new Schedule();
   bar = new Bar((scope) => {
     this.chosen = scope;
+    keepAsked('namespace', scope && !scope.focus && !scope.request ? scope.namespace || ALL_NAMESPACES : null);
     this.problem = '';
     this.scroller.scrollTo(0, 0);
   });
   /** @type {import('./bar.js').Scope | null} What the user has chosen. It outlasts steps and scenes. */
-  chosen = null;
+  chosen = asked('namespace') ? { namespace: asked('namespace')?.replace(ALL_NAMESPACES, '') } : null;
   /** @type {Set<string>} The ids of the cards that the user has opened. */
   opened = new Set();
   /** @type {Document | null} */
