@@ -1,6 +1,7 @@
 // The lesson pane. htmx sends its forms. This script requests the step again when its inputs have changed, arranges the panes for each
 // step, and takes a click in the diagram as an answer.
 import { showProgram } from './lab-code.js';
+import { showNews } from './lab-scrolling.js';
 import './lab-presentation.js';
 import { affects, ANY_CHANGE, Asking } from './asking.js';
 import { hasNotices, needsPoll } from './notices/page.js';
@@ -49,24 +50,14 @@ function showChart() {
   document.getElementById('chart')?.replaceChildren(...(content?.children ?? []));
 }
 
-const NEWS = ['#step-results .predictions > div', '.hints > li, #supplied'];
-const counts = NEWS.map((selector) => column.querySelectorAll(selector).length);
 const isChecking = () => Boolean(column.querySelector('#checking'));
 let awaitsVerdict = isChecking();
-
-/** Scroll to a result or a hint that has just appeared. */
-function showNews(isNewStep) {
-  const [results, hints] = NEWS.map((selector) => column.querySelectorAll(selector));
-  if (!isNewStep && results.length > counts[0]) column.querySelector('#step-results').scrollTop = results[0].offsetTop - 10;
-  if (!isNewStep && hints.length > counts[1]) hints[hints.length - 1].scrollIntoView({ block: 'nearest' });
-  counts.splice(0, NEWS.length, results.length, hints.length);
-}
 
 /** Scroll to a check when it starts and when it ends, or to why it was refused. A drill's ticket covers the top. */
 function showVerdict(isRequested) {
   const hasEnded = awaitsVerdict && !isChecking();
   awaitsVerdict = isChecking();
-  const verdict = column.querySelector('.drill > .problem, #verdict');
+  const verdict = column.querySelector('#refusal > .problem, #verdict');
   if (!verdict || !(isRequested || hasEnded)) return;
   const ticket = column.querySelector('#ticket');
   const covered = getComputedStyle(ticket).position === 'sticky' ? ticket.offsetHeight : 0;
@@ -103,6 +94,12 @@ column.addEventListener('submit', ({ target }) => {
   for (const form of [target, column.querySelector('form:has(.steps)')]) form?.removeAttribute('hx-morph-skip');
   target.querySelector(':popover-open')?.hidePopover();
 }, true);
+
+// Only the response to an action says why it was refused. That stays until the next action, other than a hint.
+document.addEventListener('htmx:before:swap', ({ detail: { ctx } }) => {
+  const stays = ctx.request.method === 'GET' || /-hint$/.test(ctx.request.submitter?.id);
+  if (ctx.target === column) column.querySelector('[data-refusal]:has(.problem)')?.toggleAttribute('hx-morph-skip', stays);
+});
 
 // *Start over* restores the cluster, so the forms and the editor start again too.
 document.addEventListener('htmx:before:swap', ({ detail: { ctx } }) => {
