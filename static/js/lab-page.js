@@ -4,6 +4,7 @@ import { showProgram } from './lab-code.js';
 import { showNews } from './lab-scrolling.js';
 import './lab-presentation.js';
 import { affects, ANY_CHANGE, Asking } from './asking.js';
+import { usesNano } from './editor/step.js';
 import { hasNotices, needsPoll } from './notices/page.js';
 import { showControls } from './panes/controls.js';
 import { showStep } from './panes/page.js';
@@ -41,7 +42,7 @@ function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
   const { level, parts = '' } = article().dataset;
   const needsHeight = Boolean(parts) || ['components', 'internals', 'objects', 'traffic', 'application', 'connections', 'permissions'].includes(level);
-  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasManifest: has('[data-manifest]'), hasCommand: has('.prose [data-type]'), needsHeight });
+  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasManifest: has('[data-manifest]'), hasCommand: has('.prose [data-type]'), needsHeight, favorsEditor: usesNano() });
 }
 
 function showChart() {

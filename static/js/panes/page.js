@@ -3,7 +3,6 @@
 // Other scripts send `pane:open` and `pane:close` to the document, with the detail {name}, and get `pane:opened` and `pane:closed` with
 // the same detail. `passive` in it means that the user did not ask for the pane, which must then not take the focus. `temporary` opens
 // a pane only until a `pane:close` that is also temporary. `pane:layout` with {layout} arranges the panes as a lab step does.
-import { usesNano } from '../editor/step.js';
 import { keep, kept } from '../memory.js';
 import { arrange, gridOf } from './layout.js';
 import { Separator, STEP } from './separator.js';
@@ -50,7 +49,7 @@ function render() {
   if (!width || !height) return;
   const favorsTerminal = step.layout === 'ticket' || (step.layout === 'terminal' && !step.needsHeight);
   const keepsDiagram = available.includes('lesson') || page.dataset.level === 'application';
-  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, favorsEditor: usesNano(), keepsDiagram });
+  const layout = arrange({ open: wanted(), sizes: state.sizes }, { width, height, isTabs: narrow.matches, favorsTerminal, favorsEditor: step.favorsEditor, keepsDiagram });
   const { template, areaOf } = gridOf(Object.values(layout.boxes));
   visible = layout.boxes;
   grid.style.gridTemplate = template;
@@ -129,7 +128,7 @@ function applyLayout(content) {
   open({ name: 'lesson', passive: true });
 }
 
-/** Arrange the panes for a lab step: {id, layout, hasProgram, hasManifest, hasCommand, needsHeight}. The learner's changes last until another step comes. */
+/** Arrange the panes for a lab step: {id, layout, hasProgram, hasManifest, hasCommand, needsHeight, favorsEditor}. The learner's changes last until another step comes. */
 export function showStep(next) {
   const isNew = next.id !== step.id;
   step = next;
