@@ -80,7 +80,7 @@ def test_every_place_has_the_same_editing(shell):
         tab.run(place)
         tab.run("cd; echo 'set sw=4' > .vimrc")
         tab.run("vi +3 note")
-        assert tab.editing == (path, "", "vim", ("set sw=4", "3"))
+        assert tab.editing == (path, "", "vim", ("set sw=4", "3"), "" if ":" in path else "vi +3 note", False)
         assert "[1]+  Stopped                 vi +3 note" in tab.quit(STOPPED).out, place
         tab.run("fg")
         assert tab.loop.run(tab.terminal.save(tab.editing.path, "", ".vimrc")) == "File exists", place
