@@ -25,10 +25,13 @@ export function pasted(before, text, after) {
   const followsText = /[^\s-]/.test(before);
   const isFragment = text.trimStart() === text && !text.includes('\n') && after.trim();
   if (!(isField || dash >= 0) || isFragment || (followsText && after.trim())) return null;
-  if (!indentOf(text) && indentOf(lines[1] ?? '') > indentAfter(lines[0]).length) return null; // copied from mid-line
+  // A selection that starts at a field's name lacks the indentation of its first line.
+  const excess = indentOf(text) ? 0 : Math.max(0, indentOf(lines[1] ?? '') - indentAfter(lines[0]).length);
+  if (lines.slice(1).some((line) => line.trim() && indentOf(line) < excess)) return null;
+  const aligned = lines.map((line, index) => (index ? line.slice(excess) : line));
   const start = followsText ? indentAfter(before) : before;
   const lead = /^( |apiVersion:)/.test(text) && !start.includes('-') ? '' : start;
-  const block = lead + lines.join(`\n${' '.repeat(lead.length)}`);
+  const block = lead + aligned.join(`\n${' '.repeat(lead.length)}`);
   if (followsText) return [`${before}\n${block}`, ''];
   return [block, after.trim() ? `\n${before}${after}` : text.slice(text.trimEnd().length)];
 }

@@ -19,7 +19,8 @@ test('pasted fields keep their shape, and other text is pasted as it is', () => 
     ['  - ', 'a: b\nc: d', '', '  - a: b\n    c: d'],
     ['  ', 'apiVersion: v1\nkind: Pod\n', '', 'apiVersion: v1\nkind: Pod\n'],
     ['  image: ', 'nginx:1.27', '', undefined],
-    ['    ', 'a: b\n    c: d', '', undefined],
+    ['    ', 'a: b\n    c: d\ne: f', '', undefined],
+    ['    x: y', 'a:\n    b: c', '', '    x: y\n    a:\n      b: c'],
   ];
   for (const [before, text, after, result] of cases) assert.equal(pasted(before, text, after)?.join(''), result);
 });
