@@ -25,14 +25,20 @@ ENDPOINT = (
     "objects.endpointslices.exists(s, s.metadata.labels['kubernetes.io/service-name'] == 'web' && "
     "s.endpoints.exists(e, e.targetRef.name == 'web'))"
 )
-ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE')"
+ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE' && true)"
 CASES = {
     "namespace": (named("deployments"), [f"{DEPLOY} -n kube-public"], "kube-public, but this goal needs it in default"),
+    "any name": ("objects.deployments.size() > 0", [f"{DEPLOY} -n kube-public"], "is in the namespace kube-public"),
+    "old Pod": (
+        OWNED,
+        [DEPLOY, "run 5s", "kill controller-manager", "kubectl set image deploy/web nginx=nginx:1.28"],
+        "controller-manager is not running",
+    ),
     "name": (OWNED, [DEPLOY.replace("web", "wbe")], "The Deployment web does not exist, but wbe does"),
     "other name": (named("pods", name="store"), [POD], "The Pod store does not exist."),
     "kind": (named("deployments"), [POD], "is a Pod, but this goal needs a Deployment"),
     "deleted": (CONNECT, [SERVICE, DELETE], "The Service web was deleted"),
-    "image": (OWNED, [DEPLOY], "image set to “nginx:1.27”, but this goal needs “nginx:1.28”"),
+    "image": (OWNED, [DEPLOY], "Deployment web has image set to “nginx:1.27”, but this goal needs “nginx:1.28”"),
     "key": (named("configmaps", "has(x.data.GREETING)"), [f"{MAP}GRETING=a"], "“GREETING” in data. It has “GRETING”"),
     "secret key": (named("secrets", "'PIN' in x.data"), [f"{SECRET}pin=a"], "It has “pin”"),
     "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "a value in data.a that does not"),

@@ -17,7 +17,7 @@ from core.teaching.labs.advice.targets import Target, subject_targets, targets_o
 from core.teaching.labs.attribution import changed_by_student
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import FileGoal, Must
-from core.teaching.labs.expressions import Expression
+from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.step import Finding, StepStatus
 from core.teaching.labs.observations import NO_OBJECT, quote, status_of
 from core.teaching.labs.steps import ActStep, Step
@@ -106,14 +106,22 @@ class Advisor:
 
     def _condition(self, goal: Expression) -> Advice | None:
         targets = targets_of(goal, self.context.namespace)
-        missing = self._missing(targets, self.strays)
+        missing = self._missing(targets or self._misplaced(goal), self.strays)
         if missing or self.is_puzzle:
             return missing or self.missing_subject
-        found = (self._labels(goal, targets) or self._difference(goal)) if self.changed or self.states else None
+        found = (self._labels(goal, targets) or self._difference(goal)) if self.changed else None
         if found and found.is_mistake:
             return found
         sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps if self.states]
         return self.missing_subject or stopped_component(self.context, self.states, goal, sources) or found
+
+    def _misplaced(self, goal: Expression) -> list[Target]:
+        """For a goal that accepts any name, return the student's objects, if all are in another namespace."""
+        namespace, resources = self.context.namespace, set(map(stored_name, goal.resources))
+        own = [each for each in self.strays if each[0] in resources and each[1]]
+        if not (namespace and goal.takes_namespace) or any(each[1] == namespace for each in own):
+            return []
+        return [Target(each[0], namespace, each[2]) for each in own if self.context.view.objects.get(*each)]
 
     def _missing(self, targets: Iterable[Target], strays: Sequence[Address]) -> Advice | None:
         to_delete = {(each.resource, each.name) for each in self.targets if each.is_to_delete}
@@ -169,8 +177,16 @@ class Advisor:
         found = differences.difference(goal.program.tree, variables, self._is_changed)
         if (obj := found.obj) is None:
             return self._describe(found, {}) if found.sentence == differences.COUNT else None
+        if found.path[:1] == ("spec",) and "nodeName" not in found.path and (owner := self._deployment_of(obj)):
+            obj, status = owner, owner.get("status", {})  # the student edits its template, not the Pod
+            if status.get("observedGeneration") != owner["metadata"]["generation"] or not status.get("updatedReplicas"):
+                found = found._replace(path=("status",))
         if found.is_status:
-            replicas = obj.get("spec", {}).get("replicas") if found.path[-1] == "readyReplicas" else None
+            replicas = (
+                obj["spec"].get("replicas")
+                if obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
+                else None
+            )
             if replicas is None or not found.expected.isdecimal() or found.expected == str(replicas):
                 text = status_of(obj, self.context.list_objects)
                 return Advice(text, (), False) if text else None
@@ -183,6 +199,12 @@ class Advisor:
         )
         is_useful = found.sentence and is_begun and not is_for_other_goal and obj["kind"] not in GENERATED
         return self._describe(found, obj) if is_useful else None
+
+    def _deployment_of(self, obj: Obj) -> Obj | None:
+        owner = controller_of(obj)
+        if not owner or owner["kind"] != "ReplicaSet":
+            return None
+        return find(self.context, Target("deployments.apps", key_of(obj).namespace, owner["name"].rpartition("-")[0]))
 
     def _describe(self, found: differences.Difference, obj: Obj) -> Advice:
         sentence, kind = found.sentence, obj.get("kind", "")

@@ -3,11 +3,14 @@
 import re
 from collections.abc import Mapping, Sequence
 
+from django.db.models import QuerySet
+
 from core.journal.events import ComponentChanged
 from core.lib.kube.objects import is_deleting
 from core.lib.kube.pods import node_of
 from core.lib.language import noted
 from core.models import Component
+from core.models.prepared import prepared
 from core.teaching.labs.advice.near_misses import Advice
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.expressions import Expression
@@ -21,8 +24,12 @@ NOT_RUNNING = noted("The component {name} is not running, which can keep this go
 def component_states(context: CelContext) -> dict[str, str]:
     """Return the state of each component, or nothing if all run. That is cheaper to find out."""
     context.inputs.kinds.add(ComponentChanged.kind)
-    is_any_down = Component.objects.filter(cluster=context.view.cluster).exclude(state="running").exists()
-    return context.read_parts() if is_any_down else {}
+    return context.read_parts() if _not_running(context.view.cluster.pk) else {}
+
+
+@prepared
+def _not_running(cluster_id: int) -> QuerySet[Component, tuple[int]]:
+    return Component.objects.filter(cluster_id=cluster_id).exclude(state="running").values_list("pk")[:1]
 
 
 def stopped_component(

@@ -33,13 +33,13 @@ IDENTITY = (("metadata", "name"), ("metadata", "namespace"), ("name",), ("namesp
 
 
 class Difference(NamedTuple):
-    """`sentence` is empty if nothing useful is known. `rank` grows with the part of the condition that is met."""
+    """`sentence` is empty if nothing useful is known. `rank` counts the operands that were met, and then rates the value."""
 
     sentence: str = ""
     path: Path = ()
     found: str = ""
     expected: str = ""
-    rank: tuple[int, ...] = ()
+    rank: tuple[int, ...] = (0,)
     obj: Obj | None = None
     is_named: bool = False
 
@@ -84,15 +84,19 @@ class Search:
                 best = (
                     min(found, key=lambda each: each.is_status or not each.sentence) if found[0].is_status else found[0]
                 )
-                return best._replace(rank=(results.index(False), *best.rank))
+                return best._replace(rank=(results.index(False) + best.rank[0], *best.rank[1:]))
             case Node(Kind.LOGICAL):
                 return max(map(self.compare, node.children), key=lambda each: each.rank)
             case Node(Kind.MACRO, _, "exists" | "all", (items, _), (_,)):
-                return self._objects(node) if resource_of(items) or items.value == "history" else self._entries(node)
+                return (
+                    self._objects(node)
+                    if resource_of(items) or items.qualified_name == "history"
+                    else self._entries(node)
+                )
             case Node(Kind.CALL, _, "!_", (Node(Kind.MACRO, _, "exists", (items, test), (name,)),)) if resource_of(
                 items
             ):
-                remaining = (each for each in self.scope.value(items) if self._with(name, each, ()).holds(test))
+                remaining = (each for each in self.scope.value(items) or () if self._with(name, each, ()).holds(test))
                 is_by_name = all(map(self._with(name, None, ())._is_identity, operands(test)))
                 return Difference(REMAINS, obj=next(remaining, None)) if is_by_name else Difference()
             case Node(Kind.CALL, _, operator, (Node(Kind.CALL, _, ".size", (items,)), count)) if not self.paths:
@@ -124,13 +128,15 @@ class Search:
         naming = [each for each in tests if blank._path(each) in (("metadata", "name"), ("name",))]
         naming = naming or [each for each in tests[:1] if "labels" in (blank._path(each) or ()) and tests[1:]]
         candidates = []
-        for item in self.scope.value(items):
-            obj, search = item["object"] if items.value == "history" else item, self._with(name, item, ())
+        for item in self.scope.value(items) or ():
+            obj, search = item["object"] if items.qualified_name == "history" else item, self._with(name, item, ())
             is_meant = obj and all(map(search.holds, [*naming, *filter(blank._is_identity, tests)]))
             if is_meant and not is_deleting(obj) and (naming or self.is_changed(obj)):
                 candidates.append((obj, search))
         candidates.sort(key=lambda each: each[0]["metadata"].get("creationTimestamp", ""))
-        if items.value == "history" or resource_of(items) == "pods":  # an older one can have an outdated template
+        if (
+            items.qualified_name == "history" or resource_of(items) == "pods"
+        ):  # an older one can have an outdated template
             candidates = candidates[-1:]
         found = [(obj, search.compare(condition)) for obj, search in candidates if not search.holds(condition)]
         obj, best = max(found, key=lambda each: each[1].rank, default=(None, Difference()))
