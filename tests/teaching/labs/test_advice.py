@@ -34,6 +34,9 @@ CASES = {
         [DEPLOY, "run 5s", "kill controller-manager", "kubectl set image deploy/web nginx=nginx:1.28"],
         "controller-manager is not running",
     ),
+    "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, which does not meet"),
+    "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "a value in data.a that does not"),
+    "unscheduled": (named("pods", "has(x.spec.nodeName)"), ["kubectl cordon worker-1", POD], "status Pending"),
     "name": (OWNED, [DEPLOY.replace("web", "wbe")], "The Deployment web does not exist, but wbe does"),
     "other name": (named("pods", name="store"), [POD], "The Pod store does not exist."),
     "kind": (named("deployments"), [POD], "is a Pod, but this goal needs a Deployment"),
@@ -75,7 +78,9 @@ def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expec
 def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
     goals = named("configmaps"), named("secrets"), named("configmaps", name="web2"), READY
     with played(write_steps(tmp_path, task(*goals, "parts['controller-manager'] == 'stopped'"))) as player:
-        assert shown(player, f"{MAP}a=1", "kill controller-manager") == "open"
+        assert (
+            shown(player, f"{MAP}a=1", "kill controller-manager", "kubectl delete configmap kube-root-ca.crt") == "open"
+        )
 
 
 def test_puzzle_reports_only_what_the_student_deleted(tmp_path):
@@ -101,3 +106,8 @@ def test_graded_work_repeats_only_what_the_goal_says(tmp_path):
         assert "SIZE" in shown(player, f"{MAP}COLR=a")
         findings = without_answers(step_state.judge(player.session).verdict).findings
         assert [bool(each.reason) for each in findings] == [True, False]
+
+
+def test_broken_reference_explains_an_open_goal(tmp_path):
+    with played(write_steps(tmp_path, task(CONNECT, focus=["service/default/web"]))) as player:
+        assert "No Pod matches app=web." in shown(player, POD, SERVICE)

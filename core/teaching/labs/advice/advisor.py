@@ -106,7 +106,7 @@ class Advisor:
 
     def _condition(self, goal: Expression) -> Advice | None:
         targets = targets_of(goal, self.context.namespace)
-        missing = self._missing(targets or self._misplaced(goal), self.strays)
+        missing = self._missing([*targets, *self._misplaced(goal, targets)], self.strays)
         if missing or self.is_puzzle:
             return missing or self.missing_subject
         found = (self._labels(goal, targets) or self._difference(goal)) if self.changed else None
@@ -115,9 +115,10 @@ class Advisor:
         sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps if self.states]
         return self.missing_subject or stopped_component(self.context, self.states, goal, sources) or found
 
-    def _misplaced(self, goal: Expression) -> list[Target]:
+    def _misplaced(self, goal: Expression, named: Sequence[Target]) -> list[Target]:
         """For a goal that accepts any name, return the student's objects, if all are in another namespace."""
         namespace, resources = self.context.namespace, set(map(stored_name, goal.resources))
+        resources -= {each.resource for each in named}
         own = [each for each in self.strays if each[0] in resources and each[1]]
         if not (namespace and goal.takes_namespace) or any(each[1] == namespace for each in own):
             return []
@@ -144,7 +145,7 @@ class Advisor:
         earlier = [each for each in earlier if each.names((resource, target.namespace, target.name))]
         if (not earlier[-1].is_to_delete) if earlier else revision:
             return Advice(FROM_EARLIER.format(**words), (target.name,))
-        has_tried = any(each[0] == resource for each in strays)
+        has_tried = any(each[0] == resource and self.context.view.objects.get(*each) for each in strays)
         return Advice(NO_OBJECT.format(**words), tuple(words.values()), False) if has_tried else None
 
     def _is_changed(self, obj: Obj) -> bool:
@@ -209,13 +210,14 @@ class Advisor:
     def _describe(self, found: differences.Difference, obj: Obj) -> Advice:
         sentence, kind = found.sentence, obj.get("kind", "")
         is_private = (kind == "Secret" or self.is_visitor) and not FREE_TEXT.isdisjoint(found.path)
-        if is_private and sentence in (differences.VALUE, differences.NO_ENTRY):
+        if is_private and sentence in (differences.VALUE, differences.UNMET, differences.NO_ENTRY):
             sentence = differences.OTHER_VALUE
         parents = [each for each in found.path[-2:-1] if each not in ("spec", "metadata", "containers")]
         field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
         text = sentence.format(kind=kind, name=name, target=field, found=found.found, verbatim=found.expected)
         key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
-        return Advice(text, tuple(filter(None, (key, found.expected.strip("…")))), bool(obj) and not controller_of(obj))
+        reveals = tuple(filter(None, (key, found.expected.strip("…"))))
+        return Advice(text, reveals, is_mistake=bool(obj) and not controller_of(obj))
 
     def _file(self, goal: FileGoal, is_last: bool) -> Advice | None:
         """The home directory also has the files of other labs, so an old file counts only once the rest is done."""

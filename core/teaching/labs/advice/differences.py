@@ -22,6 +22,7 @@ Path = tuple[str, ...]
 
 VALUE = noted("The {kind} {name} has {target} set to “{found}”, but this goal needs “{verbatim}”.")
 OTHER_VALUE = noted("The {kind} {name} has a value in {target} that does not meet this goal.")
+UNMET = noted("The {kind} {name} has {target} set to “{found}”, which does not meet this goal.")
 NO_FIELD = noted("The {kind} {name} does not set {target}.")
 NO_KEY = noted("The {kind} {name} has no key “{verbatim}” in {target}. It has “{found}”.")
 NO_ENTRY = noted("The {kind} {name} has no entry with {target} set to “{verbatim}”. It has “{found}”.")
@@ -46,7 +47,7 @@ class Difference(NamedTuple):
     @property
     def is_status(self) -> bool:
         """Whether the cluster writes the field."""
-        return self.path[:1] == ("status",)
+        return self.path[:1] == ("status",) or (self.sentence, self.path) == (NO_FIELD, ("spec", "nodeName"))
 
 
 def difference(tree: Node, variables: Mapping[str, Any], is_changed: Callable[[Obj], bool]) -> Difference:
@@ -181,7 +182,7 @@ class Search:
         is_plain = actual.kind is not Kind.CALL or actual.value in ("_[_]", ".orValue", "quantity")
         is_private = wanted and any(_key(each) == "data" for each in wanted.walk())  # it can come from a Secret
         if expected is None or is_private or not is_plain or node.value in ("_!=_", ".matches"):
-            return Difference(OTHER_VALUE, path)
+            return Difference(UNMET, path, as_text(found)) if is_plain and found else Difference(OTHER_VALUE, path)
         if pattern == EXPECTED["@in"] and isinstance(expected, list):
             pattern, expected = "{}", " | ".join(map(as_text, expected))
         elif path[-1] == "image" and node.value == ".endsWith" and "/" not in str(found):

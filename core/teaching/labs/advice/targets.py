@@ -74,9 +74,7 @@ def _targets(node: Node, namespace: str, is_negated: bool) -> Iterator[Target]:
             yield Target(resource, home, fields[".name"], is_to_delete=is_to_delete)
         elif resource and SERVICE_LABEL in fields and not is_to_delete:
             yield Target("services", home, fields[SERVICE_LABEL])
-        elif resource == "pods" and (
-            owner := prefixes.get(".name", "").rpartition("-")[0] or fields.get(".labels.app")
-        ):
+        elif resource == "pods" and (owner := prefixes.get(".name", "").rsplit("-", 1)[0] or fields.get(".labels.app")):
             yield Target(resource, home, owner, True, is_to_delete)
     for child in node.children:
         yield from _targets(child, namespace, is_negated != (node.value == "!_"))
