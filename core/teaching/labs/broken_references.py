@@ -7,6 +7,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import PODS, Inputs, workload_selector
 from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.table import TABLE, references_of
+from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.lib.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
 from core.web.dashboard.application.objects import matching, path_patterns
 
@@ -42,7 +43,7 @@ def _replaced_pods(view: ClusterView) -> Iterator[Address]:
     for pod in view.objects.all(PODS):
         if (owner := controller_of(pod)) and not is_deleting(pod):
             parent = replicasets.get(owner["uid"], pod)
-            revision = annotations_of(parent).get("deployment.kubernetes.io/revision", "")
+            revision = annotations_of(parent).get(REVISION, "")
             order = len(revision), revision, pod["metadata"]["creationTimestamp"]
             template = revision or labels_of(pod).get("controller-revision-hash", "")
             pods.append((order, (controller_of(parent) or owner)["uid"], template, key_of(pod)))

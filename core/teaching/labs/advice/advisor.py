@@ -106,21 +106,23 @@ class Advisor:
 
     def _condition(self, goal: Expression) -> Advice | None:
         targets = targets_of(goal, self.context.namespace)
-        missing = self._missing([*targets, *self._misplaced(goal, targets)], self.strays)
+        missing = self._missing(targets, self.strays)
         if missing or self.is_puzzle:
             return missing or self.missing_subject
         found = (self._labels(goal, targets) or self._difference(goal)) if self.changed else None
         if found and found.is_mistake:
             return found
+        if misplaced := self._missing(self._misplaced(goal, targets), self.strays):
+            return misplaced
         sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps if self.states]
         return self.missing_subject or stopped_component(self.context, self.states, goal, sources) or found
 
     def _misplaced(self, goal: Expression, named: Sequence[Target]) -> list[Target]:
-        """For a goal that accepts any name, return the student's objects, if all are in another namespace."""
+        """For a goal that accepts any name, return the student's objects as targets in its namespace."""
         namespace, resources = self.context.namespace, set(map(stored_name, goal.resources))
         resources -= {each.resource for each in named}
         own = [each for each in self.strays if each[0] in resources and each[1]]
-        if not (namespace and goal.takes_namespace) or any(each[1] == namespace for each in own):
+        if not (namespace and goal.takes_namespace):
             return []
         return [Target(each[0], namespace, each[2]) for each in own if self.context.view.objects.get(*each)]
 
