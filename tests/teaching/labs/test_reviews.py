@@ -144,3 +144,11 @@ def test_an_observation_has_the_subject_of_its_task_only_if_it_names_it(name, st
     lab = lab_named(name, edition=EDITION)
     (step,) = (each for each in lab.steps if each.id == step_id)
     assert [each.name for each in Mistake(LabRun(), lab, step, was_supplied=False).subjects] == subjects
+
+
+def test_a_question_of_a_current_lab_has_all_its_choices(client):
+    step = next(each for each in lab_named("basics-pods").steps if each.kind == "predict")
+    wrong, correct, *_ = choices = step.question.answer.choices
+    ArchivedRun.objects.create(lab="basics-pods", steps={step.id: {"given": wrong, "truth": {"value": correct}}})
+    finish("deployments")
+    assert client.get(CONTINUE).text.count('name="answer"') == len(choices)

@@ -1,7 +1,6 @@
 """The view behind *Continue*, which starts or resumes an item of the course."""
 
 from http import HTTPStatus
-from random import Random
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
@@ -27,6 +26,7 @@ from core.teaching.labs.parsing.text import html_without_dashboard
 from core.teaching.labs.question import Truth
 from core.teaching.labs.records import Fact
 from core.teaching.labs.runs.progress import Item, progress_of
+from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.runs.start_lock import start_lock
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
@@ -86,7 +86,7 @@ def _question_context(request: HtmxHttpRequest, offer: Offer) -> dict[str, objec
     given = request.POST.get("answer") if request.POST.get("review") == offer.key else None
     return {
         "text": html_without_dashboard(lesson_text(offer.mistake.lab, step.text)),
-        "choices": Random(offer.key).sample(list(choices.items()), len(choices)),
+        "question": shuffled(step.question, offer.mistake.lab, offer.mistake.run),
         "fact": Fact(step.question, given, Truth(correct)) if given in choices else None,
     }
 

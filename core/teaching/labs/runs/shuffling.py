@@ -17,7 +17,7 @@ def shuffled(question: Question, lab: Lab, owner: Assignment | LabRun) -> Questi
     is_shuffled = is_at_least(lab.release, FIRST_SHUFFLED) if question.shuffle is None else question.shuffle
     if not is_shuffled or not isinstance(question.answer, Choice):
         return question
-    if isinstance(owner, LabRun) and (work := AssignmentWork.owning(owner.cluster_id)):
+    if isinstance(owner, LabRun) and owner.pk and (work := AssignmentWork.owning(owner.cluster_id)):
         owner = work.classroom
     choices = list(question.answer.choices.items())
     Random(f"{owner.pk} {question.ask}").shuffle(choices)
