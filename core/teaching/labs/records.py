@@ -44,6 +44,7 @@ class Record:
     gains    the wall-clock time of each rise of the step's points, and the share of them that it reached
     awarded  of a written answer: the points from an instructor
     setup    the journal position at which the step's set-up ended; None if the cluster does not have the set-up
+    earlier_setups  its positions in the states that a preparation has replaced
     setup_error  why the last set-up failed
     is_supplied   the solution has done the step, or its answer was revealed, so it cannot be passed now
     was_supplied  it has ever been supplied
@@ -97,6 +98,7 @@ class Record:
     preparation: dict[str, Any] = field(default_factory=dict)
     preparation_error: str = ""
     prepared: int = 0
+    earlier_setups: list[int] = field(default_factory=list)
     supplied_files: dict[str, str] = field(default_factory=dict)
     backups: list[str] = field(default_factory=list)
 

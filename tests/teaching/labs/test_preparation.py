@@ -285,6 +285,10 @@ def test_setup_runs_once_and_a_hidden_one_leaves_no_history(start, before, is_hi
         assert JournalEntry.objects.filter(kind="fault").exists() == bool(before and not is_hidden)
     learner.do("on")
     assert "Correct." in learner.do("answer", "1")
+    cluster = learner.run.cluster
+    forks.go_back(cluster, cluster.checkpoints.filter(about=prepared_state.OWN_STATE).first().pk)
+    learner.do("to", len(before))
+    assert learner.run.steps["Create"]["setup_error"] == ""
 
 
 def test_files_get_backups_and_a_return_takes_the_supplied_ones_away(start):

@@ -45,7 +45,7 @@ __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "rec
 
 ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
-    *("tries", "hints", "kept", "first", "setup", "gains", "answers"),
+    *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers"),
     *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups"),
 )
 
@@ -283,8 +283,6 @@ class LabSession:
         for step in self.lab.steps[: self.run.step] if record.is_ahead else ():
             if earlier := self.record(step):
                 self._keep(step, replace(earlier, is_ahead=False))
-        if record.setup is not None and record.setup > kept.seq:  # a preparation has repeated the set-up since
-            self._keep(self.step, replace(record, setup=kept.seq))
         self.refresh()
         self.reopen()
 

@@ -77,6 +77,8 @@ def _in_new_history(record: Record, began: Mark) -> Record:
     """Keep a pass and its duration. The replay reuses revision numbers, so grading must not look for it there."""
     if record.passed is not None:
         record = replace(record, passed=began.time + record.passed - record.began.time, is_replayed=True)
+    if record.setup is not None:
+        record = replace(record, earlier_setups=[*record.earlier_setups, record.setup])
     return replace(record, began=began, judged=None, check={}, setup_error="", supplied_files={}, backups=[])
 
 

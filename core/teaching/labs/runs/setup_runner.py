@@ -44,7 +44,12 @@ def is_due(run: LabRun, step: Step) -> bool:
 
 def is_applied(run: LabRun, step: Step) -> bool:
     """Return whether the step's set-up has run, and no reset has taken the cluster back to before it."""
-    if (seq := run.steps.get(step.id, {}).get("setup")) is None:
+    record = run.steps.get(step.id, {})
+    if (earlier := record.get("earlier_setups")) and JournalEntry.objects.filter(
+        cluster_id=run.cluster_id, seq__in=earlier, kind=Continued.kind
+    ).exists():
+        return True
+    if (seq := record.get("setup")) is None:
         return False
     entries = JournalEntry.objects.filter(cluster_id=run.cluster_id)
     if entries.filter(seq=seq).exists():
