@@ -398,3 +398,16 @@ def test_only_a_lab_can_opt_in(home, original):
     card = shutil.copytree(original, home / "mine") / "lab.yaml"
     card.write_text(f"prepare: true\n{card.read_text()}")
     assert any("only a lab can" in str(problem) for problem in check_lab(card.parent)[1])
+
+
+def test_repeated_work_does_not_count_for_the_next_step(start):
+    again = PAUSE.replace("parts.scheduler == 'paused'", "history.exists(h, h.name == 'made')")
+    learner = start(CREATE, again)
+    supply()
+    learner.do("on")
+    learner.do("to", 0)
+    prepare()
+    create("made")
+    learner.column()
+    learner.do("on")
+    assert learner.points == 1

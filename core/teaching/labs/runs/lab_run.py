@@ -422,6 +422,9 @@ class LabSession:
             self._keep(self.step, replace(record, setup_error=""))
         self.refresh()
         self._begin()
+        record = self._own()
+        if record.is_ahead and record.passed is None and not record.is_supplied and not self._lacks_previous_task():
+            self._open(replace(record, began=mark(self.cluster_view), is_ahead=False))
 
     def _keep(self, step: Step, record: Record) -> None:
         """Store only the changed fields, because a parallel request may have stored an answer in the meantime."""
