@@ -411,3 +411,16 @@ def test_repeated_work_does_not_count_for_the_next_step(start):
     learner.column()
     learner.do("on")
     assert learner.points == 1
+
+
+def test_skipped_question_keeps_its_answer_until_the_learner_returns(start):
+    count = COUNT.replace("ask:", "result: It was one.\nask:")
+    learner = start(GUESS, CREATE, count, PAUSE)
+    for _ in range(3):
+        learner.do("on")
+    assert "also does “Guess”" in learner.column()
+    prepare()
+    assert "It was one" not in learner.do("to", 2)
+    prepare()
+    assert "It was one" in learner.do("answer", "1")
+    assert graded(learner)[0] == [0, 0, 1, 0]

@@ -4,7 +4,6 @@ from typing import Any
 
 from core.teaching.labs.records import Record, has_passed
 from core.teaching.labs.runs.lab_run import LabSession
-from core.teaching.labs.runs.prepared_state import can_be_supplied
 from core.teaching.labs.solutions import preparation
 from core.teaching.labs.steps import ActStep
 
@@ -20,7 +19,7 @@ def context_of(session: LabSession, record: Record) -> dict[str, Any]:
     if not session.lab.prepares:
         return {}
     step, records = session.step, session.run.steps
-    earlier = (each for each in session.lab.steps[: session.run.step] if each.id in records and can_be_supplied(each))
+    earlier = (each for each in session.lab.steps[: session.run.step] if each.id in records and each.worth)
     answer, question = record.revealed, getattr(step, "question", None)
     if question and answer is not None:
         answer = question.answer.tell(answer, session.lab.translations.say)
@@ -31,11 +30,13 @@ def context_of(session: LabSession, record: Record) -> dict[str, Any]:
         "is_task": isinstance(step, ActStep),
         "is_earned": has_passed(records[step.id]),
         "is_done": record.is_supplied and not (record.is_ahead and record.revealed is None),
-        "open_steps": [
-            each for each in earlier if not (has_passed(records[each.id]) or records[each.id].get("is_supplied"))
-        ],
+        "open_steps": [each for each in earlier if _is_open(records[each.id])],
         "answer": answer,
     }
+
+
+def _is_open(record: dict[str, Any]) -> bool:
+    return not (has_passed(record) or record.get("is_supplied") or record.get("truth"))
 
 
 def _version(session: LabSession) -> str:

@@ -55,7 +55,7 @@ from core.teaching.labs.runs.progress import progress_of
 from core.teaching.labs.runs.result import is_finished, lab_of
 from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.solutions.preparation import cancel
-from core.teaching.labs.steps import Diagnose
+from core.teaching.labs.steps import ActStep, Diagnose
 from core.teaching.labs.steps.act import command_goals
 from core.web.common.access import staff
 from core.web.common.access.visitor import Visitor, visitor_of
@@ -275,7 +275,8 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     assert record is not None, "a step where somebody is has begun"
     question = getattr(session.step, "question", None)
     say, pictures = partial(lesson_text, session.lab), picture_urls(session.lab.pictures, session.run.cluster.name)
-    is_done = record.passed is not None or record.is_supplied
+    is_shown = record.is_supplied and isinstance(session.step, ActStep)  # a question's result can give its answer away
+    is_done = record.passed is not None or record.revealed is not None or is_shown
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup or command_goals(step) for step in session.lab.steps):
         jobs.prepare()
@@ -286,7 +287,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "step": session.step,
         "text": html(say(session.step.text), pictures),
         "result": html(say(session.step.result), pictures) if is_done else "",
-        "last_hint": html(say(session.step.hints[-1]), pictures) if record.is_supplied and session.step.hints else "",
+        "last_hint": html(say(session.step.hints[-1]), pictures) if is_shown and session.step.hints else "",
         "preparation": preparation.context_of(session, record),
         "hidden_controls": _hidden_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
