@@ -19,6 +19,7 @@ from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.soak import IS_SOAK
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.panes import visible_controls
 
@@ -149,7 +150,7 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
     expect(page.locator("#stage svg [data-inspect], #matrix td, #application-notes:not(:empty)").first).to_be_attached()
     for index, step in enumerate(lab.steps[first : last + 1], first):
         if index > first:
-            page.locator("#lab-on").click()
+            go_on(page)
         expect(page.locator("#lab h3").first).to_have_text(step.title)
         if index in FOR_AXE.get(name, []):
             expect(page.locator("#program-editor .cm-content")).to_have_count(page.locator("[data-code]").count())

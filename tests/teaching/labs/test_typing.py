@@ -5,6 +5,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from core.lib.glossary import find_term
 from tests.support.machine import Machine
+from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.worlds.reconcilers import GOOD, POD
 
 pytestmark = pytest.mark.slow
@@ -46,7 +47,7 @@ def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> No
     check_glossary(page)
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Write a controller":
-        page.locator("#lab-on").click()
+        go_on(page)
         expect(title).not_to_have_text(before)
     program = page.locator("#editor .cm-content")
     program.click()

@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import cut_off_labels
 
 pytestmark = pytest.mark.slow
@@ -28,7 +29,7 @@ spec:
 def next_step(page: Page) -> None:
     heading = page.locator("#lab h3").first
     title = heading.inner_text()
-    page.locator("#lab-on").click()
+    go_on(page)
     expect(heading).not_to_have_text(title)
 
 

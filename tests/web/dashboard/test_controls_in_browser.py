@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS
 
 pytestmark = pytest.mark.slow
@@ -181,7 +182,7 @@ def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine
             page.locator("#lab [value=takes]").check()
             page.get_by_role("button", name="Save prediction").click()
             expect(page.locator("#lab-on")).to_have_text("Continue")
-        page.locator("#lab-on").click()
+        go_on(page)
         expect(title).not_to_have_text(before)
     for member in ("etcd-0", "etcd-1"):
         page.evaluate(f"location.hash = 'member/{member}'")

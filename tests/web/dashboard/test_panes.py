@@ -5,6 +5,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS
 from tests.support.web.dashboard.menus import from_menu, revealed
 from tests.support.web.dashboard.panes import PANES, expect_panes
@@ -138,7 +139,7 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     expect_panes(page, "lesson", "diagram", "inspector")
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Write a controller":
-        page.locator("#lab-on").click()
+        go_on(page)
         expect(title).not_to_have_text(before)
     expect_wide_editor(page)
     expect_panes(page, "lesson", "editor")

@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.axe import violations
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import post
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.panes import expect_panes, visible_controls
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP, started
 
@@ -77,7 +78,7 @@ def test_first_lab_has_at_most_12_controls_and_all_are_reachable(browser: Browse
 
         page.locator("#lab header summary").click()
         for place in range(1, 5):
-            page.locator("#lab-on").click()
+            go_on(page)
             expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
             assert f"Step {place + 1} of" in page.locator("#lab header summary").inner_text()
             expect_controls(page, 12)

@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import drill, post, run_command
+from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.scenes.sheet import REDRAWN
 
@@ -61,7 +62,7 @@ def lab_with_a_puzzle(page: Page) -> None:
         if before == "Create an autoscaler":
             run_command(page, "kubectl autoscale deployment catalog --cpu-percent=50 --max=4", "autoscaled")
             expect(page.locator("#part")).to_contain_text("3 ready")
-        page.locator("#lab-on").click()
+        go_on(page)
         expect(title).not_to_have_text(before)
     expect(page.locator(".measurement")).to_contain_text("of 700 requests/s")
 
