@@ -143,7 +143,7 @@ class Site:
         paths = self.paths(HTTP_ROUTES)
         paths |= {"nowhere": f"/clusters/{CLUSTER}/inspect/", "nothing-here": "/api/x"}
         assert [name for name, path in paths.items() if resolve(path).url_name != name] == []
-        for action in ("over", "rewind", "start-experiment"):
+        for action in ("over", "prepare", "supply", "rewind", "start-experiment"):
             paths[f"do-lab:{action}"] = paths["do-lab"].removesuffix("x") + action
         admin = {f"/admin/{rest}": f"/admin/{rest}" for rest in ("", "logout/", "auth/user/", "unknown")}
         return paths | admin | {"/unknown": "/unknown"}
