@@ -68,6 +68,10 @@ class ScriptShell(ABC):
         found = self._bash.process.state.get("variables", {}) if self._bash else {}
         return {name: value for name, value in found.items() if isinstance(value, str)}
 
+    def seed(self, number: int) -> None:
+        """Give programs such as openssl other random numbers than on a workstation with another `number`."""
+        self._kernel.task.state.draws = number << 32
+
     def run(self, line: str, stdin: str = "") -> ShellResult:
         """Run a line to its end, in a new bash."""
         command = self._start_bash("-c", from_text(f"exec 2>&1\n{line}"))

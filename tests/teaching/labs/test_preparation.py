@@ -7,18 +7,19 @@ import pytest
 
 from core.kubernetes.apiserver.access import tokens
 from core.linux.kernel.inodes import FILE, Inode
-from core.models import Assignment, AssignmentWork, ClusterObject, HomeFile, JournalEntry, LabRun, Revision
-from core.simulator.engine.history import forks
+from core.models import Assignment, AssignmentWork, Cluster, ClusterObject, HomeFile, JournalEntry, LabRun, Revision
+from core.simulator.engine.history import checkpoints, forks
 from core.teaching.classroom.submissions.answer_regrading import judged_records
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS, lab_named
-from core.teaching.labs.runner import checks
+from core.teaching.labs.runner import checks, jobs
 from core.teaching.labs.runs import prepared_state
 from core.teaching.labs.runs.grading import grade
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.solutions import preparation
+from core.teaching.labs.solutions.replay import replay
 from core.terminal.workstation import supplied_files
 from core.terminal.workstation.home import OWN_DIRECTORY
 from core.terminal.workstation.task_files import learner_files, learner_home
@@ -424,3 +425,10 @@ def test_skipped_question_keeps_its_answer_until_the_learner_returns(start):
     prepare()
     assert "It was one" in learner.do("answer", "1")
     assert graded(learner)[0] == [0, 0, 1, 0]
+
+
+def test_students_with_the_same_start_get_different_keys(start, home):
+    learner = start(SAVE, Save=SOLUTIONS["Save"] + "; openssl genrsa -out key 2048")
+    first = checkpoints.opened(learner.run.cluster.checkpoints.get())
+    states = [jobs.call(replay, home / "mine", first, Cluster(pk=pk, name="copy-1"), 0, True, False) for pk in (1, 2)]
+    assert states[0].files["/key"].data != states[1].files["/key"].data
