@@ -27,6 +27,7 @@ from core.web.dashboard.gallery import furnish
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.submissions import hand_in, review
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
+from tests.support.teaching.labs.preparing import prepare_now
 
 __all__ = ["home"]
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -124,7 +125,7 @@ def session(**options):
 
 
 def prepare(*, completes=False):
-    preparation.prepare_now(now := session(), completes=completes)
+    prepare_now(now := session(), completes=completes)
     assert not now.record(now.step).preparation_error
 
 
@@ -329,7 +330,7 @@ def test_failure_changes_nothing(start, monkeypatch, patch, message):
     create("mine")
     if patch:
         monkeypatch.setattr(*patch)
-    preparation.prepare_now(session(), completes=True)
+    prepare_now(session(), completes=True)
     assert all(text in learner.column() for text in (message, "Skip"))
     assert (exists("mine"), HomeFile.objects.count(), learner.run.cluster.checkpoints.count()) == (True, 0, 1)
     assert not learner.run.steps["Save"]["was_supplied"]
@@ -373,7 +374,7 @@ def test_assignment_can_refuse_and_shows_supplied_steps(home, queue, settings, t
     assert "cannot prepare" in work.do("supply")
     work.configure()
     with pytest.raises(BadAnswer):
-        preparation.prepare_now(session(is_read_only=True))
+        prepare_now(session(is_read_only=True))
     work.do("supply")
     queue[0]()
     assert (list(files()), AssignmentWork.objects.get().points) == (["/site/a.txt"], 0)

@@ -48,14 +48,8 @@ def refusal(session: LabSession, *, completes: bool) -> str:
 
 def request_preparation(session: LabSession, *, completes: bool) -> None:
     """Store and queue a preparation, unless the step has one. Raises BadAnswer."""
-    _store_request(session, completes=completes)
+    store_request(session, completes=completes)
     resume(session)
-
-
-def prepare_now(session: LabSession, *, completes: bool = False) -> None:
-    """Prepare the step, and wait for the job. A failure is in `Record.preparation_error`. Raises BadAnswer."""
-    _store_request(session, completes=completes)
-    _finish(session)
 
 
 def cancel(session: LabSession) -> None:
@@ -73,7 +67,8 @@ def _request_of(session: LabSession) -> dict[str, Any]:
     return dict(session.run.steps[session.step.id].get(FIELD, {}))
 
 
-def _store_request(session: LabSession, *, completes: bool) -> None:
+def store_request(session: LabSession, *, completes: bool) -> None:
+    """Store a request without queueing it. Raises BadAnswer."""
     if why := refusal(session, completes=completes):
         raise BadAnswer(why)
     session.judge()  # work that is already done earns its points
@@ -83,10 +78,11 @@ def _store_request(session: LabSession, *, completes: bool) -> None:
 
 def _finish_run(run_id: int) -> None:
     run = LabRun.objects.select_related("cluster").get(pk=run_id)
-    _finish(LabSession(run, lab_of(run)))
+    finish(LabSession(run, lab_of(run)))
 
 
-def _finish(session: LabSession) -> None:
+def finish(session: LabSession) -> None:
+    """Wait for the job of the step's request, and store its result or `Record.preparation_error`."""
     if not (request := _request_of(session)):
         return
     end = partial(store_if, session.run, session.step.id, FIELD, request)

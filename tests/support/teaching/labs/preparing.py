@@ -1,0 +1,10 @@
+"""Prepares a lab's step without a thread."""
+
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.solutions import preparation
+
+
+def prepare_now(session: LabSession, *, completes: bool = False) -> None:
+    """Prepare the start of the current step, or its end. Raises BadAnswer."""
+    preparation.store_request(session, completes=completes)
+    preparation.finish(session)
