@@ -111,3 +111,26 @@ def test_graded_work_repeats_only_what_the_goal_says(tmp_path):
 def test_broken_reference_explains_an_open_goal(tmp_path):
     with played(write_steps(tmp_path, task(CONNECT, focus=["service/default/web"]))) as player:
         assert "No Pod matches app=web." in shown(player, POD, SERVICE)
+
+
+@pytest.mark.parametrize(
+    ("say", "ending"), [("Fix it.", "has image set to nginx:1.27."), ("Use the image nginx:1.28.", "“nginx:1.28”.")]
+)
+def test_lab_of_an_earlier_release_reveals_only_the_value_that_it_states(tmp_path, say, ending):
+    with played(write_steps(tmp_path, task({"that": named("pods", IMAGE), "say": say}), release="0.4.0")) as player:
+        assert shown(player, POD).endswith(ending)
+
+
+@pytest.mark.parametrize(("release", "is_puzzle"), [("0.4.0", False), ("0.5.0", True)])
+def test_observation_does_not_name_a_hidden_object(tmp_path, release, is_puzzle):
+    question = {"kind": "observe", "ask": "Port?", "number": {}, "when": named("services"), "truth": "80"}
+    steps = task(named("services")), question | {"hide_cause": is_puzzle}
+    with played(write_steps(tmp_path, *steps, release=release)) as player:
+        assert "web" not in shown(player, "open Step 2", "answer 80")
+
+
+def test_graded_work_does_not_name_the_object_to_find(tmp_path):
+    goal = {"that": named("configmaps", "has(x.data.COLOR)", "kube-root-ca.crt"), "say": "The oldest one has COLOR."}
+    with played(write_steps(tmp_path, task(goal))) as player:
+        assert "kube-root-ca.crt" in shown(player, f"{MAP}COLOR=a")
+        assert not without_answers(step_state.judge(player.session).verdict).findings[0].reason

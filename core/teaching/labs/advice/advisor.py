@@ -10,6 +10,7 @@ from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
 from core.linux.kernel.encoding import from_text
+from core.models import LabRun
 from core.teaching.labs.advice import differences
 from core.teaching.labs.advice.components import component_states, stopped_component
 from core.teaching.labs.advice.near_misses import Advice, deletion, find, mistaken_object, similar_file
@@ -18,8 +19,9 @@ from core.teaching.labs.attribution import changed_by_student
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import FileGoal, Must
 from core.teaching.labs.expressions import Expression, stored_name
+from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import NO_OBJECT, quote, status_of
+from core.teaching.labs.observations import NO_OBJECT, is_about_status, observation, quote, status_of
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
@@ -32,18 +34,18 @@ OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check t
 NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
-FREE_TEXT = {"data", "value", "args", "command", "annotations"}  # these fields can hold a password
+FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotations"}  # can hold a password
 
 
 class Advisor:
-    """Advises on the last of `steps`, which the student opened at the wall-clock time `opened`."""
+    """Advises on the step with the index `place`."""
 
-    def __init__(
-        self, steps: Sequence[Step], context: CelContext, *, opened: float, has_fog: bool, is_visitor: bool
-    ) -> None:
-        self.steps, self.step, self.opened, self.is_visitor = steps, steps[-1], opened, is_visitor
+    def __init__(self, lab: Lab, run: LabRun, place: int, context: CelContext, *, is_visitor: bool) -> None:
+        self.steps, self.step = lab.steps[: place + 1], lab.steps[place]
+        self.opened, self.is_visitor = run.moved or 0, is_visitor
         self.context = replace(context, namespace=getattr(self.step, "namespace", ""))
-        self.is_puzzle = has_fog or self.step.is_puzzle
+        self.is_puzzle = bool(run.fog) or self.step.is_puzzle
+        self.hides_goals = self.is_puzzle or lab.has_legacy_lesson
         self.targets, self.has_mistake = _targets(self.step), False
 
     @cached_property
@@ -74,26 +76,27 @@ class Advisor:
         result = list(findings)
         if isinstance(self.step, Observe):
             advice = self._missing(self.targets, []) or self.missing_subject
-            return (
-                [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, is_public=not advice.reveals)]
-                if advice
-                else result
-            )
+            if advice is None or (advice.reveals and self.hides_goals):
+                return result
+            return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, is_public=not advice.reveals)]
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
         for index, (goal, finding) in enumerate(goals):
             if finding.standing == StepStatus.PASSED or not isinstance(goal, Must | FileGoal):
                 continue
             advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, all(met))
-            if advice is None or any(advice.text == each.reason for each in result):
-                continue
-            is_public = all(
-                re.search(rf"(?i)(?<![\w-]){re.escape(word)}(?![\w-])", goal.say) for word in advice.reveals
-            )
-            if is_public or not self.is_puzzle:
-                result[index] = replace(finding, reason=advice.text, is_public=is_public)
+            if advice and self.hides_goals and not advice.is_stated_in(goal.say):
+                advice = self._observation(goal.that) if isinstance(goal, Must) and not self.is_puzzle else None
+            if advice and all(advice.text != each.reason for each in result):
+                result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
         return result if all(met) else result + self._references()
+
+    def _observation(self, goal: Expression) -> Advice | None:
+        """Describe the object without the value that the goal expects."""
+        found = self.context.explain(goal) if self.changed and "traffic" not in goal.names else None
+        text = observation(found, self.context.list_objects) if found and not found.is_absent else ""
+        return Advice(text, () if is_about_status(text) else (text,)) if text else None
 
     def _references(self) -> list[Finding]:
         if self.is_puzzle or self.has_mistake or not self.changed or not isinstance(self.step, ActStep):
@@ -218,7 +221,7 @@ class Advisor:
         field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
         text = sentence.format(kind=kind, name=name, target=field, found=found.found, verbatim=found.expected)
         key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
-        reveals = tuple(filter(None, (key, found.expected.strip("…"))))
+        reveals = tuple(filter(None, (key, found.expected.strip("…"), "" if obj and self._is_changed(obj) else name)))
         return Advice(text, reveals, is_mistake=bool(obj) and not controller_of(obj))
 
     def _file(self, goal: FileGoal, is_last: bool) -> Advice | None:

@@ -1,6 +1,7 @@
 """Says what became of an object or a file that a step needs and that does not exist."""
 
 import posixpath
+import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -33,6 +34,10 @@ class Advice(NamedTuple):
     text: str
     reveals: tuple[str, ...] = ()
     is_mistake: bool = True
+
+    def is_stated_in(self, text: str) -> bool:
+        """Return whether a text has all the words that this advice reveals."""
+        return all(re.search(rf"(?i)(?<![\w-]){re.escape(word)}(?![\w-])", text) for word in self.reveals)
 
 
 def find(context: CelContext, target: Target) -> Obj | None:

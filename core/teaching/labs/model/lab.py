@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from unicodedata import normalize
 
+from core.lib.releases import is_at_least
 from core.teaching.labs.model.requirements import installation_advice
 from core.teaching.labs.model.step import Step
 from core.teaching.labs.parsing.controls import CONTROLS
@@ -62,6 +63,11 @@ class Lab:
     controls: tuple[str, ...] = CONTROLS
     requires: tuple[str, ...] = ()
     prepares: bool = False
+
+    @property
+    def has_legacy_lesson(self) -> bool:
+        """Whether its text can rely on ordered choices, printed manifests and goals that keep their values secret."""
+        return not is_at_least(self.release, "0.5.0")
 
     @property
     def installation_advice(self) -> str:

@@ -56,6 +56,5 @@ def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
 
 def with_reasons(session: LabSession, place: int, findings: Sequence[Finding]) -> list[Finding]:
     """Add reasons to the findings of the step with the index `place`."""
-    run, steps, context = session.run, session.lab.steps[: place + 1], session.cel_context(place, session.cluster_view)
-    advisor = Advisor(steps, context, opened=run.moved or 0, has_fog=bool(run.fog), is_visitor=session.is_read_only)
-    return advisor.with_reasons(findings)
+    context = session.cel_context(place, session.cluster_view)
+    return Advisor(session.lab, session.run, place, context, is_visitor=session.is_read_only).with_reasons(findings)

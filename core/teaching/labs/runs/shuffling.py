@@ -3,18 +3,15 @@
 from dataclasses import replace
 from random import Random
 
-from core.lib.releases import is_at_least
 from core.models import Assignment, AssignmentWork, LabRun
 from core.teaching.labs.answer_types import Choice
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.question import Question
 
-FIRST_SHUFFLED = "0.5.0"  # an earlier lab can have a choice such as "both of the above"
-
 
 def shuffled(question: Question, lab: Lab, owner: Assignment | LabRun) -> Question:
     """Return the question with its choices in the order of an assignment, or of a run."""
-    is_shuffled = is_at_least(lab.release, FIRST_SHUFFLED) if question.shuffle is None else question.shuffle
+    is_shuffled = not lab.has_legacy_lesson if question.shuffle is None else question.shuffle
     if not is_shuffled or not isinstance(question.answer, Choice):
         return question
     if isinstance(owner, LabRun) and owner.pk and (work := AssignmentWork.owning(owner.cluster_id)):
