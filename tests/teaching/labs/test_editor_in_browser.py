@@ -20,6 +20,7 @@ members: 1
 workers: 1
 level: application
 editor: nano
+release: 0.5.0
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {color: red}}
 """

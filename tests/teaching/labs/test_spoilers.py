@@ -19,6 +19,7 @@ from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.solutions.player import Player, create_cluster
 from core.web.dashboard.outlook import report_of
+from tests.support.teaching.labs.small_lessons import played, task, write_steps
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
 from tests.support.teaching.labs.words import PlayedWorld
 from tests.support.traffic.clusters import view_of
@@ -155,3 +156,14 @@ def test_a_wrong_selector_waits_for_its_step(add_lab):
         for command, is_shown in (("run 60s", False), ("next", True)):
             play(player, command)
             assert ("app=doc" in str(report_of(view_of(PlayedWorld(player.cluster)), may_work=True))) == is_shown
+
+
+def column(player):
+    return render_to_string("labs/step.html", column_context(player.session) | {"csrf_token": "token"})
+
+
+@pytest.mark.parametrize("release", ["0.4.0", "0.5.0"])
+def test_only_a_lab_of_an_earlier_release_prints_its_manifest(tmp_path, release):
+    step = task("objects.secrets.size() > 9", kind="make", manifest="a: <b>")
+    with played(write_steps(tmp_path, step, release=release)) as player:
+        assert ("<code>a: &lt;b&gt;" in column(player)) == (release == "0.4.0")
