@@ -167,3 +167,11 @@ def test_only_a_lab_of_an_earlier_release_prints_its_manifest(tmp_path, release)
     step = task("objects.secrets.size() > 9", kind="make", manifest="a: <b>")
     with played(write_steps(tmp_path, step, release=release)) as player:
         assert ("<code>a: &lt;b&gt;" in column(player)) == (release == "0.4.0")
+
+
+def test_a_never_goal_is_true_so_far_until_it_is_violated(tmp_path):
+    step = task("objects.secrets.size() > 9", {"never": "history.filter(h, h.name == 'web')"})
+    with played(write_steps(tmp_path, step)) as player:
+        assert column(player).count("true so far") == 1
+        play(player, "kubectl create configmap web")
+        assert "true so far" not in column(player)

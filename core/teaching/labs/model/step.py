@@ -55,6 +55,7 @@ class Finding:
     is_for_author: bool = False  # it can quote the lab's source, so the students of a class do not see it
     output: str = ""  # a `noted` sentence about what a command or a request returned in the last check
     is_public: bool = field(default=False, compare=False)  # `reason` reveals no more of the goal than `say` does
+    holds_so_far: bool = field(default=False, compare=False)  # an open `never` goal that is not violated
 
 
 @dataclass(frozen=True, slots=True)

@@ -56,7 +56,7 @@ class ActStep(Step):
             tuple(
                 finding
                 if is_goal or is_reached or finding.standing == StepStatus.WRONG
-                else replace(finding, standing=StepStatus.OPEN)
+                else replace(finding, standing=StepStatus.OPEN, holds_so_far=True)
                 for is_goal, finding in checked
             )
         )
