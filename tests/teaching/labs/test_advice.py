@@ -26,6 +26,7 @@ ENDPOINT = (
     "s.endpoints.exists(e, e.targetRef.name == 'web'))"
 )
 ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE' && true)"
+FIRST = "objects.pods.filter(p, p.metadata.name == 'web')[0]"
 CASES = {
     "namespace": (named("deployments"), [f"{DEPLOY} -n kube-public"], "kube-public, but this goal needs it in default"),
     "any name": ("objects.deployments.size() > 0", [f"{DEPLOY} -n kube-public"], "is in the namespace kube-public"),
@@ -33,6 +34,13 @@ CASES = {
         OWNED,
         [DEPLOY, "run 5s", "kill controller-manager", "kubectl set image deploy/web nginx=nginx:1.28"],
         "controller-manager is not running",
+    ),
+    "index": (IMAGE.replace("x.", f"{FIRST}.", 1), [POD], "The Pod web has image set to “nginx:1.27”"),
+    "indexed list": (f"{FIRST}.spec.containers.all(c, c.name == 'app')", [POD], "“web”, but this goal needs “app”"),
+    "awaited status": (
+        named("deployments", "x.spec.replicas == x.status.?readyReplicas.orValue(0)"),
+        ["kubectl cordon worker-1", DEPLOY],
+        "status Pending",
     ),
     "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, which does not meet"),
     "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "a value in data.a that does not"),

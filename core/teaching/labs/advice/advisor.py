@@ -188,11 +188,8 @@ class Advisor:
             if status.get("observedGeneration") != owner["metadata"]["generation"] or not status.get("updatedReplicas"):
                 found = found._replace(path=("status",))
         if found.is_status:
-            replicas = (
-                obj["spec"].get("replicas")
-                if obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
-                else None
-            )
+            counts_pods = obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
+            replicas = obj["spec"].get("replicas") if counts_pods else None
             if replicas is None or not found.expected.isdecimal() or found.expected == str(replicas):
                 text = status_of(obj, self.context.list_objects)
                 return Advice(text, (), False) if text else None

@@ -30,6 +30,7 @@ SUBJECT = noted("The {kind} {name} names a {found}, not the {verbatim}.")
 COUNT = noted("The number of matching {target} is {found}, but this goal needs {verbatim}.")
 REMAINS = noted("The {kind} {name} still exists.")
 MAPS = ("data", "labels", "selector", "matchLabels", "nodeSelector", "hard")  # the user chooses their keys
+INDEXED = "[]"  # stands in for the variable of an object that an index selects
 IDENTITY = (("metadata", "name"), ("metadata", "namespace"), ("name",), ("namespace",), ("resource",), ("did",))
 
 
@@ -82,18 +83,17 @@ class Search:
             case Node(Kind.LOGICAL, _, "&&"):
                 results = [self.holds(each) for each in node.children]
                 found = [self.compare(each) for each, holds in zip(node.children, results, strict=True) if not holds]
-                best = (
-                    min(found, key=lambda each: each.is_status or not each.sentence) if found[0].is_status else found[0]
-                )
+                settings = (each for each in found if found[0].is_status and each.sentence and not each.is_status)
+                best = next(settings, found[0])
                 return best._replace(rank=(results.index(False) + best.rank[0], *best.rank[1:]))
             case Node(Kind.LOGICAL):
                 return max(map(self.compare, node.children), key=lambda each: each.rank)
+            case _ if not self.paths and (item := _indexed_object(node)):
+                best = self._with(INDEXED, None, ()).compare(node)
+                return best if best.obj else best._replace(obj=self.scope.value(item), is_named=True)
             case Node(Kind.MACRO, _, "exists" | "all", (items, _), (_,)):
-                return (
-                    self._objects(node)
-                    if resource_of(items) or items.qualified_name == "history"
-                    else self._entries(node)
-                )
+                has_objects = resource_of(items) or items.qualified_name == "history"
+                return self._objects(node) if has_objects else self._entries(node)
             case Node(Kind.CALL, _, "!_", (Node(Kind.MACRO, _, "exists", (items, test), (name,)),)) if resource_of(
                 items
             ):
@@ -114,6 +114,8 @@ class Search:
         """Return the field that a node reads, without list indexes, and without the `object` of a history entry."""
         if not node.children:
             return self.paths.get(node.value) if node.kind is Kind.NAME else None
+        if _indexed_object(node) is node:
+            return self.paths.get(INDEXED)
         parent, key = self._path(node.children[0]), _key(node)
         return (*parent, key) if parent is not None and key and (parent or key != "object") else parent
 
@@ -135,10 +137,8 @@ class Search:
             if is_meant and not is_deleting(obj) and (naming or self.is_changed(obj)):
                 candidates.append((obj, search))
         candidates.sort(key=lambda each: each[0]["metadata"].get("creationTimestamp", ""))
-        if (
-            items.qualified_name == "history" or resource_of(items) == "pods"
-        ):  # an older one can have an outdated template
-            candidates = candidates[-1:]
+        if items.qualified_name == "history" or resource_of(items) == "pods":
+            candidates = candidates[-1:]  # an older one can have an outdated template
         found = [(obj, search.compare(condition)) for obj, search in candidates if not search.holds(condition)]
         obj, best = max(found, key=lambda each: each[1].rank, default=(None, Difference()))
         return best if best.obj else best._replace(obj=obj, is_named=bool(naming))
@@ -174,6 +174,8 @@ class Search:
                 actual, wanted, pattern = node.children[1], actual, MIRRORED[node.value]
         if not (path := self._path(actual)) or path in IDENTITY or path in (("at",), ("by",)):
             return Difference()
+        if wanted and (other := Difference(OTHER_VALUE, self._path(wanted) or ())).is_status:
+            return other  # a status is no value to set
         found, expected = self.scope.value(actual), wanted and self.scope.value(wanted)
         if pattern == MIRRORED["@in"] and isinstance(found, dict):
             return _without_key(path, found, str(expected))
@@ -199,6 +201,14 @@ class Search:
         if key and isinstance(owner, dict) and key not in owner:
             return _without_key(self._path(node.children[0]) or (), owner, key)
         return self._absent(node.children[0])
+
+
+def _indexed_object(node: Node) -> Node | None:
+    """Return the `objects.KIND.filter(…)[N]` that a node starts with."""
+    match node:
+        case Node(Kind.CALL, _, "_[_]", (Node(Kind.MACRO, _, "filter", (items, _)), _)) if resource_of(items):
+            return node
+    return _indexed_object(node.children[0]) if node.children else None
 
 
 def _key(node: Node) -> str:
