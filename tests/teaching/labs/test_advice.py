@@ -142,3 +142,22 @@ def test_graded_work_does_not_name_the_object_to_find(tmp_path):
     with played(write_steps(tmp_path, task(goal))) as player:
         assert "kube-root-ca.crt" in shown(player, f"{MAP}COLOR=a")
         assert not without_answers(step_state.judge(player.session).verdict).findings[0].reason
+
+
+def test_wrong_etcd_member_gets_a_reason(tmp_path):
+    election = task("journal.exists(e, e.kind == 'raft.role' && e.role == 'leader')")
+    steps = task(READY), election, task("parts['etcd-0'] == 'stopped'")
+    with played(write_steps(tmp_path, *steps, members=3)) as player:
+        shown(player, "run 5s", "open Step 2")
+        names = {each["role"]: each["name"] for each in player.session.cluster_view.status["etcd"]["members"]}
+        follower, leader = names["follower"], names["leader"]
+        assert f"follower {follower}, so {leader} is still" in shown(player, f"kill {follower}", "run 1s")
+        assert shown(player, f"start {follower}", "run 2s", f"kill {leader}") in ("open", "passed")
+        shown(player, f"start {leader}", "run 5s", "open Step 3")
+        assert "etcd-1, but this goal is about etcd-0" in shown(player, "kill etcd-1", "run 1s")
+
+
+def test_student_is_not_blamed_for_what_a_set_up_has_stopped(tmp_path):
+    step = task("parts.scheduler == 'stopped'", setup="> kill controller-manager")
+    with played(write_steps(tmp_path, step)) as player:
+        assert shown(player) == "open"

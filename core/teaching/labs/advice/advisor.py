@@ -12,7 +12,7 @@ from core.lib.language import noted, phrase
 from core.linux.kernel.encoding import from_text
 from core.models import LabRun
 from core.teaching.labs.advice import differences
-from core.teaching.labs.advice.components import component_states, stopped_component
+from core.teaching.labs.advice.components import stopped_component
 from core.teaching.labs.advice.near_misses import Advice, deletion, find, mistaken_object, similar_file
 from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student
@@ -58,11 +58,6 @@ class Advisor:
     def strays(self) -> list[Address]:
         """Those of them that no goal names."""
         return [address for address in self.changed if not any(each.names(address) for each in self.targets)]
-
-    @cached_property
-    def states(self) -> dict[str, str]:
-        """The states of the components, if one is down."""
-        return component_states(self.context)
 
     @cached_property
     def missing_subject(self) -> Advice | None:
@@ -117,8 +112,8 @@ class Advisor:
             return found
         if misplaced := self._missing(self._misplaced(goal, targets), self.strays):
             return misplaced
-        sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps if self.states]
-        return self.missing_subject or stopped_component(self.context, self.states, goal, sources) or found
+        sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps]
+        return self.missing_subject or stopped_component(self.context, goal, sources) or found
 
     def _misplaced(self, goal: Expression, named: Sequence[Target]) -> list[Target]:
         """For a goal that accepts any name, return the student's objects as targets in its namespace."""

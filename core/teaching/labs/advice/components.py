@@ -1,7 +1,7 @@
 """Finds a component that is not running, although the lesson has not asked the student to stop it."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from django.db.models import QuerySet
 
@@ -19,12 +19,18 @@ from core.teaching.labs.observations import is_unready
 WRONG_COMPONENT = noted("You stopped {name}, but this goal is about {target}.")
 ONLY_PAUSED = noted("You paused {name}, but this goal needs you to kill it.")
 NOT_RUNNING = noted("The component {name} is not running, which can keep this goal open. Start it again.")
+FOLLOWER = noted("You stopped the follower {name}, so {target} is still the leader. Start the follower again.")
+STOPPED = Expression("journal.filter(e, e.kind == 'fault' && e.verb in ['kill', 'stop', 'pause']).map(e, e.target)")
+ELECTED = Expression("journal.exists(e, e.kind == 'raft.role' && e.role == 'leader')")
+NEEDS_ELECTION = re.compile(r"(?<!!)journal\.exists\([^()]*\.role == .leader")
 
 
-def component_states(context: CelContext) -> dict[str, str]:
-    """Return the state of each component, or nothing if all run. That is cheaper to find out."""
+def _states(context: CelContext, goal: Expression) -> dict[str, str]:
+    """Return the state of each component and etcd member, or nothing if all run. That is cheaper to find out."""
     context.inputs.kinds.add(ComponentChanged.kind)
-    return context.read_parts() if _not_running(context.view.cluster.pk) else {}
+    needs_members = bool(re.search("etcd-|leader", goal.text) and context.ask(STOPPED))
+    context.inputs.is_volatile |= needs_members
+    return context.read_parts() if needs_members or _not_running(context.view.cluster.pk) else {}
 
 
 @prepared
@@ -32,17 +38,22 @@ def _not_running(cluster_id: int) -> QuerySet[Component, tuple[int]]:
     return Component.objects.filter(cluster_id=cluster_id).exclude(state="running").values_list("pk")[:1]
 
 
-def stopped_component(
-    context: CelContext, states: Mapping[str, str], goal: Expression, steps: Sequence[str]
-) -> Advice | None:
+def stopped_component(context: CelContext, goal: Expression, steps: Sequence[str]) -> Advice | None:
     """`steps` has the source of the goals of each step, up to the current one."""
+    states = _states(context, goal)
     down = [name for name, state in states.items() if state != "running" and not _is_intended(name, steps)]
     down.sort(key=lambda name: not name.startswith("node/"))  # a node takes its processes with it
+    stopped = [name for name in context.ask(STOPPED) if name in down] if down else []  # in this step
+    if stopped and NEEDS_ELECTION.search(goal.text):
+        roles = context.read_roles()
+        leaders = [name for name, role in roles.items() if role == "leader" and states.get(name) == "running"]
+        if leaders and stopped[-1] in roles and not context.ask(ELECTED):
+            return Advice(FOLLOWER.format(name=stopped[-1], target=leaders[0]), ("leader",))
     for name in (each for each in states if _names(goal.text, each) and re.search("stopped|kill", goal.text)):
         if states[name] == "paused":
             return Advice(ONLY_PAUSED.format(name=name), (name,))
-        if states[name] == "running" and down:
-            return Advice(WRONG_COMPONENT.format(name=down[0], target=name), (name,))
+        if states[name] == "running" and stopped:
+            return Advice(WRONG_COMPONENT.format(name=stopped[-1], target=name), (name,))
     return next((Advice(NOT_RUNNING.format(name=name), (name,)) for name in down if _blocks(context, name, goal)), None)
 
 
