@@ -152,3 +152,17 @@ def test_a_question_of_a_current_lab_has_all_its_choices(client):
     ArchivedRun.objects.create(lab="basics-pods", steps={step.id: {"given": wrong, "truth": {"value": correct}}})
     finish("deployments")
     assert client.get(CONTINUE).text.count('name="answer"') == len(choices)
+
+
+@pytest.mark.parametrize("accepts", [True, False])
+def test_a_review_of_a_supplied_step_opens_that_step(client, accepts):
+    url = client.post("/labs/basics-pods/").url
+    client.get(url)
+    (record,) = LabRun.objects.get().steps.values()
+    ids = [step.id for step in lab_named("basics-pods", edition=EDITION).steps]
+    steps = dict.fromkeys(ids, record) | {"manifest": record | SUPPLIED}
+    LabRun.objects.update(edition=EDITION, steps=steps, step=len(ids) - 1)
+    finish("deployments")
+    offer = offer_of(client)
+    client.post(CONTINUE, {"review": offer.key} | ({"item": offer.item.key} if accepts else {}))
+    assert client.get(url).context["step"].id == ("manifest" if accepts else ids[-1])

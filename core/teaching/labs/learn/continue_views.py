@@ -25,6 +25,7 @@ from core.teaching.labs.pages.views import start_lab
 from core.teaching.labs.parsing.text import html_without_dashboard
 from core.teaching.labs.question import Truth
 from core.teaching.labs.records import Fact
+from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.progress import Item, progress_of
 from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.runs.start_lock import start_lock
@@ -73,6 +74,9 @@ def _review(request: HtmxHttpRequest) -> HttpResponse | None:
     if request.POST.get("review") == offer.key:
         if "check" not in request.POST:
             close(offer, visitor_of(request))
+            if "item" in request.POST and offer.resumes_run:
+                mistake = offer.mistake
+                LabSession(mistake.run, mistake.lab).go_to(mistake.lab.steps.index(mistake.step))
             return None
         if context.get("fact"):
             close(offer, visitor_of(request))

@@ -32,6 +32,11 @@ class Offer:
         """What identifies it in a form."""
         return f"{self.mistake.lab.name}/{self.mistake.step.id}"
 
+    @property
+    def resumes_run(self) -> bool:
+        """Whether the exercise is the run that has the mistake."""
+        return bool(self.item and self.item.can_resume and self.item.attempts[-1].run == self.mistake.run)
+
 
 def offer_for(request: HttpRequest) -> Offer | None:
     """Return the offer for the topic that the visitor finished last, unless they have responded to one."""
