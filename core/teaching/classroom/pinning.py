@@ -69,12 +69,13 @@ def regrade_refusal(assignment: Assignment) -> str:
     """Return why the students' work in a built-in lab cannot move to its current edition, or an empty string."""
     if assignment.lab not in ORDER or not assignment.students.exclude(joined=None).exists():
         return ""
-    if _outline(lab_named(assignment.lab, edition=assignment.edition)) == _outline(lab_named(assignment.lab)):
-        return ""
-    return tr(
-        "this lab was rewritten after students started it, so the assignment keeps its edition; "
-        "to use the new lab, add another assignment"
-    )
+    with suppress(UnknownLab):
+        if _outline(lab_named(assignment.lab, edition=assignment.edition)) != _outline(lab_named(assignment.lab)):
+            return tr(
+                "this lab was rewritten after students started it, so the assignment keeps its edition; "
+                "to use the new lab, add another assignment"
+            )
+    return ""
 
 
 def _outline(lab: Lab) -> object:

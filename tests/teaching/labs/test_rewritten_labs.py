@@ -10,7 +10,7 @@ from django.apps import apps
 from django.db import connection
 
 from core.models import ArchivedRun, Assignment, LabRun
-from core.teaching.classroom import pinning
+from core.teaching.classroom import assignments, pinning
 from core.teaching.labs.loading import editions, registry
 from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.runs.grading import grade
@@ -99,3 +99,21 @@ def test_a_regrade_moves_to_a_rewritten_lab_only_before_anyone_starts(rewrite, h
     work.configure("regrade")
     assert (Assignment.objects.get().edition == edition) == has_started
     assert len(work.browser.get(work.open()).context["lab"].steps) == (10 if has_started else 2)
+
+
+def test_a_rewritten_lab_blocks_no_other_regrade(rewrite):
+    work = Assigned(f"lab/{NAME}")
+    work.open()
+    started = Assignment.objects.get()
+    other = assignments.add(started.course, "lab", NAME, assignments.Schedule())
+    rewrite()
+    work.number = other.pk
+    work.configure("regrade")
+    assert Assignment.objects.get(edition=started.edition) == started
+
+
+def test_an_unreadable_lab_does_not_count_as_rewritten(rewrite):
+    Assigned(f"lab/{NAME}").open()
+    folder = registry.current_folders([NAME])[NAME]
+    (folder / "lab.yaml").write_text("[")
+    assert pinning.regrade_refusal(Assignment.objects.get()) == ""
