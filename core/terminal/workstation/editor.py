@@ -2,6 +2,7 @@
 
 import errno
 import posixpath
+import re
 import shlex
 from collections.abc import Sequence
 
@@ -98,12 +99,13 @@ async def _show(process: TerminalProcess, name: str, keys: str, commands: list[s
 
 
 def _command_line(process: TerminalProcess) -> str:
-    """Return the line that starts the process in a new shell, or nothing if it runs on a node or in a container."""
+    """Return the line that starts only this process in a new shell, or "" if it is remote or reads a pipe."""
     names = filter(process.env.get, ("KUBECONFIG", *EDITOR_VARIABLES))
     variables = "".join(f"{name}={shlex.quote(process.env[name])} " for name in names)
     directory = "" if process.cwd == HOME else f"cd {shlex.quote(process.cwd)} && "
     line = directory + variables + shlex.join([process.name, *process.args])
-    return line if line.isprintable() and not process.node else ""
+    reads_stdin = any(re.fullmatch(r"(-f=?|--filename=)?(-|/dev/.*)", each) for each in process.args)
+    return line if line.isprintable() and not process.node and not reads_stdin else ""
 
 
 async def _vimrc(process: TerminalProcess) -> list[str]:

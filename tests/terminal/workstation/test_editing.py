@@ -142,3 +142,17 @@ def test_ctrl_c_ends_a_script_that_is_pid_1(shell):
     loop = "while true; do echo tick; sleep 1; done"
     shell.run(f"kubectl run t -it --rm --restart=Never --image=busybox -- sh -c '{loop}'", until="tick")
     assert shell.press("\x03").status == 130
+
+
+def test_a_new_shell_repeats_only_the_editor(shell):
+    lines = {
+        "kubectl create cm a && kubectl edit cm a > log; echo done": "kubectl edit cm a",
+        'nano "$(echo x >> log; echo "a;b")" && rm log': "nano 'a;b'",
+        "for f in a; do touch $f; nano $f; done": "nano a",
+        "bash -c 'touch b; nano b'": "nano b",
+        "kubectl get cm a -o yaml | kubectl edit -f -": "",
+    }
+    for line, repeated in lines.items():
+        shell.run(line)
+        assert shell.editing.reopen == repeated
+        shell.quit()
