@@ -445,9 +445,9 @@ def test_a_double_click_collects_with_one_entry(wall_clock):
 
 
 def test_a_submission_names_the_labs_that_its_lesson_refers_to():
-    work = Assigned("lab/basics-pods")
+    work = Assigned("lab/basics-deployments")
     work.open()
     work.configure("collect")
     submission = FrozenSubmission.objects.get()
     page = work.teacher.get(reverse("submission", args=[submission.student.classroom.code, submission.pk]))
-    assert "In lab <em>Deployments" in page.text
+    assert "(lab <em>Pods" in page.text
