@@ -152,8 +152,8 @@ def test_wrong_etcd_member_gets_a_reason(tmp_path):
         names = {each["role"]: each["name"] for each in player.session.cluster_view.status["etcd"]["members"]}
         follower, leader = names["follower"], names["leader"]
         assert f"follower {follower}, so {leader} is still" in shown(player, f"kill {follower}", "run 1s")
-        assert shown(player, f"start {follower}", "run 2s", f"kill {leader}") in ("open", "passed")
-        shown(player, f"start {leader}", "run 5s", "open Step 3")
+        assert shown(player, f"restart {follower}", "run 2s", f"kill {leader}") in ("open", "passed")
+        shown(player, f"restart {leader}", "run 5s", "open Step 3")
         assert "etcd-1, but this goal is about etcd-0" in shown(player, "kill etcd-1", "run 1s")
 
 
