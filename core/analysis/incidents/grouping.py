@@ -182,10 +182,11 @@ def _cause_state(view: ClusterView, cause: Change | None, since: float | None) -
 def _is_set_up(view: ClusterView, change: Change) -> bool:
     """While the clock is paused, a learner's change has the time at which the set-up ended. So can a script's edit."""
     since = change.time + (-SLACK if change.actor == ROOT else SLACK)
-    return any(time >= since for (time,) in _setups(view.cluster.pk))
+    starts = [data.get("revision", 0) for time, data in _setups(view.cluster.pk) if time >= since]
+    return any(not (change.resource and 0 < change.number <= revision) for revision in starts)
 
 
 @prepared
 def _setups(cluster_id: int) -> QuerySet[JournalEntry, Any]:
     rows = JournalEntry.objects.filter(cluster_id=cluster_id, kind=Continued.kind, data__how__in=SETUPS)
-    return rows.values_list("time")
+    return rows.values_list("time", "data")

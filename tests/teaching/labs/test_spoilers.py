@@ -8,7 +8,8 @@ import pytest
 from django.template.loader import render_to_string
 from django.test import Client
 
-from core.models import Assignment, LabRun
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.models import Assignment, Cluster, LabRun
 from core.teaching.classroom import roster
 from core.teaching.labs.authoring.concepts import concept_problems
 from core.teaching.labs.loading.loader import read_lab, read_steps
@@ -16,6 +17,7 @@ from core.teaching.labs.loading.registry import lab_named
 from core.teaching.labs.pages.views import column_context
 from core.teaching.labs.parsing.problems import BadLab
 from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.shuffling import shuffled
 from core.teaching.labs.solutions.player import Player, create_cluster
 from core.web.dashboard.outlook import report_of
@@ -175,3 +177,18 @@ def test_a_never_goal_is_true_so_far_until_it_is_violated(tmp_path):
         assert column(player).count("true so far") == 1
         play(player, "kubectl create configmap web")
         assert "true so far" not in column(player)
+
+
+def test_a_later_set_up_does_not_hide_what_the_learner_broke(tmp_path, settings):
+    settings.LABS = [tmp_path]
+    (folder := tmp_path / "later").mkdir()
+    step = {"kind": "explain", "focus": ["service/default/hello"]}
+    with played(write_steps(folder, step, step | {"setup": "> kubectl run docs --image=ngnix\n> run 60s"})) as player:
+        play(player, "kubectl run mine --image=reddis")
+        player.cluster.save()
+        Cluster.objects.update(paused=True, clock_base=player.cluster.now())
+        LabSession(LabRun.objects.get(), player.session.lab).go_on()  # the player does not journal a set-up
+        report = report_of(ClusterView.for_judging(LabRun.objects.get().cluster), may_work=True)
+        pane = report.get("pane", "")
+        assert "pod/default/docs" in str(report["problems"])
+        assert re.findall(r'<h3><a href="#pod/default/(\w+)', pane) == ["mine"]

@@ -67,6 +67,7 @@ def run_setup(run: LabRun, lab: Lab, step: Step) -> bool:
         run.refresh_from_db(fields=["steps", "fog"])
         if not is_due(run, step):
             return False
+        revision = Cluster.read(run.cluster_id).revision if run.steps and not step.setup.is_hidden else 0
         try:
             with jobs.using(JobClient("set-up", requester_of(run.cluster))):
                 # The copy is made after the wait, so it has what the student did meanwhile.
@@ -78,14 +79,14 @@ def run_setup(run: LabRun, lab: Lab, step: Step) -> bool:
             run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
             if not is_due(run, step):
                 return False
-            _store(run, lab, step, state, error)
+            _store(run, lab, step, state, error, revision)
     return state is not None
 
 
-def _store(run: LabRun, lab: Lab, step: Step, state: Checkpoint | None, error: str) -> None:
+def _store(run: LabRun, lab: Lab, step: Step, state: Checkpoint | None, error: str, revision: int) -> None:
     if state is not None:
         put_back(state, run.cluster)
-        forks.announce_continuation(run.cluster, Continued("setup", run.cluster.name))
+        forks.announce_continuation(run.cluster, Continued("setup", run.cluster.name, revision=revision))
     row = Cluster.read(run.cluster_id)
     here = Mark(WallClock().now(row) if state is None else state.time, row.revision, row.journal_seq)
     record = record_of(run.steps[step.id]) if step.id in run.steps else Record(here)
