@@ -53,6 +53,7 @@ CASES = {
     "key": (named("configmaps", "has(x.data.GREETING)"), [f"{MAP}GRETING=a"], "“GREETING” in data. It has “GRETING”"),
     "secret key": (named("secrets", "'PIN' in x.data"), [f"{SECRET}pin=a"], "It has “pin”"),
     "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "a value in data.a that does not"),
+    "secret copy": (named("secrets", "x.metadata == {}"), [f"{SECRET}a=a --save-config"], "annotations=…"),
     "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
     "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
     "port": (named("services", "x.spec.ports.exists(p, p.port == 80 && p.targetPort == 8)"), [SERVICE], "to “81”"),

@@ -177,13 +177,14 @@ class Search:
         if wanted and (other := Difference(OTHER_VALUE, self._path(wanted) or ())).is_status:
             return other  # a status is no value to set
         found, expected = self.scope.value(actual), wanted and self.scope.value(wanted)
-        if pattern == MIRRORED["@in"] and isinstance(found, dict):
+        if wanted and any(_key(each) == "data" for each in wanted.walk()):
+            expected = None  # it can come from a Secret
+        elif pattern == MIRRORED["@in"] and isinstance(found, dict):
             return _without_key(path, found, str(expected))
         if absent := self._absent(actual):
             return absent._replace(expected=as_text(expected)) if absent.is_status else absent
         is_plain = actual.kind is not Kind.CALL or actual.value in ("_[_]", ".orValue", "quantity")
-        is_private = wanted and any(_key(each) == "data" for each in wanted.walk())  # it can come from a Secret
-        if expected is None or is_private or not is_plain or node.value in ("_!=_", ".matches"):
+        if expected is None or not is_plain or node.value in ("_!=_", ".matches"):
             return Difference(UNMET, path, as_text(found)) if is_plain and found else Difference(OTHER_VALUE, path)
         if pattern == EXPECTED["@in"] and isinstance(expected, list):
             pattern, expected = "{}", " | ".join(map(as_text, expected))
@@ -228,9 +229,9 @@ def _without_key(path: Path, owner: Obj, key: str) -> Difference:
 
 
 def as_text(value: Any) -> str:
-    """Return a value on one line, with a map in the form of a label selector."""
+    """Return a value on one line, with a map as a label selector. A nested map can be a Secret's data."""
     if isinstance(value, dict):
-        return as_text([f"{key}={as_text(each)}" for key, each in value.items()])
+        return as_text([f"{key}={'…' if isinstance(each, dict) else as_text(each)}" for key, each in value.items()])
     if isinstance(value, list):
         return excerpt(", ".join(map(as_text, value)))
     return str(value).lower() if isinstance(value, bool) else excerpt(str(value))
