@@ -81,7 +81,9 @@ class Advisor:
                 continue
             advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, all(met))
             if advice and self.hides_goals and not advice.is_stated_in(goal.say):
-                advice = self._observation(goal.that) if isinstance(goal, Must) and not self.is_puzzle else None
+                if self.is_puzzle:
+                    continue
+                advice = self._observation(goal.that) if isinstance(goal, Must) else advice
             if advice and all(advice.text != each.reason for each in result):
                 result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
