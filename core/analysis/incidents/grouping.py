@@ -182,7 +182,7 @@ def _cause_state(view: ClusterView, cause: Change | None, since: float | None) -
 def _is_set_up(view: ClusterView, change: Change) -> bool:
     """While the clock is paused, a learner's change has the time at which the set-up ended. So can a script's edit."""
     since = change.time + (-SLACK if change.actor == ROOT else SLACK)
-    starts = [data.get("revision", 0) for time, data in _setups(view.cluster.pk) if time >= since]
+    starts = [data.get("base", 0) for time, data in _setups(view.cluster.pk) if time >= since]
     return any(not (change.resource and 0 < change.number <= revision) for revision in starts)
 
 

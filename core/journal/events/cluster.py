@@ -143,8 +143,8 @@ class Continued(JournalEvent):
     """The cluster continues from a saved state: it was reset to this point (`how` is `reset`), forked from the cluster
     `of` (`fork`), imported from a file of that cluster (`file`), or set up for a drill (`drill`), a game day (`game-day`)
     or a lab step (`setup`). The node disks may be `disks` virtual seconds older than the rest, in which case containers
-    repeat what they did in that time. A negative value means that the disks were lost. The writes up to `revision`
-    are not part of a set-up."""
+    repeat what they did in that time. A negative value means that the disks were lost. The writes up to the revision
+    `base` are not part of a set-up."""
 
     kind = "continued"
     author = "by"
@@ -152,7 +152,7 @@ class Continued(JournalEvent):
     of: str
     by: str = ""
     disks: float = 0.0
-    revision: int = 0
+    base: int = 0
 
 
 @dataclass(frozen=True, slots=True)

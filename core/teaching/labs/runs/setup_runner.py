@@ -86,7 +86,7 @@ def run_setup(run: LabRun, lab: Lab, step: Step) -> bool:
 def _store(run: LabRun, lab: Lab, step: Step, state: Checkpoint | None, error: str, revision: int) -> None:
     if state is not None:
         put_back(state, run.cluster)
-        forks.announce_continuation(run.cluster, Continued("setup", run.cluster.name, revision=revision))
+        forks.announce_continuation(run.cluster, Continued("setup", run.cluster.name, base=revision))
     row = Cluster.read(run.cluster_id)
     here = Mark(WallClock().now(row) if state is None else state.time, row.revision, row.journal_seq)
     record = record_of(run.steps[step.id]) if step.id in run.steps else Record(here)
