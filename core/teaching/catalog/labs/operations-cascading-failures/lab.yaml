@@ -1,7 +1,9 @@
 title: Cascading failures
-release: 0.3.0
+release: 0.5.0
 about: See how one slow Service takes down a whole shop, and contain the failure with timeouts, fewer retries and a short queue.
-minutes: 25
+minutes: 30
+prepare: true
+editor: nano
 concepts: [cascading failure, retry storm, load shedding]
 misconceptions:
   - belief: A slow dependency does less harm than one that is down.
