@@ -117,7 +117,7 @@ def test_timeout_that_is_too_short_is_measured_named_and_reset():
 def test_puzzle_hides_its_cause_until_the_student_moves_on():
     with playing("operations-resources") as player:
         column(player, "open autoscale", "kubectl autoscale deployment catalog --cpu-percent=50 --max=4")
-        column(player, "open sale", "run 60s")
+        column(player, "open challenge", "run 60s")
         assert outlook_of(view_of(player)) is None
         column(player, "open summary")
         assert outlook_of(view_of(player)) is not None

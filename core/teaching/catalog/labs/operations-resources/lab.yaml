@@ -1,7 +1,9 @@
 title: Requests, limits and autoscaling
-release: 0.3.0
+release: 0.5.0
 about: Overload a server, protect it from a noisy neighbor, and let an autoscaler add replicas.
-minutes: 25
+minutes: 30
+prepare: true
+editor: nano
 concepts: [resource request, resource limit, CPU throttling, noisy neighbor, HorizontalPodAutoscaler]
 misconceptions:
   - belief: A container that reaches its CPU limit is killed.

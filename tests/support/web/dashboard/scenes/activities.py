@@ -58,7 +58,7 @@ def lab_with_a_puzzle(page: Page) -> None:
     page.goto(url)
     revealed(page.locator('[data-clock][data-speed="10"]')).click()
     title = page.locator("#lab article h3")
-    while (before := title.inner_text()) != "Survive a sale":
+    while (before := title.inner_text()) != "Challenge: survive a sale":
         if before == "Create an autoscaler":
             run_command(page, "kubectl autoscale deployment catalog --cpu-percent=50 --max=4", "autoscaled")
             expect(page.locator("#part")).to_contain_text("3 ready")
