@@ -1,7 +1,9 @@
 title: Custom resources and operators
-release: 0.3.0
+release: 0.5.0
 about: Add a kind of your own to the Kubernetes API, give it validation rules, and write the controller that acts on it.
-minutes: 30
+minutes: 35
+prepare: true
+editor: nano
 concepts: [CustomResourceDefinition, operator, reconcile, owner reference, finalizer]
 misconceptions:
   - belief: A CustomResourceDefinition makes the cluster do something.
