@@ -1,7 +1,9 @@
 title: Static Pods
-release: 0.3.0
+release: 0.5.0
 about: Run a Pod from a file on a node, and see how the control plane starts without a control plane.
-minutes: 20
+minutes: 25
+prepare: true
+editor: nano
 concepts: [static Pod, mirror Pod, kubelet, manifest]
 misconceptions:
   - belief: Deleting a Pod with kubectl always stops its containers.
