@@ -1,7 +1,9 @@
 title: Back up and restore etcd
-release: 0.3.0
+release: 0.5.0
 about: Save a snapshot, delete an application, and take the whole cluster back.
-minutes: 20
+minutes: 25
+prepare: true
+editor: nano
 concepts: [etcd, snapshot, revision, data directory]
 sentences: [2]
 misconceptions:
