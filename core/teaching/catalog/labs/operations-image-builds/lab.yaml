@@ -1,7 +1,9 @@
 title: From a Dockerfile to a Pod
-release: 0.3.0
+release: 0.5.0
 about: Build an image layer by layer, push it to a registry, and find out why a reused tag does not update your Pods.
-minutes: 20
+minutes: 25
+prepare: true
+editor: nano
 concepts: [Dockerfile, layer, build cache, registry, imagePullPolicy, digest]
 misconceptions:
   - belief: Deleting a file in a later step makes an image smaller.
