@@ -1,7 +1,8 @@
 title: etcd on slow disks
-release: 0.3.0
+release: 0.5.0
 about: Slow down the disks of etcd one by one, and see when writes get slow, when the leader changes, and when writes fail.
-minutes: 15
+minutes: 20
+prepare: true
 concepts: [fsync, quorum, heartbeat, election timeout]
 misconceptions:
   - belief: Every write waits for the slowest member.
