@@ -1,6 +1,6 @@
 """A student's run of a lab, from its first step to its grade.
 
-    lab_run                         a student's actions
+    lab_run, record_store           a student's actions, and how they are stored
     result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     points, written_answers         what a run has earned, and the answers that an instructor grades

@@ -6,8 +6,6 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
 
-from django.db import transaction
-
 from core.lib.language import noted
 from core.linux.kernel.inodes import Tree
 from core.models import LabRun, SavedCheckpoint
@@ -31,6 +29,7 @@ from core.teaching.labs.runner.script import Script
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.policy import CLOSED
+from core.teaching.labs.runs.record_store import store_if
 from core.teaching.labs.runs.result import lab_of
 from core.teaching.labs.steps.act import command_goals
 from core.teaching.labs.teacher_undo import without_instructor
@@ -112,18 +111,6 @@ def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:
     store_if(run, step_id, "check", check, result | {"check": {}})
     with turn():
         saved.delete()
-
-
-def store_if(run: LabRun, step_id: str, name: str, request: dict[str, Any], fields: RecordFields) -> bool:
-    """Update the step's record if its field `name` still has this `request`. Return whether it did."""
-    with turn(), transaction.atomic():
-        row = LabRun.objects.select_for_update().filter(pk=run.pk).first()
-        if row is None or row.steps[step_id].get(name, {}) != request:
-            return False
-        row.steps[step_id] |= fields
-        row.save(update_fields=["steps"])
-    run.steps = row.steps
-    return True
 
 
 def evaluate(state: Checkpoint, goals: list[CheckedGoal], files: Tree, earned: RecordFields) -> RecordFields:

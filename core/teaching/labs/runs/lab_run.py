@@ -11,7 +11,6 @@ from dataclasses import asdict, replace
 from functools import cache, cached_property
 from typing import Any
 
-from django.db import transaction
 from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -20,7 +19,6 @@ from core.lib.language import marked, phrase, tr
 from core.linux.kernel.inodes import Tree
 from core.models import Assignment, Cluster, JournalEntry, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
-from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.faults import NothingToDo, act
@@ -34,6 +32,7 @@ from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.records import Fact, Record, counts_as_supplied, has_passed, record_of
 from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
+from core.teaching.labs.runs.record_store import store_changes
 from core.teaching.labs.runs.result import hidden_parts
 from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.teaching.labs.steps.act import command_goals
@@ -427,19 +426,8 @@ class LabSession:
             self._open(replace(record, began=mark(self.cluster_view), is_ahead=False))
 
     def _keep(self, step: Step, record: Record) -> None:
-        """Store only the changed fields, because a parallel request may have stored an answer in the meantime."""
-        if self.is_read_only:
-            return
-        known = self.run.steps.get(step.id, {})
-        new = {name: value for name, value in asdict(record).items() if name not in known or known[name] != value}
-        with turn(), transaction.atomic():
-            row = LabRun.objects.select_for_update().get(pk=self.run.pk)
-            stored = row.steps.setdefault(step.id, {})
-            is_attempt_taken = 0 < new.get("tries", 0) <= stored.get("tries", 0) and self.policy.limits_answers(step)
-            if not is_attempt_taken and not _is_too_late(step, stored, new):
-                stored.update(new)
-            row.save(update_fields=["steps"])
-        self.run.steps = row.steps
+        if not self.is_read_only:
+            store_changes(self.run, step, record, lambda: self.policy.limits_answers(step))
 
 
 def is_revealed(cluster: Cluster, step: Step) -> bool:
@@ -462,14 +450,3 @@ def _is_undone(run: LabRun, seq: int) -> bool:
 def _is_kept_for_regrade(step: Step, record: Record, given: Any) -> bool:
     has_answer_key = isinstance(step, Arrange) or (isinstance(step, Write) and bool(step.accepted))
     return has_answer_key and len(record.answers) < ANSWERS_MAX and all(given != each for _, each in record.answers)
-
-
-def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:
-    """Whether a parallel request has locked the answer that `new` would change, or has supplied the step."""
-    if stored.get("is_supplied") and any(new.get(name) is not None for name in ("passed", "given")):
-        return True
-    if isinstance(step, Predict):
-        return bool(stored.get("truth") and new.keys() & {"given", "truth"})
-    if isinstance(step, Write):
-        return stored.get("awarded") is not None and "given" in new
-    return isinstance(step, Diagnose) and None not in (stored.get("given"), new.get("given"))

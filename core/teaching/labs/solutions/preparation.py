@@ -22,10 +22,10 @@ from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.loading.loader import lab_name
 from core.teaching.labs.loading.registry import folders
 from core.teaching.labs.runner import checks, jobs
-from core.teaching.labs.runs.goal_checks import store_if
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.policy import CLOSED, policy_of_cluster
 from core.teaching.labs.runs.prepared_state import PreparedState, apply_state, can_be_supplied
+from core.teaching.labs.runs.record_store import store_if
 from core.teaching.labs.runs.result import lab_of
 from core.terminal.workstation.supplied_files import FilesRefused
 
