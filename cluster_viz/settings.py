@@ -112,6 +112,7 @@ TEMPLATES = [
 ]
 DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.common.hooks)
     "before_reset": "core.teaching.labs.pages.views.lock_predictions",
+    "on_restore": "core.teaching.labs.runs.record_store.store_restore",
     "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
     "graded_baseline": "core.teaching.labs.game_days.own_application.session.graded_baseline",

@@ -214,11 +214,9 @@ class Command(ClusterCommand):
         return f"cluster {copy.name} forked from {options['name']}\nopen:    {web_url()}/clusters/{copy.name}/"
 
     def reset(self, options: dict[str, Any]) -> str:
-        from core.teaching.labs.pages.views import lock_predictions  # slow to import, and no other verb needs it
+        from core.web.dashboard.actions import put_back  # slow to import, and no other verb needs it
 
-        cluster = named(options["name"])
-        lock_predictions(cluster.name)
-        forks.go_back(cluster, by=author(cluster, WHO))
+        put_back(named(options["name"]), None, by=WHO)
         return f"cluster {options['name']} reset to its initial state"
 
     def export(self, options: dict[str, Any]) -> str:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from math import inf
 from typing import Any
 
 from core.teaching.labs.cel_context import Mark
@@ -51,6 +52,7 @@ class Record:
     revealed      the answer that the lab has shown
     is_replayed   a preparation has replaced the history of its pass
     is_ahead      a preparation has taken the cluster back to an earlier step
+    work_changes  the ID of the newest checkpoint each time that the cluster gained or lost the step's work
     preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
     prepared      the journal position of the step's last preparation, or 0
     supplied_files, backups  what the run's last preparation did in the home directory
@@ -95,12 +97,19 @@ class Record:
     revealed: Any = None
     is_replayed: bool = False
     is_ahead: bool = False
+    work_changes: list[int] = field(default_factory=list)
     preparation: dict[str, Any] = field(default_factory=dict)
     preparation_error: str = ""
     prepared: int = 0
     earlier_setups: list[int] = field(default_factory=list)
     supplied_files: dict[str, str] = field(default_factory=dict)
     backups: list[str] = field(default_factory=list)
+
+    def has_work(self, checkpoint: float = inf) -> bool:
+        """Return whether the step is done in the cluster, or in the checkpoint with this ID."""
+        if not self.work_changes:
+            return self.passed is not None
+        return sum(change < checkpoint for change in self.work_changes) % 2 == 1
 
 
 def record_of(kept: dict[str, Any]) -> Record:

@@ -12,12 +12,17 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.module_loading import import_string
 
-from core.models import Cluster, Enrollment
+from core.models import Cluster, Enrollment, SavedCheckpoint
 
 
 def before_reset(name: str) -> None:
     """Announce that the cluster `name` is about to be reset, while its history can still be read."""
     _hook("before_reset", lambda name: None)(name)
+
+
+def on_restore(saved: SavedCheckpoint) -> None:
+    """Announce a restore, in its transaction."""
+    _hook("on_restore", lambda saved: None)(saved)
 
 
 def checkpoint_title(title: str, cluster: Cluster) -> str:

@@ -97,7 +97,7 @@ def switch_plugin(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
 def put_back(cluster: Cluster, to: int | None, *, by: str) -> str:
     """Restore the checkpoint with the ID `to`, or the first checkpoint."""
     hooks.before_reset(cluster.name)
-    kept = forks.go_back(cluster, to, by=author(cluster, by))
+    kept = forks.go_back(cluster, to, by=author(cluster, by), notify=hooks.on_restore)
     return tr(
         "{cluster} was reset to {time}; the previous state was saved as a checkpoint",
         cluster=cluster.name,

@@ -2,13 +2,15 @@
 
 import io
 import shutil
+from functools import partial
 
 import pytest
+from django.core.management import call_command
 
 from core.kubernetes.apiserver.access import tokens
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Assignment, AssignmentWork, Cluster, ClusterObject, HomeFile, JournalEntry, LabRun, Revision
-from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.history import checkpoints
 from core.teaching.classroom.submissions.answer_regrading import judged_records
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.authoring.check import check_of
@@ -23,6 +25,7 @@ from core.teaching.labs.solutions.replay import replay
 from core.terminal.workstation import supplied_files
 from core.terminal.workstation.home import OWN_DIRECTORY
 from core.terminal.workstation.task_files import learner_files, learner_home
+from core.web.dashboard.actions import put_back
 from core.web.dashboard.gallery import furnish
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.submissions import hand_in, review
@@ -141,6 +144,10 @@ def exists(name):
     return ClusterObject.objects.filter(name=name).exists()
 
 
+def restore(checkpoint=None):
+    put_back(LabRun.objects.get().cluster, checkpoint and checkpoint.pk, by="")
+
+
 def graded(learner):
     result = grade(io.BytesIO(learner.submission()))
     assert all(abs(row.seconds or 0) < 60 for row in result.rows)  # a replay starts 61 s later
@@ -188,11 +195,12 @@ def test_no_restore_earns_a_supplied_task(start, route):
     assert not exists("made")
     if route == "checkpoint":
         cluster = learner.run.cluster
-        forks.go_back(cluster, cluster.checkpoints.filter(about=prepared_state.OWN_STATE).last().pk)
+        restore(cluster.checkpoints.filter(about=prepared_state.OWN_STATE).last())
     else:
         learner.do("on")
         learner.do("over") if route == "later step" else prepare()
     assert exists("made")
+    JournalEntry.objects.all().delete()  # as retention does
     assert "Do it myself" in learner.do("to", 0)
     assert (learner.points, graded(learner)[0]) == (0, [0, 0])
 
@@ -230,7 +238,7 @@ def test_earned_points_and_the_own_state_stay(start, client):
     prepare()
     assert (graded(learner), exists("mine"), learner.run.cluster.paused) == (([1, 1, 0], []), False, True)
     assert "before the lab replaced your work" in client.get("/clusters/mine/inspect/moments/").text
-    forks.go_back(learner.run.cluster, learner.run.cluster.checkpoints.get(about=prepared_state.OWN_STATE).pk)
+    restore(learner.run.cluster.checkpoints.get(about=prepared_state.OWN_STATE))
     assert (graded(learner), exists("mine")) == (([1, 1, 0], []), True)
 
 
@@ -288,7 +296,7 @@ def test_setup_runs_once_and_a_hidden_one_leaves_no_history(start, before, is_hi
     learner.do("on")
     assert "Correct." in learner.do("answer", "1")
     cluster = learner.run.cluster
-    forks.go_back(cluster, cluster.checkpoints.filter(about=prepared_state.OWN_STATE).first().pk)
+    restore(cluster.checkpoints.filter(about=prepared_state.OWN_STATE).first())
     learner.do("to", len(before))
     assert learner.run.steps["Create"]["setup_error"] == ""
 
@@ -433,3 +441,68 @@ def test_students_with_the_same_start_get_different_keys(start, home):
     first = checkpoints.opened(learner.run.cluster.checkpoints.get())
     states = [jobs.call(replay, home / "mine", first, Cluster(pk=pk, name="copy-1"), 0, True, False) for pk in (1, 2)]
     assert states[0].files["/key"].data != states[1].files["/key"].data
+
+
+def pass_pause(learner):
+    learner.fault("pause", "scheduler")
+    learner.column()
+
+
+@pytest.mark.parametrize("is_supplied", [False, True])
+@pytest.mark.parametrize("way_back", ["over", "checkpoint", "working state"])
+def test_reset_does_not_pass_a_task_that_undoes_another(start, is_supplied, way_back):
+    learner = start(PAUSE, RESUME)
+    supply() if is_supplied else pass_pause(learner)
+    learner.do("on")
+    stale = session()
+    restore()
+    stale.judge()
+    assert "returned to an earlier step" in learner.column()
+    if way_back == "checkpoint":
+        restore(learner.run.cluster.checkpoints.latest("pk"))
+    else:
+        learner.do("over") if way_back == "over" else prepare()
+    assert graded(learner)[0] == [not is_supplied, 0]
+    learner.fault("resume", "scheduler")
+    assert graded(learner)[0] == [not is_supplied, 1]
+
+
+def test_task_that_was_reset_can_be_repeated_without_preparation(start):
+    learner = start(PAUSE, RESUME, card=f"{CARD}release: 0.5.0\n")
+    pass_pause(learner)
+    call_command("cluster", "reset", "mine")
+    assert "Go back and pass" in learner.do("on")
+    learner.do("to", 0)
+    pass_pause(learner)
+    learner.do("on")
+    learner.fault("resume", "scheduler")
+    assert graded(learner)[0] == [1, 1]
+
+
+def test_released_lab_keeps_the_meaning_of_after(start):
+    learner = start(PAUSE, RESUME, card=CARD)
+    pass_pause(learner)
+    learner.do("on")
+    restore()
+    assert graded(learner)[0] == [1, 1]
+
+
+def test_reset_removes_supplied_work(start):
+    learner = start(CREATE, END)
+    supply()
+    restore()
+    assert all(text in learner.column() for text in ("Do it myself", "Do it for me"))
+    prepare()
+    restore()
+    create("made")
+    assert graded(learner)[0] == [1, 0]
+
+
+def test_preparation_works_after_checkpoints_were_pruned(start, monkeypatch):
+    monkeypatch.setattr(checkpoints, "surplus", partial(checkpoints.surplus, bytes_max=0))
+    learner = start(CREATE, PAUSE, RESUME)
+    create("mine")
+    learner.do("on")
+    learner.do("on")
+    prepare()
+    assert (exists("made"), exists("mine"), learner.run.cluster.checkpoints.count()) == (True, False, 2)

@@ -5,10 +5,11 @@ up a fork like any new cluster. After a reset, they drop their caches, and open 
 operations are safe while workers run, because taking or restoring a checkpoint is one transaction.
 """
 
+from collections.abc import Callable
 from functools import partial
 
 from django.db import IntegrityError
-from django.db.transaction import on_commit
+from django.db.transaction import atomic, on_commit
 
 from core.journal import announce
 from core.journal.events import Continued
@@ -28,6 +29,8 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Restrict, put
 from core.simulator.engine.lifecycle.shape import TAKEN, BadCluster, check_name
 from core.simulator.engine.lifecycle.upgrade import upgrade_checkpoint
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
+
+OnRestore = Callable[[SavedCheckpoint], None]
 
 NO_DISKS = -1.0
 TOO_OLD = noted(
@@ -124,7 +127,9 @@ def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:
     Cluster.read(origin.pk)  # raises if it was deleted, because the lookups may then have found nothing
 
 
-def go_back(cluster: Cluster, to: int | None = None, *, by: str = "") -> SavedCheckpoint:
+def go_back(
+    cluster: Cluster, to: int | None = None, *, by: str = "", notify: OnRestore = lambda _: None
+) -> SavedCheckpoint:
     """Restore the checkpoint with the ID `to`, or the first one, and return it. Raises NoCheckpoint.
 
     The current state is saved as a checkpoint first.
@@ -134,8 +139,16 @@ def go_back(cluster: Cluster, to: int | None = None, *, by: str = "") -> SavedCh
     if found is None:
         raise NoCheckpoint(NOTHING_KEPT if to is None else GONE)
     checkpoints.keep(cluster, SavedCheckpoint.Why.RESET)
-    reset(cluster, checkpoints.opened(found), by=by)
+    restore(cluster, found, notify, by=by)
     return found
+
+
+def restore(cluster: Cluster, saved: SavedCheckpoint, notify: OnRestore, *, by: str = "") -> None:
+    """Restore a saved checkpoint, and call `notify` in the same transaction."""
+    checkpoint = checkpoints.opened(saved)
+    with turn(), atomic():
+        notify(saved)
+        reset(cluster, checkpoint, by=by)
 
 
 def reset(cluster: Cluster, checkpoint: Checkpoint, *, by: str = "") -> None:

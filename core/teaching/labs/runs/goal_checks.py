@@ -22,7 +22,7 @@ from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.home_files import checked_files
 from core.teaching.labs.mismatch import excerpt
 from core.teaching.labs.model.step import StepStatus
-from core.teaching.labs.records import gains_of
+from core.teaching.labs.records import gains_of, record_of
 from core.teaching.labs.runner import checks, jobs
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script
@@ -90,7 +90,8 @@ def _pass_fields(session: LabSession) -> RecordFields:
     if session.step.judge(context, None).standing != StepStatus.PASSED:
         return {}
     here, gains = session.here(), gains_of(session.run.steps[session.step.id]) or [[WallClock().wall(), 1.0]]
-    return {"passed": here.time, "judged": asdict(here), "sent": context.sent, "gains": gains}
+    work = session.with_work(record_of(session.run.steps[session.step.id])).work_changes
+    return {"passed": here.time, "judged": asdict(here), "sent": context.sent, "gains": gains, "work_changes": work}
 
 
 def _finish(run_id: int, step_id: str, check: dict[str, Any]) -> None:

@@ -119,7 +119,7 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     row = replace(row, begun=True, tries=record.tries, hints=record.hints)
     if record.passed is None:
         return replace(row, note=SUPPLIED.format(title=step.title)) if record.was_supplied else row
-    row = replace(row, passed=True, seconds=round(record.passed - record.began.time, 1))
+    row = replace(row, passed=True, seconds=round(max(0.0, record.passed - record.began.time), 1))
     rules = result_rules(session.lab)
     is_confirmed = rules.confirms(step, record, session.run.cluster.seed)
     if is_confirmed is False:

@@ -14,10 +14,10 @@ from typing import Any
 from django.db.models import QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.journal.events import Continued
 from core.lib.language import marked, phrase, tr
+from core.lib.releases import is_at_least
 from core.linux.kernel.inodes import Tree
-from core.models import Assignment, Cluster, JournalEntry, LabRun, SavedCheckpoint
+from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
@@ -29,10 +29,10 @@ from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
-from core.teaching.labs.records import Fact, Record, counts_as_supplied, has_passed, record_of
+from core.teaching.labs.records import Fact, Record, has_passed, record_of
 from core.teaching.labs.runs import setup_runner
 from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
-from core.teaching.labs.runs.record_store import store_changes
+from core.teaching.labs.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.labs.runs.result import hidden_parts
 from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.teaching.labs.steps.act import command_goals
@@ -42,10 +42,11 @@ from core.terminal.workstation.task_files import home_revision, learner_files
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
+TRACKS_WORK = "0.5.0"  # the release from which a restore can undo the step that `after` names
 ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
     *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers"),
-    *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups"),
+    *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes"),
 )
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
@@ -128,7 +129,6 @@ class LabSession:
 
     def judge(self) -> StepResult:
         """Return the current result of the step, and store a pass."""
-        self._notice_restores()
         record = self._own()
         self.inputs.is_volatile |= type(self.step) not in EXPRESSION_STEPS
         if (result := self._without_judging(record)) is not None:
@@ -139,7 +139,6 @@ class LabSession:
         except BadExpression as error:
             return broken_result(str(error))
         if verdict.standing == StepStatus.PASSED and record.passed is None:
-            self._notice_restores()  # one may have happened during judging
             is_measured = self.step is self.lab.experiment and record.answered > 0
             earned = record.answered if is_measured else WallClock().wall()
             if self.policy.is_closed(earned):
@@ -147,10 +146,11 @@ class LabSession:
                 return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
             if not record.has_earlier_pass:
                 record = replace(record, gains=[[earned, 1.0]])
+            record = self.with_work(record)
             self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self.here(), sent=context.sent))
             self.lock_predictions()
-        if verdict.standing == StepStatus.PASSED and record.is_ahead:
-            self._keep(self.step, replace(self._own(), is_ahead=False))
+        elif verdict.standing == StepStatus.PASSED and not record.has_work() and not command_goals(self.step):
+            self._keep(self.step, self.with_work(record))
         self._veil()
         return verdict
 
@@ -158,7 +158,7 @@ class LabSession:
         """Return the result of a step that a preparation, a set-up or an earlier step decides."""
         is_passed = record.passed is not None
         if record.is_supplied or (
-            is_passed and record.is_replayed and not record.is_ahead and record.passing_answer is None
+            is_passed and record.is_replayed and record.has_work() and record.passing_answer is None
         ):
             self._veil()
             return StepResult(StepStatus.PASSED if is_passed else StepStatus.OPEN)
@@ -170,22 +170,22 @@ class LabSession:
         later = self.lab.steps[self.run.step + 1 :]
         if isinstance(self.step, ActStep | Diagnose) and any(setup_runner.is_applied(self.run, each) for each in later):
             return StepResult.over(() if is_passed else (Finding(CHANGED_LATER, StepStatus.OPEN),))
-        if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
+        if isinstance(self.step, ActStep) and not is_passed and is_blocked(self.run, self.step):
             self._veil()
+            if record_of(self.run.steps[self.step.after]).has_work(record.kept):
+                return StepResult.over((Finding(WENT_BACK, StepStatus.OPEN),))
             return self.step.blocked(self.lab.title_of(self.step.after))
         return None
 
     def _lacks_previous_task(self) -> bool:
-        tasks = [step for step in self.lab.steps[: self.run.step] if isinstance(step, ActStep)]
+        tasks = [self.record(step) for step in self.lab.steps[: self.run.step] if isinstance(step, ActStep)]
         needs_cluster = isinstance(self.step, ActStep | Diagnose) or self.step.looks_back
-        return bool(needs_cluster and tasks and self.run.steps.get(tasks[-1].id, {}).get("is_ahead"))
+        return bool(needs_cluster and tasks and tasks[-1] and not tasks[-1].has_work())
 
-    def _notice_restores(self) -> None:
-        """Supply a step again if the student has returned to it, and has then restored a state from before that."""
-        for step in self.lab.steps:
-            stored = self.run.steps.get(step.id, {})
-            if counts_as_supplied(stored) and not stored["is_supplied"] and _is_undone(self.run, stored["prepared"]):
-                self._keep(step, replace(record_of(stored), is_supplied=True))
+    def with_work(self, record: Record) -> Record:
+        """Note that the cluster has the step's work. In a lab of an earlier release, a pass outlasts any restore."""
+        is_tracked = self.lab.prepares or is_at_least(self.lab.release, TRACKS_WORK)
+        return with_work(self.run, record, True) if is_tracked and not self.is_read_only else record
 
     @property
     def can_check(self) -> bool:
@@ -274,14 +274,11 @@ class LabSession:
         if kept is None:
             raise CheckpointGone(tr(GONE))
         self.lock_predictions()
-        record = self._own()
-        forks.reset(self.run.cluster, checkpoints.opened(kept))
+        forks.restore(self.run.cluster, kept, store_restore)
+        self.run.refresh_from_db(fields=["steps"])
         for step in self.lab.steps[self.run.step + 1 :]:
             if later := self.record(step):
                 self._keep(step, replace(later, judged=None, setup=None))
-        for step in self.lab.steps[: self.run.step] if record.is_ahead else ():
-            if earlier := self.record(step):
-                self._keep(step, replace(earlier, is_ahead=False))
         self.refresh()
         self.reopen()
 
@@ -351,11 +348,6 @@ class LabSession:
         self.inputs.kinds.update(attribution.FAULT_KINDS)
         return attribution.teacher_faults(view)
 
-    def _is_pending(self, step_id: str) -> bool:
-        """Whether the student has opened this step and neither the student nor the solution has done it."""
-        record = self.run.steps.get(step_id)
-        return bool(record and record["passed"] is None and (record.get("is_ahead") or not record.get("is_supplied")))
-
     def _own(self) -> Record:
         record = self.record(self.step)
         assert record is not None, "a step where somebody is has begun"
@@ -381,7 +373,6 @@ class LabSession:
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
-        self._notice_restores()
         if self.is_read_only:
             if self.record(self.step) is None:
                 self.run.steps[self.step.id] = asdict(Record(mark(self.cluster_view)))
@@ -438,13 +429,6 @@ def is_revealed(cluster: Cluster, step: Step) -> bool:
 @prepared
 def _assignments(cluster_id: int) -> QuerySet[Assignment]:
     return Assignment.objects.filter(students__cluster=cluster_id).only("told", "revealed")
-
-
-def _is_undone(run: LabRun, seq: int) -> bool:
-    """Whether the cluster has gone back to before the preparation at this journal position, which leaves a gap."""
-    entries = JournalEntry.objects.filter(cluster_id=run.cluster_id)
-    restores = entries.filter(kind=Continued.kind, seq__gte=seq).order_by("seq").values_list("seq", flat=True)
-    return restores.first() not in (None, seq) and entries.filter(seq__lt=seq).exists()
 
 
 def _is_kept_for_regrade(step: Step, record: Record, given: Any) -> bool:

@@ -12,6 +12,7 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.labs.cel_context import Mark
 from core.teaching.labs.records import Record
 from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.runs.record_store import with_work
 from core.teaching.labs.steps import Diagnose, Predict, Step
 from core.terminal.workstation.supplied_files import supply_files
 
@@ -43,7 +44,7 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
             continue
         run.cluster.checkpoints.filter(pk=record.check.get("checkpoint")).delete()
         played = prepared.records.get(step.id)
-        record = _in_new_history(record, played.began if played else here)
+        record = _in_new_history(with_work(run, record, played is not None), played.began if played else here)
         record = replace(
             record, is_ahead=place > run.step, setup=here.seq if step.setup and place <= run.step else None
         )
@@ -53,9 +54,12 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
         if place == run.step:
             record = replace(record, prepared=here.seq, supplied_files=files.digests, backups=files.backups)
         if place == run.step and not played:
-            kept = checkpoints.keep(run.cluster, SavedCheckpoint.Why.ASKED, step.id)
-            record = replace(record, kept=kept.pk, is_supplied=record.revealed is not None)
+            record = replace(record, is_supplied=record.revealed is not None)
         run.steps[step.id] = asdict(record)
+    if session.step.id not in prepared.records:  # last, because `with_work` applies only to later checkpoints
+        run.steps[session.step.id]["kept"] = checkpoints.keep(
+            run.cluster, SavedCheckpoint.Why.ASKED, session.step.id
+        ).pk
     run.save(update_fields=["steps"])
     session.refresh()
     if session.step.id not in prepared.records:

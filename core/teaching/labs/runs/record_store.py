@@ -1,15 +1,15 @@
 """Writes the records of a run, which parallel requests and jobs share."""
 
 from collections.abc import Callable
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 from django.db import transaction
 
-from core.models import LabRun
+from core.models import LabRun, SavedCheckpoint
 from core.models.turns import turn
-from core.teaching.labs.records import Record
-from core.teaching.labs.steps import Diagnose, Predict, Step, Write
+from core.teaching.labs.records import Record, counts_as_supplied, record_of
+from core.teaching.labs.steps import ActStep, Diagnose, Predict, Step, Write
 
 
 def store_changes(run: LabRun, step: Step, record: Record, limits_answers: Callable[[], bool]) -> None:
@@ -20,7 +20,8 @@ def store_changes(run: LabRun, step: Step, record: Record, limits_answers: Calla
         row = LabRun.objects.select_for_update().get(pk=run.pk)
         stored = row.steps.setdefault(step.id, {})
         is_attempt_taken = 0 < new.get("tries", 0) <= stored.get("tries", 0) and limits_answers()
-        if not is_attempt_taken and not _is_too_late(step, stored, new):
+        is_undone = new.get("passed") is not None and is_blocked(row, step)
+        if not (is_attempt_taken or is_undone or _is_too_late(step, stored, new)):
             stored.update(new)
         row.save(update_fields=["steps"])
     run.steps = row.steps
@@ -36,6 +37,29 @@ def store_if(run: LabRun, step_id: str, name: str, request: dict[str, Any], fiel
         row.save(update_fields=["steps"])
     run.steps = row.steps
     return True
+
+
+def is_blocked(run: LabRun, step: Step) -> bool:
+    """Return whether the cluster lacks the work of the step that this one names in `after`."""
+    return isinstance(step, ActStep) and step.after in run.steps and not record_of(run.steps[step.after]).has_work()
+
+
+def with_work(run: LabRun, record: Record, has_work: bool) -> Record:
+    """Return the record with a note of whether the cluster has the step's work from now on."""
+    if has_work == (len(record.work_changes) % 2 == 1):
+        return record
+    newest = max(run.cluster.checkpoints.values_list("pk", flat=True), default=0)
+    return replace(record, work_changes=[*record.work_changes, newest])
+
+
+def store_restore(saved: SavedCheckpoint) -> None:
+    """Note whose work a restored checkpoint has, in the transaction of the restore. It can supply a step again."""
+    for run in LabRun.objects.select_for_update().filter(cluster=saved.cluster_id):
+        for stored in (each for each in run.steps.values() if each.get("work_changes")):
+            record = record_of(stored)
+            stored["work_changes"] = with_work(run, record, record.has_work(saved.pk)).work_changes
+            stored["is_supplied"] |= counts_as_supplied(stored) and record.has_work(saved.pk)
+        run.save(update_fields=["steps"])
 
 
 def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:
