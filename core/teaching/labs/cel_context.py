@@ -60,6 +60,7 @@ class CelContext:
     checked       what the last check found for each command goal, as in `Record.reasons`; None if it passed the step
     is_passed     whether the record has a pass, which stands for the files and references that the history lacks
     home_files    reads the student's home directory
+    old_files     the modification times of the files from before the run, by path
     namespace     limits `objects` and `history` for an expression that names no namespace
     """
 
@@ -74,6 +75,7 @@ class CelContext:
     checked: Mapping[str, list[Any]] | None = field(default_factory=dict)
     is_passed: bool = False
     home_files: Callable[[], Tree] = dict
+    old_files: Mapping[str, float] = field(default_factory=dict)
     namespace: str = ""
 
     def ask(self, expression: Expression) -> Any:

@@ -5,6 +5,7 @@ import re
 from dataclasses import dataclass, replace
 from typing import Self
 
+from core.lib.language import noted
 from core.linux.kernel.encoding import from_text, to_bytes
 from core.linux.kernel.inodes import FILE
 from core.teaching.labs.cel_context import CelContext
@@ -14,6 +15,8 @@ from core.teaching.labs.parsing.fields import Fields
 
 OUTSIDE = "outside"
 TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
+
+OLD_FILE = noted("This file is from before you started the lab. Write it again.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,6 +125,8 @@ class FileGoal:
             return Finding(self.say, StepStatus.PASSED)
         file = context.home_files().get(from_text(self.path))
         is_met = file is not None and file.kind == FILE and self.contains.encode() in to_bytes(file.data)
+        if file and is_met and file.mtime == context.old_files.get(self.path):
+            return Finding(self.say, StepStatus.OPEN, reason=OLD_FILE, is_public=True)
         return Finding(self.say, StepStatus.PASSED if is_met else StepStatus.OPEN)
 
 

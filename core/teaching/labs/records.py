@@ -55,6 +55,7 @@ class Record:
     work_changes  the ID of the newest checkpoint each time that the cluster gained or lost the step's work
     preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
     prepared      the journal position of the step's last preparation, or 0
+    old_files     of the first step: the modification time of each goal's file that existed before the run
     supplied_files, backups  what the run's last preparation did in the home directory
     """
 
@@ -103,6 +104,7 @@ class Record:
     prepared: int = 0
     earlier_setups: list[int] = field(default_factory=list)
     supplied_files: dict[str, str] = field(default_factory=dict)
+    old_files: dict[str, float] = field(default_factory=dict)
     backups: list[str] = field(default_factory=list)
 
     def has_work(self, checkpoint: float = inf) -> bool:

@@ -154,9 +154,9 @@ def graded(learner):
     return [row.points for row in result.rows], list(result.notes)
 
 
-def save(path, text):
+def save(path, text, mtime=0):
     directory = learner_home(LabRun.objects.get(), creates=True)
-    directory.add({path.rpartition("/")[0]: OWN_DIRECTORY, path: Inode(FILE, text)})
+    directory.add({path.rpartition("/")[0]: OWN_DIRECTORY, path: Inode(FILE, text, mtime=mtime)})
     directory.save()
 
 
@@ -506,3 +506,25 @@ def test_preparation_works_after_checkpoints_were_pruned(start, monkeypatch):
     learner.do("on")
     prepare()
     assert (exists("made"), exists("mine"), learner.run.cluster.checkpoints.count()) == (True, False, 2)
+
+
+@pytest.mark.parametrize("is_assigned", [False, True])
+def test_file_from_an_earlier_run_earns_nothing(client, home, settings, tmp_path_factory, is_assigned):
+    settings.DATA_DIR = tmp_path_factory.mktemp("data")
+    write(home, SAVE)
+    work = Assigned() if is_assigned else None
+
+    def begin():
+        if work is None:
+            return Learner(client)
+        work.open()
+        return work
+
+    begin()
+    save("/site/a.txt", "theirs")
+    Cluster.objects.get().delete()
+    learner = begin()
+    assert "from before you started" in learner.do("over")
+    assert LabRun.objects.get().steps["Save"]["passed"] is None
+    save("/site/a.txt", "theirs", mtime=1)
+    assert 'data-standing="passed"' in learner.do("hint")

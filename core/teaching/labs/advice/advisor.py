@@ -17,7 +17,7 @@ from core.teaching.labs.advice.near_misses import Advice, deletion, find, mistak
 from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import FileGoal, Must
+from core.teaching.labs.clauses import OLD_FILE, FileGoal, Must
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
@@ -77,7 +77,11 @@ class Advisor:
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
         for index, (goal, finding) in enumerate(goals):
-            if finding.standing == StepStatus.PASSED or not isinstance(goal, Must | FileGoal):
+            if (
+                finding.standing == StepStatus.PASSED
+                or finding.reason == OLD_FILE
+                or not isinstance(goal, Must | FileGoal)
+            ):
                 continue
             advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, all(met))
             if advice and self.hides_goals and not advice.is_stated_in(goal.say):

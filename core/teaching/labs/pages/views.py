@@ -113,7 +113,9 @@ def start_lab(lab: Lab) -> LabRun:
     seed = 1 + LabRun.objects.filter(lab=lab.name).count()  # so that each run differs
     edition = practice_edition(lab.name)
     cluster = gallery.begin_with_free_name(lab.beginning, lab.name, seed)
-    return LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab).run
+    session = LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
+    session.note_old_files(session.home_files)
+    return session.run
 
 
 @ensure_csrf_cookie

@@ -30,6 +30,7 @@ from core.teaching.labs.runs.class_images import with_class_images
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.runs.points import maximum_of, point_history, points_on_scale
 from core.teaching.labs.runs.result import is_finished
+from core.terminal.workstation.task_files import student_files
 from core.web.dashboard import gallery
 
 KINDS = tuple(paths_of("activity").values())
@@ -157,7 +158,8 @@ class LabActivity(Activity):
         beginning = with_class_images(lab, work).beginning
         with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
             cluster = gallery.begin(beginning, cluster_name, seed, is_prepared=True)
-            LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
+            session = LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
+            session.note_old_files(lambda: student_files(work))
             assign_cluster(work, cluster)
 
     def url(self, work: AssignmentWork) -> str | None:

@@ -16,6 +16,7 @@ from django.db.models import QuerySet
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import marked, phrase, tr
 from core.lib.releases import is_at_least
+from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import Tree
 from core.models import Assignment, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
@@ -25,6 +26,7 @@ from core.simulator.faults import NothingToDo, act
 from core.teaching.labs import attribution
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.cel_context import CelContext, Mark, mark
+from core.teaching.labs.clauses import FileGoal
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.inputs import Inputs
 from core.teaching.labs.model.lab import Lab
@@ -46,7 +48,7 @@ TRACKS_WORK = "0.5.0"  # the release from which a restore can undo the step that
 ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
     *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers"),
-    *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes"),
+    *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes", "old_files"),
 )
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
@@ -116,6 +118,13 @@ class LabSession:
         self.inputs.home = self.inputs.home or home_revision(self.run)
         self.inputs.is_volatile |= self.inputs.home is None
         return learner_files(self.run)
+
+    def note_old_files(self, read: Callable[[], Tree]) -> None:
+        """In a new run, note the files of earlier work, so that they meet no goal."""
+        goals = (goal for step in self.lab.steps if isinstance(step, ActStep) for goal in step.wants)
+        if paths := {from_text(goal.path): goal.path for goal in goals if isinstance(goal, FileGoal)}:
+            old = {paths[path]: file.mtime for path, file in read().items() if path in paths}
+            self._keep(self.step, replace(self._own(), old_files=old))
 
     def refresh(self) -> None:
         """Discard the cached view of the cluster."""
@@ -369,7 +378,8 @@ class LabSession:
         teacher = self.teacher_faults(view)
         context = CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
         context = replace(context, is_passed=first.passed is not None, home_files=cache(self.home_files))
-        return replace(context, checked=first.reasons if first.passed is None else None)
+        old_files = self.run.steps.get(self.lab.steps[0].id, {}).get("old_files", {})
+        return replace(context, old_files=old_files, checked=first.reasons if first.passed is None else None)
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
