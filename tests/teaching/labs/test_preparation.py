@@ -2,6 +2,7 @@
 
 import io
 import shutil
+from contextlib import closing
 from functools import partial
 
 import pytest
@@ -17,6 +18,7 @@ from core.teaching.labs.authoring.check import check_of
 from core.teaching.labs.authoring.checking import check_lab
 from core.teaching.labs.loading.registry import DRILLS, GAME_DAYS, lab_named
 from core.teaching.labs.runner import checks, jobs
+from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runs import prepared_state
 from core.teaching.labs.runs.grading import grade
 from core.teaching.labs.runs.lab_run import LabSession
@@ -31,6 +33,7 @@ from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.submissions import hand_in, review
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
 from tests.support.teaching.labs.preparing import prepare_now
+from tests.support.teaching.labs.virtual_learner import VirtualLearner
 
 __all__ = ["home"]
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -528,3 +531,19 @@ def test_file_from_an_earlier_run_earns_nothing(client, home, settings, tmp_path
     assert LabRun.objects.get().steps["Save"]["passed"] is None
     save("/site/a.txt", "theirs", mtime=1)
     assert 'data-standing="passed"' in learner.do("hint")
+
+
+def test_check_finds_a_step_that_needs_the_shell_of_an_earlier_one(home):
+    folder = write(home, PAUSE, CREATE, Pause="> pause scheduler\n> name=made", Create="> kubectl create cm $name")
+    (problem,) = (note.text for note in check_of(lab_named("mine")).play(folder) if note.is_problem)
+    assert "a new shell in each step" in problem
+
+
+def test_images_and_contexts_are_supplied(client, home, monkeypatch):
+    build = "echo 'FROM nginx:1.27' > site/Dockerfile; docker build -t built:1 site"
+    write(home, SAVE, Save=f"{SOLUTIONS['Save']}; {build}; kubectl config set-context --current --namespace=shop")
+    learner = VirtualLearner(client, monkeypatch, lab_named("mine"), 1)
+    learner.do("supply")
+    with closing(learner.terminal) as terminal:
+        output, _ = terminal.execute(Exchange(1, "docker images; kubectl config get-contexts", [], [], True))
+    assert ("built" in output, "shop" in output) == (True, True), output

@@ -24,6 +24,7 @@ SOLUTION = "solution.txt"
 OTHER_SEED, OTHER_NAME = 2, "another-cluster"
 NOT_PLAYED = f"not played, because it has no {SOLUTION}"
 NEEDS_SERVER = f"not played, because {SOLUTION} needs a running server; try it in the terminal"
+PORTABLE = "with 'prepare', the solution must work with any seed and cluster name, and with a new shell in each step"
 NEEDS_TASKS = re.compile(r"NotFound|(?<!command )not found|was not met|did not print")
 """Errors of a set-up that the tasks before it could have prevented."""
 
@@ -68,9 +69,10 @@ def prove_preparation(folder: Path) -> Iterator[Note]:
     yield Note(f"playing it again with the seed {OTHER_SEED}, because the lab sets 'prepare'", False)
     try:
         with create_cluster(lab, OTHER_NAME, OTHER_SEED) as cluster, closing(Player(lab, cluster)) as player:
-            list(completed_steps(player, read_solution(folder, lab.release)))
+            for _ in completed_steps(player, read_solution(folder, lab.release)):
+                player.workstation().end_bash()
     except ScriptFailed as error:
-        yield Note(f"{error}\n    with 'prepare', the solution must work with any seed and cluster name")
+        yield Note(f"{error}\n    {PORTABLE}")
 
 
 def completed_steps(player: Player, script: Script) -> Iterator[Any]:
