@@ -44,6 +44,8 @@ class GradeChange(models.Model):
         BY_POINTS = "by-points", marked("Grade by points")
         RULES = "rules", marked("Switched to the current grading rules")
         WAIT = "wait", marked("Waited for a busy server")
+        PREPARE = "prepare", marked("Do it for me turned on")
+        NO_PREPARE = "no-prepare", marked("Do it for me turned off")
 
     assignment = models.ForeignKey(Assignment, null=True, on_delete=models.CASCADE, related_name="changes")
     week = models.ForeignKey(Week, null=True, on_delete=models.CASCADE, related_name="changes")

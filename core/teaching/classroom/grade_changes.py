@@ -106,6 +106,8 @@ def reschedule(assignment: Assignment, schedule: assignments.Schedule, reason: R
             if before != after:
                 detail = date_change(before, after, zone) if name in DATES else format_change(before, after)
                 log_change(assignment, action, reason, detail)
+        if assignment.refuses_preparation != schedule.refuses_preparation:
+            log_change(assignment, Action.NO_PREPARE if schedule.refuses_preparation else Action.PREPARE, reason)
         assignments.reschedule(assignment, schedule)
         if assignment.week and assignments.dates_of(assignment.week) != assignments.dates_of(schedule):
             leave_week(assignment, reason)

@@ -384,6 +384,7 @@ def test_assignment_can_refuse_and_shows_supplied_steps(home, queue, settings, t
     work.open()
     assert "cannot prepare" in work.do("supply")
     work.configure()
+    assert Assignment.objects.get().changes.latest("pk").get_action_display() == "Do it for me turned on"
     with pytest.raises(BadAnswer):
         prepare_now(session(is_read_only=True))
     work.do("supply")
