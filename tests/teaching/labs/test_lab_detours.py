@@ -1,10 +1,12 @@
 """Every built-in lab that sets `prepare` can be finished after random detours, with no unearned or lost point."""
 
+from dataclasses import replace
 from random import Random
 
 import pytest
 
 from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.runs import prepared_state
 from core.teaching.labs.solutions.proofs import read_solution
 from tests.support.soak import cases
 from tests.support.teaching.labs.catalog import CATALOGUE
@@ -16,17 +18,35 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 FOLDERS = sorted(card.parent for card in CATALOGUE.glob("*/lab.yaml") if "\nprepare: true" in f"\n{card.read_text()}")
 
 
-@pytest.mark.parametrize("seed", cases(1, 6))
-@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
-def test_lab_survives_detours(client, monkeypatch, folder, seed):
-    """The first seed takes two detours, and those of `make soak` take all."""
+def play(client, monkeypatch, folder, seed, choose_detours):
     lab, random = read_lab(folder), Random(f"{folder.name} {seed}")
     learner = VirtualLearner(client, monkeypatch, lab, seed + 3)  # `lab check` plays the seeds 1 and 2
     run = DetourRun(learner, read_solution(folder, lab.release), random)
     try:
-        run.play(random.sample(DETOURS, len(DETOURS) if seed else 2))
+        run.play(choose_detours(random))
     except Exception as error:
         error.add_note("\n".join([f"{folder.name}, seed {seed}", *run.moves, learner.footer]))
         raise
     finally:
         learner.terminal.close()
+
+
+@pytest.mark.parametrize("seed", cases(1, 6))
+@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+def test_lab_survives_detours(client, monkeypatch, folder, seed):
+    """The first seed takes two detours, and those of `make soak` take all."""
+    play(client, monkeypatch, folder, seed, lambda random: random.sample(DETOURS, len(DETOURS) if seed else 2))
+
+
+@pytest.mark.parametrize(
+    ("mutation", "message"), [({"is_supplied": False}, "unearned pass"), ({"passed": None}, "the run has")]
+)
+def test_wrong_points_are_found(client, monkeypatch, mutation, message):
+    completed = prepared_state._completed
+
+    def mutant(step, *rest):
+        return replace(completed(step, *rest), **(mutation if step.kind == "act" else {}))
+
+    monkeypatch.setattr(prepared_state, "_completed", mutant)
+    with pytest.raises(AssertionError, match=message):
+        play(client, monkeypatch, CATALOGUE / "basics-pods", 0, lambda _: ["skip"] * 4)
