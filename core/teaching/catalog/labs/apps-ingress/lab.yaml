@@ -1,7 +1,9 @@
 title: Ingress and TLS
-release: 0.3.0
+release: 0.5.0
 about: Trace the statuses 404 and 503 to their causes in an Ingress, route by path, and serve a site over HTTPS.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [Ingress, IngressClass, pathType, TLS]
 misconceptions:
   - belief: A path of the type Prefix matches every URL that starts with the same characters.
