@@ -1,7 +1,9 @@
 title: The Gateway API
-release: 0.3.0
+release: 0.5.0
 about: Attach a route to a shared Gateway, try a faulty release on a tenth of the requests, and move the site to HTTPS.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [Gateway, HTTPRoute, canary, ReferenceGrant]
 misconceptions:
   - belief: A route can attach to any Gateway that it names.
