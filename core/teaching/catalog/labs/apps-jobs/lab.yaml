@@ -1,7 +1,9 @@
 title: Jobs and CronJobs
-release: 0.3.0
+release: 0.5.0
 about: Run work that ends, watch a Job retry and give up, and keep the runs of a CronJob from piling up.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [Job, CronJob, backoffLimit, concurrencyPolicy]
 misconceptions:
   - belief: Like a Deployment, a Job replaces failed Pods forever.
