@@ -1,7 +1,9 @@
 title: Init containers and sidecars
-release: 0.3.0
+release: 0.5.0
 about: Prepare a Pod before its application starts, and add a helper that starts first and stops last.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [init container, sidecar, ephemeral container]
 misconceptions:
   - belief: All containers of a Pod start at the same time.
