@@ -1,7 +1,9 @@
 title: NetworkPolicies
-release: 0.3.0
-about: Isolate a server, admit only the right clients, and find out why an egress rule breaks DNS.
-minutes: 15
+release: 0.5.0
+about: Isolate a server, admit only the right clients, and restrict where a client can connect.
+minutes: 20
+prepare: true
+editor: nano
 concepts: [NetworkPolicy, ingress, egress, namespaceSelector]
 misconceptions:
   - belief: An egress rule for a server is all that a client needs to call it.
