@@ -1,7 +1,9 @@
 title: Projected and temporary volumes
-release: 0.3.0
-about: Find out why a mounted file never changes, combine several sources in one directory, and overfill a cache.
-minutes: 10
+release: 0.5.0
+about: Compare two ways to mount a file, combine several sources in one directory, and overfill a cache.
+minutes: 15
+prepare: true
+editor: nano
 concepts: [subPath, projected volume, sizeLimit]
 misconceptions:
   - belief: Every file that is mounted from a ConfigMap follows its changes.
