@@ -1,7 +1,9 @@
 title: StorageClasses and retained volumes
-release: 0.3.0
+release: 0.5.0
 about: Define a class of storage, expand a volume, recover the data of a deleted claim, and use a node's own disk.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [StorageClass, reclaim policy, claimRef, nodeAffinity]
 misconceptions:
   - belief: A new claim with the same name gets the retained volume back.
