@@ -1,7 +1,9 @@
 title: Rolling updates and rollbacks
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Update a Deployment without downtime, deploy a broken version, and roll it back.
-minutes: 15
+minutes: 20
 concepts: [rolling update, maxSurge, maxUnavailable, readiness probe, rollback]
 misconceptions:
   - belief: A rolling update stops the old version before it starts the new one.
