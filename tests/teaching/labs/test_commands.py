@@ -2,6 +2,7 @@
 
 import re
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -48,12 +49,10 @@ def invocations(command: str) -> list[str]:
 
 def test_commands_are_found_with_the_text_that_belongs_to_them() -> None:
     steps = {step.title: step for step in read_lab(CATALOGUE / "08-where-does-it-run").steps}
-    assert typed(steps["Taint a node"]) == [
-        "taint node worker-1 dedicated=db:NoSchedule",
-        "create deployment plain --image=nginx --replicas=3",
-    ]
-    assert typed(steps["Taint a node"]) == named(steps["Taint a node"])[:2]
-    apply, describe = typed(steps["Use a node selector"])
+    assert typed(steps["Read the decision"]) == ["top nodes", "describe node worker-1"]
+    assert named(steps["Read the decision"]) == ["describe pod huge"]
+    text = "```\nkubectl apply -f - <<EOF\napiVersion: v1\nkind: Pod\nEOF\nkubectl describe pod fast\n```"
+    apply, describe = typed(replace(steps["Use a node selector"], text=text))
     assert describe == "describe pod fast"
     assert apply.startswith("apply -f - <<EOF\napiVersion: v1\n")
     assert apply.endswith("\nEOF")

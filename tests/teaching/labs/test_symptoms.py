@@ -70,10 +70,10 @@ def test_a_write_that_timed_out_is_committed_if_a_leader_logged_it(victim, outpu
 
 
 def test_a_pod_that_fits_an_idle_node_is_refused_because_of_requests():
-    student = Student("where-does-it-run", "Request more CPU than is left")
-    student.type_block(0)
+    student = Student("where-does-it-run", "Request CPU")
     student("run 30s")
-    student.type_block(1)
+    manifest = student.desk.at.step.hints[-1].strip().removeprefix("```yaml\n").removesuffix("```")
+    words.execute(student.desk, ["apply"], manifest)
     usage = re.findall(r"^worker-\d +\d+m +(\d+)%", student("run 30s", "kubectl top nodes"), re.MULTILINE)
     assert [int(percent) < 10 for percent in usage] == [True] * 3
     assert "3 Insufficient cpu" in condition(student.world.get("pods", "default", "huge"), "PodScheduled")["message"]

@@ -1,11 +1,13 @@
 title: How the scheduler picks a node
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Rule out nodes with a node selector, a resource request and a taint, and read the scheduler's reasons.
-minutes: 20
+minutes: 25
 concepts: [scheduler, filtering, scoring, node selector, resource request, taint, toleration]
 misconceptions:
   - belief: The scheduler places Pods by how busy the nodes are.
-    step: Request more CPU than is left
+    step: How many were out?
   - belief: A taint attracts Pods to a node.
     step: "Predict: a tainted node"
 sentences: [44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 62b]
