@@ -1,5 +1,7 @@
 title: From Pod to running container
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Watch the kubelet and the container runtime start a container, and see what they do when it keeps exiting.
 minutes: 20
 concepts: [kubelet, container runtime, CRI, Pod sandbox, Linux namespace, cgroup, CrashLoopBackOff]
