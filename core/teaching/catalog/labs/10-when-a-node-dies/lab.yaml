@@ -1,7 +1,9 @@
 title: When a node fails
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Power off a node, and measure how long the cluster takes to notice and to replace its Pods.
-minutes: 20
+minutes: 25
 concepts: [Lease, node controller, condition, taint, toleration, eviction]
 misconceptions:
   - belief: When a node fails, its Pods move to another node immediately.
