@@ -1,7 +1,9 @@
 title: Services and kube-proxy
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Trace a packet from a client to a Pod behind a Service, then stop kube-proxy and see what breaks.
-minutes: 20
+minutes: 25
 concepts: [Service, ClusterIP, EndpointSlice, kube-proxy, iptables, DNAT, LoadBalancer]
 misconceptions:
   - belief: Traffic to a Service passes through a proxy process.
