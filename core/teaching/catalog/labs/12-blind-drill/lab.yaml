@@ -1,5 +1,5 @@
 title: Troubleshooting drill
-release: 0.3.0
+release: 0.5.0
 about: Diagnose three hidden failures from their symptoms, and fix them.
 minutes: 25
 concepts: [control plane, desired state, Event, condition]
