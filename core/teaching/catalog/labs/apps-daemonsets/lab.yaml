@@ -1,7 +1,9 @@
 title: DaemonSets
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Run an agent on every node, give it the node's files and network, and repair a rollout that stops at the first node.
-minutes: 15
+minutes: 20
 concepts: [DaemonSet, toleration, hostPath, downward API, hostNetwork]
 misconceptions:
   - belief: A DaemonSet runs on every node, whatever its taints.
