@@ -32,7 +32,8 @@ class Student:
 
     @property
     def text(self):
-        return " ".join(self.desk.at.step.text.split())
+        step = self.desk.at.step
+        return " ".join(f"{step.text} {step.result}".split())
 
     def type_block(self, number):
         """Runs one of the step's code blocks."""

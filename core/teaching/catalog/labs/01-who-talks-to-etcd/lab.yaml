@@ -1,7 +1,8 @@
 title: Who talks to etcd?
-release: 0.3.0
+release: 0.5.0
+prepare: true
 about: Follow one kubectl command through the cluster, and learn what each component does on the way to running containers.
-minutes: 15
+minutes: 20
 concepts: [Pod, Deployment, API server, etcd, controller, scheduler, kubelet, watch, declarative]
 misconceptions:
   - belief: kubectl or the API server creates the Pods of a Deployment.
