@@ -154,7 +154,8 @@ def test_of_who_changes_their_mind_the_first_guess_is_kept(client: Client, code:
     for guess in ("lost", "waits"):
         browser.post(f"{desk}do/answer", {"answer": guess})
     (poll,) = client.get(f"/class/{code}/results.json").json()["polls"]
-    assert [(bar["first"], bar["count"]) for bar in poll["bars"]] == [(0, 1), (1, 0), (0, 0)]
+    counts = {bar["words"].split()[1]: (bar["first"], bar["count"]) for bar in poll["bars"]}
+    assert counts == {"waits": (0, 1), "succeeds,": (1, 0), "fails,": (0, 0)}
 
 
 def test_second_teacher_does_not_undo_the_first_unawares(client: Client, code: str) -> None:

@@ -20,7 +20,13 @@ pytestmark = [pytest.mark.slow, pytest.mark.system]
 DOCUMENT = (ROOT / "docs/first-class.md").read_text()
 STEPS = DOCUMENT.partition("\n1. ")[2].partition("\n## ")[0]
 NAMED = set(re.findall(r"\*([A-Z][^*]+)\*", STEPS))
-GUESSES = {"Ada": 0, "Bob": 0, "Cleo": 1, "Dan": 0, "Eve": 2}  # the choice of each: it waits, it is lost, it fails
+GUESSES = {
+    "Ada": "waits",
+    "Bob": "waits",
+    "Cleo": "lost",
+    "Dan": "waits",
+    "Eve": "fails",
+}  # the choice of each: it waits, it is lost, it fails
 
 
 @pytest.fixture(scope="module")
@@ -66,9 +72,9 @@ def join(browser: Browser, machine: Machine, code: str, name: str) -> Page:
     return page
 
 
-def guess(page: Page, choice: int) -> None:
+def guess(page: Page, choice: str) -> None:
     page.locator("#lab-on").click()
-    page.get_by_role("radio").nth(choice).check()
+    page.locator(f"#lab [value={choice}]").check()
     page.get_by_role("button", name="Save prediction").click()
     expect(page.get_by_role("button", name="Change answer")).to_be_visible()
 
@@ -91,7 +97,8 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
     expect(poll).to_contain_text("5 of 5 answered")
     expect(poll.locator("meter")).to_have_count(0)  # nobody knows yet what the others think
     teacher.press("Show responses")
-    expect(poll.locator("li strong")).to_have_text(["3", "1", "1"])
+    for choice, count in (("It waits", "3"), ("It succeeds", "1"), ("It fails", "1")):
+        expect(poll.locator("li", has_text=choice).locator("strong")).to_have_text(count)
     expect(poll).not_to_contain_text("✓ correct answer")
 
     teacher.press("Apply to all clusters")

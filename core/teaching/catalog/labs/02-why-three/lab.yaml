@@ -1,7 +1,8 @@
 title: "Quorum: why three members?"
-release: 0.3.0
+release: 0.5.0
+prepare: true
 about: Kill etcd members one at a time, see when the cluster stops accepting writes, and learn how to size an etcd cluster.
-minutes: 15
+minutes: 20
 concepts: [quorum, leader, fault tolerance, split brain, learner]
 misconceptions:
   - belief: The cluster keeps accepting writes as long as one copy of the data is left.
