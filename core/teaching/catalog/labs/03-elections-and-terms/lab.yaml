@@ -1,7 +1,8 @@
 title: Raft leader election
-release: 0.3.0
+release: 0.5.0
+prepare: true
 about: Kill the etcd leader, cut its successor off from the network, and see how the other members elect a new leader each time.
-minutes: 20
+minutes: 23
 concepts: [Raft, heartbeat, election timeout, term, network partition, split brain]
 misconceptions:
   - belief: The members hold an election whenever one of them fails.
