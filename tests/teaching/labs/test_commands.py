@@ -70,7 +70,8 @@ def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
 
 
 def needs_shell(folder: Path) -> bool:
-    return folder.name in ("admin-kustomize", "admin-rbac") or "\nssh " in (folder / "lesson.md").read_text()
+    uses_files = folder.name in ("04-nobody-overwrites-me", "admin-kustomize", "admin-rbac")
+    return uses_files or "\nssh " in (folder / "lesson.md").read_text()
 
 
 # The commands of the basic labs, and of those that need a shell, depend on the student's files and edits. Their solutions

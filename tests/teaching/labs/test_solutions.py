@@ -62,4 +62,4 @@ def test_a_copy_of_a_built_in_lab_is_played(tmp_path):
     out, progress = io.StringIO(), io.StringIO()
     call_command("lab", "check", str(folder), stdout=out, stderr=progress)
     assert out.getvalue().startswith("copy: OK")
-    assert "playing step 7 of 7" in progress.getvalue()
+    assert "playing step 8 of 8" in progress.getvalue()

@@ -1,7 +1,9 @@
 title: Optimistic concurrency
-release: 0.3.0
-about: Change one object from two clients at the same time, and see how the API server prevents a lost update without locks.
-minutes: 15
+release: 0.5.0
+prepare: true
+editor: nano
+about: Change one object from two clients at the same time, and learn how to keep both changes.
+minutes: 20
 concepts: [resourceVersion, optimistic concurrency, conflict, lost update]
 misconceptions:
   - belief: When two clients update the same object, the last write always wins.
