@@ -1,7 +1,9 @@
 title: Authorization and admission
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Send requests that the API server must reject, and learn which stage rejects each one and in what order the stages run.
-minutes: 20
+minutes: 25
 concepts: [authentication, authorization, RBAC, admission controller, validation, ResourceQuota, namespace]
 misconceptions:
   - belief: A user who is allowed to create Pods can create any Pod.
