@@ -1,7 +1,9 @@
 title: Controllers and desired state
-release: 0.3.0
+release: 0.5.0
+prepare: true
+editor: nano
 about: Delete Pods and stop the controller manager to see how a control loop works. Then write a controller of your own.
-minutes: 25
+minutes: 30
 concepts: [desired state, control loop, reconcile, level-triggered, idempotent, ReplicaSet, StatefulSet, owner reference]
 misconceptions:
   - belief: A controller reacts to notifications, so a change that it misses is lost.
