@@ -171,6 +171,17 @@ def test_only_a_lab_of_an_earlier_release_prints_its_manifest(tmp_path, release)
         assert ("<code>a: &lt;b&gt;" in column(player)) == (release == "0.4.0")
 
 
+@pytest.mark.parametrize("release", ["0.4.0", "0.5.0"])
+def test_a_puzzle_lists_its_set_up_after_the_pass(tmp_path, release):
+    step = task("objects.secrets.size() > 0", setup="> kubectl create configmap culprit", hide_cause=True)
+    with played(write_steps(tmp_path, step, release=release)) as player:
+        player.session.run.steps["Step 1"]["setup"] = 1
+        player.session.run.save()
+        assert ("culprit" in column(player)) == (release == "0.4.0")
+        play(player, "kubectl create secret generic key")
+        assert "culprit" in column(player)
+
+
 def test_a_never_goal_is_true_so_far_until_it_is_violated(tmp_path):
     step = task("objects.secrets.size() > 9", {"never": "history.filter(h, h.name == 'web')"})
     with played(write_steps(tmp_path, step)) as player:

@@ -45,7 +45,7 @@ from core.teaching.labs.pages.study import study_links
 from core.teaching.labs.parsing.controls import CONTROLS, mentioned_controls
 from core.teaching.labs.parsing.pictures import picture_urls
 from core.teaching.labs.parsing.text import html
-from core.teaching.labs.records import Fact, counts_as_supplied, has_passed
+from core.teaching.labs.records import Fact, Record, counts_as_supplied, has_passed
 from core.teaching.labs.runner import jobs
 from core.teaching.labs.runs import goal_checks, submissions
 from core.teaching.labs.runs.first_try import first_try_of
@@ -297,6 +297,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "can_check": session.can_check,
         "check_position": state.check_position,
         "record": record,
+        "shows_setup": _shows_setup(session, record),
         "game_day": state.panel,
         "question": question and shuffled(question, session.lab, session.run),
         "locked": state.locked,
@@ -337,6 +338,14 @@ def _has_missed_objective(session: LabSession, state: StepState) -> bool:
     """Whether a game day has finished runs, none of which has passed."""
     panel = state.panel or {}
     return bool(panel.get("runs") or panel.get("sides")) and not has_passed(session.run.steps[session.step.id])
+
+
+def _shows_setup(session: LabSession, record: Record) -> bool:
+    """The commands that break something would solve the step's puzzle."""
+    step = session.step
+    if step.setup is None or step.setup.is_hidden or record.setup is None:
+        return False
+    return not step.hides_cause or session.lab.has_legacy_lesson or record.passed is not None
 
 
 def _hidden_controls(session: LabSession) -> list[str]:
