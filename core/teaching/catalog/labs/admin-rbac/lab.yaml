@@ -1,7 +1,9 @@
 title: Users, ServiceAccounts and RBAC
-release: 0.3.0
+release: 0.5.0
 about: Give an application and a user only the access that they need, and find a binding that grants too much.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [ServiceAccount, Role, ClusterRole, RoleBinding, client certificate]
 misconceptions:
   - belief: A ClusterRole always grants access in every namespace.
