@@ -1,7 +1,9 @@
 title: Quotas and priorities
-release: 0.3.0
+release: 0.5.0
 about: Limit what a namespace can request, and decide which Pod runs when a node is full.
-minutes: 12
+minutes: 17
+prepare: true
+editor: nano
 concepts: [ResourceQuota, LimitRange, PriorityClass, preemption]
 misconceptions:
   - belief: A Pod without requests always fits in a quota.
