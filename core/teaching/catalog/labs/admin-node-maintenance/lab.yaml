@@ -1,7 +1,9 @@
 title: Node maintenance
-release: 0.3.0
+release: 0.5.0
 about: Drain a node, and let a PodDisruptionBudget stop a drain that would cause an outage.
-minutes: 12
+minutes: 17
+prepare: true
+editor: nano
 concepts: [cordon, drain, eviction, PodDisruptionBudget]
 misconceptions:
   - belief: A drain evicts a Pod only if another node has room for it.
