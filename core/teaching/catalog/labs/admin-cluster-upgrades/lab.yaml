@@ -1,7 +1,8 @@
 title: Cluster upgrades
-release: 0.3.0
+release: 0.5.0
 about: Upgrade a cluster with kubeadm, join a node, and renew an expired certificate.
-minutes: 15
+minutes: 20
+prepare: true
 concepts: [kubeadm, version skew, bootstrap token, certificate]
 misconceptions:
   - belief: kubeadm upgrades the kubelets too.
