@@ -1,7 +1,9 @@
 title: Kustomize
-release: 0.3.0
+release: 0.5.0
 about: Run two environments from the same manifests, and let a changed setting start a rollout.
-minutes: 15
+minutes: 20
+prepare: true
+editor: nano
 concepts: [base, overlay, generator, patch]
 misconceptions:
   - belief: Kustomize updates a generated ConfigMap in place.
