@@ -1,7 +1,8 @@
 title: Helm
-release: 0.3.0
+release: 0.5.0
 about: Install a chart, break the release with two upgrades, and roll it back.
-minutes: 15
+minutes: 20
+namespace: shop
 concepts: [chart, values, release, rollback]
 misconceptions:
   - belief: An upgrade keeps the values that you set earlier.
