@@ -1,7 +1,9 @@
 title: Pod Security and admission policies
-release: 0.3.0
+release: 0.5.0
 about: Make a namespace reject unsafe Pods, and write rules of your own that check and change requests.
-minutes: 25
+minutes: 30
+prepare: true
+editor: nano
 concepts: [admission controller, Pod Security, ValidatingAdmissionPolicy, MutatingAdmissionPolicy, CEL]
 misconceptions:
   - belief: Enforcing a Pod Security level stops the Pods that violate it.
