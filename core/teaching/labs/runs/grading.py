@@ -10,7 +10,7 @@ from typing import BinaryIO
 from django.db import IntegrityError
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.journal.events import Continued
+from core.journal.events import Continued, Intervened
 from core.models import Cluster, JournalEntry, LabRun, Revision
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.engine.history.forks import CONTRADICTS
@@ -129,12 +129,17 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     if is_confirmed:
         return row
     context = _view(session, place, record, submission.checkpoint.time)
-    if context is None:  # then there is the page's word alone, and of a file that was changed not even that
+    is_shown = context is not None and _is_passed(step, record, context)
+    is_ambiguous = not is_shown and _has_simultaneous_fault(session.run.cluster, record.judged)
+    if (
+        context is None or is_ambiguous
+    ):  # then there is the page's word alone, and of a file that was changed not even that
         is_trusted = submission.origin != Origin.CHANGED
         right = _is_right(step, record, None) if is_trusted else None
-        note = "" if record.is_replayed and submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title)
+        needs_seal = record.is_replayed or is_ambiguous
+        note = "" if needs_seal and submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title)
         return replace(row, passed=is_trusted, right=right, note=note)
-    if not _is_passed(step, record, context):
+    if not is_shown:
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
     return replace(row, right=_is_right(step, record, context))
 
@@ -157,6 +162,12 @@ def _was_undone(cluster: Cluster, judged: Mark) -> bool:
     was_reset = entries.filter(seq__gt=judged.seq, kind=Continued.kind, data__how="reset").exists()
     writes = Revision.objects.filter(cluster=cluster, revision=judged.revision)
     return was_reset and not (entries.filter(seq=judged.seq).exists() and writes.exists())
+
+
+def _has_simultaneous_fault(cluster: Cluster, judged: Mark | None) -> bool:
+    """Whether a fault followed at the same time, as on a paused clock. Its row has no journal position."""
+    actions = JournalEntry.objects.filter(cluster=cluster, kind=Intervened.kind)
+    return judged is not None and actions.filter(seq__gt=judged.seq, time=judged.time).exists()
 
 
 def _is_passed(step: Step, record: Record, context: CelContext) -> bool:
