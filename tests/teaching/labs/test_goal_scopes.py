@@ -56,7 +56,7 @@ def test_broken_reference_keeps_a_step_open_until_only_old_pods_have_it(tmp_path
         shown(player, "kubectl create deployment app --image=nginx:1.27", CREATE.replace("EE", "E"))
         shown(player, "kubectl set env deployment/app --from=configmap/settings", "run 10s")
         assert shown(player, "kubectl delete configmap settings", CREATE) == "passed"
-        assert shown(player, "next") == "open | An object of this step still has a broken reference."
+        assert shown(player, "next") == "open | An object of this step still has a problem."
         assert "settings has no key or file GRETING." in shown(player, "open Step 3")
         assert "`broken_references: true`" in "".join(reasons(player.session, 2))
         assert shown(player, "kill scheduler", "kubectl set env deployment/app GRETING-", "run 2s") == "passed"

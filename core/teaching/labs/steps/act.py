@@ -14,8 +14,8 @@ from core.teaching.labs.parsing.fields import Fields
 
 PREREQUISITE = phrase("Go back and pass “{title}” first.")
 UNCHECKED = phrase("After you make your changes, select Check my work.")
-BROKEN = phrase("The {kind} {name} has a broken reference: {reason} Fix it, or select Start over.")
-BROKEN_HIDDEN = phrase("An object of this step still has a broken reference.")
+BROKEN = phrase("The {kind} {name} has a problem: {reason} Fix it, or select Start over.")
+BROKEN_HIDDEN = phrase("An object of this step still has a problem.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
