@@ -22,7 +22,7 @@ from tests.support.world import World
 pytestmark = pytest.mark.long
 
 BLOCK = re.compile(r"^```\w*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-LINE = re.compile(r"^kubectl (.*<<'?(\w+)'?\n(?:.*\n)*?\2|.*)$", re.MULTILINE)
+LINE = re.compile(r"""^kubectl (.*<<'?(\w+)'?\n(?:.*\n)*?\2|.* "\n[^"]*"|.* '\n[^']*'|.*)$""", re.MULTILINE)
 INLINE = re.compile(r"`kubectl ([^`]+)`")
 OPERATOR = re.compile(r" (?:\||>|&&?)(?: |$)(?=[^']*(?:'[^']*'[^']*)*$)")  # outside quotes
 FAILURE = re.compile("^error: (?!unable to drain)|built-in kubectl", re.MULTILINE)  # a lab blocks drains on purpose
