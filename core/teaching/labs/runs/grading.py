@@ -130,7 +130,9 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
         return row
     context = _view(session, place, record, submission.checkpoint.time)
     is_shown = context is not None and _is_passed(step, record, context)
-    is_ambiguous = not is_shown and _has_simultaneous_fault(session.run.cluster, record.judged)
+    right = _is_right(step, record, context) if is_shown else None
+    differs = not is_shown or right != _is_right(step, record, None)
+    is_ambiguous = differs and _has_simultaneous_fault(session.run.cluster, record.judged)
     if (
         context is None or is_ambiguous
     ):  # then there is the page's word alone, and of a file that was changed not even that
@@ -141,7 +143,7 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
         return replace(row, passed=is_trusted, right=right, note=note)
     if not is_shown:
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
-    return replace(row, right=_is_right(step, record, context))
+    return replace(row, right=right)
 
 
 def _view(session: LabSession, place: int, record: Record, end: float) -> CelContext | None:
