@@ -32,7 +32,9 @@ ELSEWHERE = "On a real cluster"
 
 def typed(step: Step) -> list[str]:
     """The commands that stand in blocks, to be typed as they are."""
-    return [found[1] for block in BLOCK.findall(step.text) for found in LINE.finditer(block)]
+    blocks = (block.replace("\\\n", " ") for block in BLOCK.findall(step.text))
+    commands = (found for block in blocks for found in LINE.finditer(block))
+    return [found[1] if found[2] else found[1].replace("\n", "\r") for found in commands]  # YAML also breaks at CR
 
 
 def named(step: Step) -> list[str]:
@@ -85,7 +87,11 @@ def needs_shell(folder: Path) -> bool:
 def test_every_command_of_a_lesson_is_built_in(folder: Path) -> None:
     with closing(words.Desk(folder)) as desk:
         words.begin(desk, [], "")
-        for command in (command for step in desk.lab.steps for command in typed(step)):
-            printed = kubectl(desk.on, command)
-            assert not FAILURE.search(printed), f"kubectl {command}\n{printed}"
-            desk.on.run(5)
+        for step in desk.lab.steps:
+            if "kind: CustomResourceDefinition" in getattr(step, "manifest", ""):  # later commands name its resource
+                desk.player.editor.apply(step.manifest)
+                desk.on.run(5)
+            for command in typed(step):
+                printed = kubectl(desk.on, command)
+                assert not FAILURE.search(printed), f"kubectl {command}\n{printed}"
+                desk.on.run(5)
