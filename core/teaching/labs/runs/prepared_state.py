@@ -42,7 +42,7 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
     for place, step in enumerate(session.lab.steps):
         if (record := session.record(step)) is None:
             continue
-        run.cluster.checkpoints.filter(pk=record.check.get("checkpoint")).delete()
+        run.cluster.checkpoints.filter(pk=record.check.get("checkpoint", 0)).delete()
         played = prepared.records.get(step.id)
         record = _in_new_history(with_work(run, record, played is not None), played.began if played else here)
         record = replace(

@@ -14,7 +14,7 @@ from core.teaching.labs.steps.order import Arrange
 from core.teaching.labs.steps.predict import Predict
 from core.teaching.labs.steps.write import Write
 
-__all__ = ["EXPRESSION_STEPS", "KINDS", "ActStep", "Broken", "Diagnose", "Predict", "Step", "Write"]
+__all__ = ["EXPRESSION_STEPS", "KINDS", "ActStep", "Broken", "Diagnose", "Observe", "Predict", "Step", "Write"]
 
 LAB_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Diagnose, Build, Write)
 EXPRESSION_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Build, Write)
