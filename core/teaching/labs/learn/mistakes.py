@@ -16,7 +16,7 @@ from core.teaching.labs.steps.explain import Explain
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.steps.predict import Predict
 
-CHALLENGE = "challenge"  # the id of the step that tests the whole lab
+CHALLENGE = "Challenge: "  # starts the title of the step that tests the whole lab
 
 
 class KnownQuestion(NamedTuple):
@@ -40,7 +40,7 @@ class Mistake:
     def subjects(self) -> list[Subject]:
         """What `topics.yaml` says that the step teaches, or else the task that it asks about."""
         taught = subjects_of(self.lab.name)
-        own = [each for each in taught if self.step.id in (each.step, CHALLENGE)]
+        own = [each for each in taught if self.step.id == each.step or self.step.title.startswith(CHALLENGE)]
         of_task = [each for each in taught if each.step == self._task_of(self.step).id]
         if isinstance(self.step, Observe):  # it can turn to something new, so it must also name the subject
             text = f"{self.step.heading} {self.step.question.ask}".lower()
