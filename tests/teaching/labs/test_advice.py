@@ -57,6 +57,11 @@ CASES = {
     "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
     "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
     "port": (named("services", "x.spec.ports.exists(p, p.port == 80 && p.targetPort == 8)"), [SERVICE], "to “81”"),
+    "other object": (
+        named("configmaps", "has(x.data.a)", "kube-root-ca.crt"),
+        [f"{MAP}a=1"],
+        "changed the ConfigMap web",
+    ),
     "field": (named("pods", "x.spec.?hostname.orValue('a') == 'b'"), [POD], "does not set hostname"),
     "replicas": (named("deployments", "x.status.readyReplicas == 3"), [DEPLOY], "replicas set to “1”"),
     "count": ("objects.pods.filter(p, has(p.spec.nodeName)).size() >= 2", [POD], "is 1, but this goal needs ≥ 2"),
@@ -76,9 +81,11 @@ CASES = {
 
 @pytest.mark.parametrize(("goal", "commands", "expected"), CASES.values(), ids=CASES)
 def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expected):
-    with played(write_steps(tmp_path, task(goal))) as player:
-        assert shown(player) == "open"
-        _, reason = shown(player, *commands, "run 2s").split(" | ")
+    with played(write_steps(tmp_path, task({"that": goal, "say": f"Deployment, app=web: {goal}"}))) as player:
+        before = shown(player)
+        assert before.count(" | ") == 1
+        *rest, reason = shown(player, *commands, "run 2s").split(" | ")
+    assert " | ".join(rest) == before
     assert expected in reason
     with speaking("de"):
         assert not {"the", "this", "has", "is"} & set(retold(reason).lower().split())
@@ -112,7 +119,7 @@ def test_later_steps_miss_an_earlier_object_unless_a_goal_removed_it(tmp_path):
 def test_graded_work_repeats_only_what_the_goal_says(tmp_path):
     goals = [{"that": named("configmaps", f"has(x.data.{key})"), "say": "web has COLOR."} for key in ("COLOR", "SIZE")]
     with played(write_steps(tmp_path, task(*goals))) as player:
-        assert "SIZE" in shown(player, f"{MAP}COLR=a")
+        assert "“COLR” in data, but not what" in shown(player, f"{MAP}COLR=a")
         findings = without_answers(step_state.judge(player.session).verdict).findings
         assert [bool(each.reason) for each in findings] == [True, False]
 
@@ -141,7 +148,7 @@ def test_observation_does_not_name_a_hidden_object(tmp_path, release, is_puzzle)
 def test_graded_work_does_not_name_the_object_to_find(tmp_path):
     goal = {"that": named("configmaps", "has(x.data.COLOR)", "kube-root-ca.crt"), "say": "The oldest one has COLOR."}
     with played(write_steps(tmp_path, task(goal))) as player:
-        assert "kube-root-ca.crt" in shown(player, f"{MAP}COLOR=a")
+        assert "kube-root-ca.crt" not in shown(player, f"{MAP}COLOR=a")
         assert not without_answers(step_state.judge(player.session).verdict).findings[0].reason
 
 
@@ -155,10 +162,34 @@ def test_wrong_etcd_member_gets_a_reason(tmp_path):
         assert f"follower {follower}, so {leader} is still" in shown(player, f"kill {follower}", "run 1s")
         assert shown(player, f"restart {follower}", "run 2s", f"kill {leader}") in ("open", "passed")
         shown(player, f"restart {leader}", "run 5s", "open Step 3")
-        assert "etcd-1, but this goal is about etcd-0" in shown(player, "kill etcd-1", "run 1s")
+        assert "etcd-1, but this goal is about another" in shown(player, "kill etcd-1", "run 1s")
 
 
 def test_student_is_not_blamed_for_what_a_set_up_has_stopped(tmp_path):
     step = task("parts.scheduler == 'stopped'", setup="> kill controller-manager")
     with played(write_steps(tmp_path, step)) as player:
         assert shown(player) == "open"
+
+
+@pytest.mark.parametrize(
+    ("case", "found", "answer"),
+    [
+        ("image", "nginx:1.27", "nginx:1.28"),
+        ("kind", "is a Pod", "Deployment"),
+        ("key", "GRETING", "GREETING"),
+        ("entry", "“MOD”", "MODE"),
+        ("count", "is 1", "2"),
+        ("subject", "User", "ServiceAccount"),
+        ("label", "app=wb", "app=web"),
+        ("field", "lacks a setting", "hostname"),
+        ("wrong component", "apiserver", "scheduler"),
+    ],
+)
+def test_expected_value_waits_for_the_hint_that_states_it(tmp_path, case, found, answer):
+    goal, commands, _ = CASES[case]
+    with played(write_steps(tmp_path, task(goal, hints=[f"Use `{answer}`."]))) as player:
+        reason = shown(player, *commands, "run 2s")
+        assert found in reason
+        assert answer not in reason
+        player.session.hint()
+        assert answer in shown(player)

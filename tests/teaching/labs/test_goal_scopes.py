@@ -66,5 +66,5 @@ def test_file_goal_names_a_near_miss_and_keeps_its_pass(tmp_path):
     with played(write_steps(tmp_path, task({"file": "~/hello.yaml", "contains": "grüß"}))) as player:
         assert shown(player) == "open"
         assert "but ~/helo.yaml does" in shown(player, CREATE, "echo hi > helo.yaml")
-        assert "does not contain “grüß”" in shown(player, "mv helo.yaml hello.yaml")
+        assert "exists, but lacks the text" in shown(player, "mv helo.yaml hello.yaml")
         assert shown(player, "echo grüß > hello.yaml") == shown(player, "rm hello.yaml") == "passed"

@@ -13,7 +13,7 @@ from core.linux.kernel.encoding import from_text
 from core.models import LabRun
 from core.teaching.labs.advice import differences
 from core.teaching.labs.advice.components import stopped_component
-from core.teaching.labs.advice.near_misses import Advice, deletion, find, mistaken_object, similar_file
+from core.teaching.labs.advice.near_misses import Advice, deletion, find, is_stated, mistaken_object, similar_file
 from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student
 from core.teaching.labs.cel_context import CelContext
@@ -32,6 +32,8 @@ NOT_SELECTED = noted("The Service {target} selects “{verbatim}”, but the Pod
 NO_FILE = noted("The file {verbatim} does not exist.")
 OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
 NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
+OTHER_TEXT = noted("The file {name} exists, but lacks the text that this goal needs.")
+OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
 FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotations"}  # can hold a password
@@ -47,6 +49,8 @@ class Advisor:
         self.is_puzzle = bool(run.fog) or self.step.is_puzzle
         self.hides_goals = self.is_puzzle or lab.has_legacy_lesson
         self.targets, self.has_mistake = _targets(self.step), False
+        hints = self.step.hints[: run.steps.get(self.step.id, {}).get("hints", 0)]
+        self.lesson = "\n".join((self.step.text, *hints, *(goal.say for goal in getattr(self.step, "wants", ()))))
 
     @cached_property
     def changed(self) -> list[Address]:
@@ -88,6 +92,7 @@ class Advisor:
                 if self.is_puzzle:
                     continue
                 advice = self._observation(goal.that) if isinstance(goal, Must) else advice
+            advice = advice and advice.limited_to(self.lesson)
             if advice and all(advice.text != each.reason for each in result):
                 result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
@@ -152,7 +157,7 @@ class Advisor:
         if (not earlier[-1].is_to_delete) if earlier else revision:
             return Advice(FROM_EARLIER.format(**words), (target.name,))
         has_tried = any(each[0] == resource and self.context.view.objects.get(*each) for each in strays)
-        return Advice(NO_OBJECT.format(**words), tuple(words.values()), False) if has_tried else None
+        return Advice(NO_OBJECT.format(**words), tuple(words.values()), False, target.name) if has_tried else None
 
     def _is_changed(self, obj: Obj) -> bool:
         """Whether the student has written the object, or the workload that it is named after."""
@@ -177,7 +182,8 @@ class Advisor:
             return None
         expected, found = differences.as_text(selector), differences.as_text(labels_of(pod))
         text = NOT_SELECTED.format(target=key_of(service).name, verbatim=expected, name=name[1], found=found)
-        return Advice(text, (expected,))
+        fallback = differences.UNMET.format(kind="Pod", name=name[1], target="labels", found=found)
+        return Advice(text, (expected,), expected=expected, fallback=fallback)
 
     def _difference(self, goal: Expression) -> Advice | None:
         variables = {name: VARIABLES[name].read(self.context, goal) for name in goal.names & {"objects", "history"}}
@@ -196,12 +202,15 @@ class Advisor:
                 return Advice(text, (), False) if text else None
             found = found._replace(sentence=differences.VALUE, path=("replicas",), found=str(replicas))
         rows = self.context.view.registry.by_name
-        has_changed_other = any(each[0] in rows and rows[each[0]].kind == obj["kind"] for each in self.strays)
-        is_begun = has_changed_other or (self._is_changed(obj) and found.sentence != differences.REMAINS)
+        others = [name for resource, _, name in self.strays if resource in rows and rows[resource].kind == obj["kind"]]
+        is_begun = found.sentence != differences.REMAINS if self._is_changed(obj) else bool(others)
         is_for_other_goal = not found.is_named and any(
             f"'{found.found}'" in each.text for each in _expressions(self.step) if each != goal
         )
         is_useful = found.sentence and is_begun and not is_for_other_goal and obj["kind"] not in GENERATED
+        if is_useful and not self._is_changed(obj):
+            name = key_of(obj).name
+            return Advice(OTHER_OBJECT.format(kind=obj["kind"], found=others[0], name=name), (name,), False, name)
         return self._describe(found, obj) if is_useful else None
 
     def _deployment_of(self, obj: Obj) -> Obj | None:
@@ -215,20 +224,24 @@ class Advisor:
         is_private = (kind == "Secret" or self.is_visitor) and not FREE_TEXT.isdisjoint(found.path)
         if is_private and sentence in (differences.VALUE, differences.UNMET, differences.NO_ENTRY):
             sentence = differences.OTHER_VALUE
+        if sentence == differences.NO_FIELD and found.path[-1].lower() not in "".join(self.lesson.lower().split()):
+            sentence = differences.NO_SETTING  # "a readiness probe" states `readinessProbe`
         parents = [each for each in found.path[-2:-1] if each not in ("spec", "metadata", "containers")]
         field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
-        text = sentence.format(kind=kind, name=name, target=field, found=found.found, verbatim=found.expected)
+        words = {"kind": kind, "name": name, "target": field, "found": found.found, "verbatim": found.expected}
+        text, fallback = sentence.format(**words), differences.WITHOUT_EXPECTED.get(sentence, sentence).format(**words)
         key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
-        reveals = tuple(filter(None, (key, found.expected.strip("…"), "" if obj and self._is_changed(obj) else name)))
-        return Advice(text, reveals, is_mistake=bool(obj) and not controller_of(obj))
+        reveals = tuple(filter(None, (key, found.expected.strip("…"))))
+        return Advice(text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback)
 
     def _file(self, goal: FileGoal, is_last: bool) -> Advice | None:
         """The home directory also has the files of other labs, so an old file counts only once the rest is done."""
         files, name, is_due = self.context.home_files(), f"~{goal.path}", is_last and bool(self.changed)
         recent = {path: each for path, each in files.items() if is_due or each.mtime >= self.opened}
         if from_text(goal.path) in files and goal.contains:
-            text = NO_TEXT.format(name=name, verbatim=goal.contains)
-            return Advice(text, (goal.path[1:], goal.contains)) if from_text(goal.path) in recent else None
+            sentence = NO_TEXT if is_stated(goal.contains, self.lesson) else OTHER_TEXT
+            text = sentence.format(name=name, verbatim=goal.contains)
+            return Advice(text, (goal.path[1:],)) if from_text(goal.path) in recent else None
         if other := similar_file(recent, goal.path):
             return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))
         return Advice(NO_FILE.format(verbatim=name), (goal.path[1:],)) if is_due else None

@@ -17,6 +17,7 @@ from core.teaching.labs.expressions import Expression
 from core.teaching.labs.observations import is_unready
 
 WRONG_COMPONENT = noted("You stopped {name}, but this goal is about {target}.")
+OTHER_COMPONENT = noted("You stopped {name}, but this goal is about another component.")
 ONLY_PAUSED = noted("You paused {name}, but this goal needs you to kill it.")
 NOT_RUNNING = noted("The component {name} is not running, which can keep this goal open. Start it again.")
 FOLLOWER = noted("You stopped the follower {name}, so {target} is still the leader. Start the follower again.")
@@ -53,7 +54,8 @@ def stopped_component(context: CelContext, goal: Expression, steps: Sequence[str
         if states[name] == "paused":
             return Advice(ONLY_PAUSED.format(name=name), (name,))
         if states[name] == "running" and stopped:
-            return Advice(WRONG_COMPONENT.format(name=stopped[-1], target=name), (name,))
+            text = WRONG_COMPONENT.format(name=stopped[-1], target=name)
+            return Advice(text, (name,), expected=name, fallback=OTHER_COMPONENT.format(name=stopped[-1]))
     return next((Advice(NOT_RUNNING.format(name=name), (name,)) for name in down if _blocks(context, name, goal)), None)
 
 

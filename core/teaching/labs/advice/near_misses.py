@@ -18,6 +18,8 @@ from core.teaching.labs.cel_context import CelContext
 OTHER_NAMESPACE = noted("The {kind} {name} is in the namespace {found}, but this goal needs it in {target}.")
 OTHER_NAME = noted("The {kind} {name} does not exist, but {found} does. Check the name.")
 OTHER_KIND = noted("The object {name} is a {found}, but this goal needs a {kind}.")
+WRONG_NAMESPACE = noted("The {kind} {name} is in the namespace {found}, which does not meet this goal.")
+WRONG_KIND = noted("The object {name} is a {found}, which does not meet this goal.")
 RBAC = ".rbac.authorization.k8s.io"
 SIMILAR_KINDS = (
     ("pods", *WORKLOADS),
@@ -29,15 +31,32 @@ SIMILAR_KINDS = (
 
 
 class Advice(NamedTuple):
-    """A `noted` sentence, and the words of the goal that it reveals. `is_mistake` means that waiting does not help."""
+    """A `noted` sentence, and the words of the goal that it reveals. `is_mistake` means that waiting does not help.
+
+    Until the lesson states the value `expected`, the student gets the sentence `fallback`, or nothing.
+    """
 
     text: str
     reveals: tuple[str, ...] = ()
     is_mistake: bool = True
+    expected: str = ""
+    fallback: str = ""
+
+    def limited_to(self, lesson: str) -> "Advice | None":
+        """Return the advice for a student who has read `lesson`."""
+        values = filter(None, map(str.strip, re.split(r"[…|≥≤<>=,\[\]]", self.expected)))
+        if all(is_stated(each, lesson) for each in values):
+            return self
+        return self._replace(text=self.fallback) if self.fallback else None
 
     def is_stated_in(self, text: str) -> bool:
         """Return whether a text has all the words that this advice reveals."""
-        return all(re.search(rf"(?i)(?<![\w-]){re.escape(word)}(?![\w-])", text) for word in self.reveals)
+        return all(is_stated(word, text) for word in self.reveals)
+
+
+def is_stated(value: str, text: str) -> bool:
+    """Return whether a text has a value as a whole word."""
+    return bool(re.search(rf"(?i)(?<![\w-]){re.escape(value)}(?![\w-])", text))
 
 
 def find(context: CelContext, target: Target) -> Obj | None:
@@ -57,12 +76,18 @@ def mistaken_object(context: CelContext, target: Target, strays: Sequence[Addres
         kind = obj["kind"]
         if target.names((resource, "", name)):
             text = OTHER_NAMESPACE.format(kind=kind, name=name, found=namespace, target=target.namespace)
-            return Advice(text, (name,) if target.namespace == "default" else (name, target.namespace))
+            if target.namespace == "default":
+                return Advice(text, (name,))
+            fallback = WRONG_NAMESPACE.format(kind=kind, name=name, found=namespace)
+            return Advice(text, (name, target.namespace), expected=target.namespace, fallback=fallback)
         if target.names((resource, "", target.name)) and is_misspelling(name, target.name):
-            return Advice(OTHER_NAME.format(kind=kind, name=target.name, found=name), (target.name,))
+            return Advice(
+                OTHER_NAME.format(kind=kind, name=target.name, found=name), (target.name,), expected=target.name
+            )
         if name == target.name and not target.is_owner:
             expected = context.view.registry.by_name[target.resource].kind
-            return Advice(OTHER_KIND.format(kind=expected, name=name, found=kind), (name, expected))
+            text = OTHER_KIND.format(kind=expected, name=name, found=kind)
+            return Advice(text, (name, expected), expected=expected, fallback=WRONG_KIND.format(name=name, found=kind))
     return None
 
 
