@@ -10,6 +10,7 @@ from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.selectors import matches
+from core.lib.kube.storage import claims_of
 from core.lib.language import noted
 from core.lib.language.notes import Mould
 from core.teaching.labs.expression_mismatch import Explanation
@@ -25,6 +26,8 @@ NO_PODS = noted("The {kind} {name} cannot create Pods: {verbatim}")
 NEW_POD = noted("The new Pod {name} does not start. Its status is {verbatim}.")
 POD_STATUS = noted("The Pod {name} has the status {verbatim}.")
 PHASE = noted("The {kind} {name} is in the phase {verbatim}.")
+TERMINATING = noted("The {kind} {name} is still terminating.")
+CLAIM_IN_USE = noted("The claim {name} stays Terminating as long as the Pod {target} uses it.")
 SETTING = noted("The {kind} {name} has {target} set to {verbatim}.")
 WORKLOADS = ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job")
 FAILING = re.compile("Err|BackOff|Invalid|OOMKilled")
@@ -54,6 +57,15 @@ def status_of(obj: Obj, objects: ListObjects) -> str:
         return workload_problem(obj, objects)
     phase = obj.get("status", {}).get("phase")
     return PHASE.format(kind=obj["kind"], name=key_of(obj).name, verbatim=quote(str(phase))) if phase else ""
+
+
+def pending_deletion(obj: Obj, objects: ListObjects) -> str:
+    """Describe an object that is terminating."""
+    namespace, name = key_of(obj)
+    for pod in objects("pods") if obj["kind"] == "PersistentVolumeClaim" else ():
+        if key_of(pod).namespace == namespace and name in claims_of(pod).values():
+            return CLAIM_IN_USE.format(name=name, target=key_of(pod).name)
+    return TERMINATING.format(kind=obj["kind"], name=name)
 
 
 def missing_object(explanation: Explanation) -> str:

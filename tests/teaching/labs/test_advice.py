@@ -1,5 +1,7 @@
 """An open goal says what it found, and gives nothing away."""
 
+import json
+
 import pytest
 
 from core.lib.language import retold, speaking
@@ -72,6 +74,11 @@ CASES = {
         "names a User, not the ServiceAccount",
     ),
     "status": (READY, [POD.replace("1.27", "1.72")], "The Pod web has the status"),
+    "restart": (
+        named("pods", "x.status.containerStatuses.exists(c, c.restartCount > 0)"),
+        [POD, "run 20s"],
+        "restarted yet",
+    ),
     "scheduler": (READY, ["kill scheduler", POD], "scheduler is not running"),
     "node": (READY, ["kill node/worker-1", POD], "node/worker-1 is not running"),
     "wrong component": ("parts.scheduler == 'stopped'", ["kill apiserver"], "apiserver, but this goal is about sch"),
@@ -193,3 +200,13 @@ def test_expected_value_waits_for_the_hint_that_states_it(tmp_path, case, found,
         assert answer not in reason
         player.session.hint()
         assert answer in shown(player)
+
+
+@pytest.mark.parametrize("goal", [f"!{named('persistentvolumeclaims')}", named("persistentvolumeclaims", "false")])
+def test_terminating_claim_names_the_pod_that_uses_it(tmp_path, goal):
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "web"}, "spec": spec}
+    pod = {"spec": {"nodeName": "worker-1", "volumes": [{"name": "a", "persistentVolumeClaim": {"claimName": "web"}}]}}
+    with played(write_steps(tmp_path, task(goal, "false"))) as player:
+        shown(player, f"echo '{json.dumps(claim)}' | kubectl apply -f -", f"{POD} --overrides='{json.dumps(pod)}'")
+        assert "as long as the Pod web uses it" in shown(player, "run 2s", "kubectl delete pvc web --wait=false")

@@ -6,7 +6,9 @@ from dataclasses import replace
 from functools import cached_property
 
 from core.analysis.references.model import Address
-from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
+from core.lib.kube.pods import is_ready
+from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
 from core.linux.kernel.encoding import from_text
@@ -21,7 +23,7 @@ from core.teaching.labs.clauses import OLD_FILE, FileGoal, Must
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import NO_OBJECT, is_about_status, observation, quote, status_of
+from core.teaching.labs.observations import NO_OBJECT, is_about_status, observation, pending_deletion, quote, status_of
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
@@ -34,6 +36,7 @@ OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check t
 NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 OTHER_TEXT = noted("The file {name} exists, but lacks the text that this goal needs.")
 OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
+NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
 GENERATED = ("EndpointSlice", "Endpoints", "Event")
 FREE_TEXT = {"data", "binaryData", "env", "value", "args", "command", "annotations"}  # can hold a password
@@ -124,7 +127,14 @@ class Advisor:
         if misplaced := self._missing(self._misplaced(goal, targets), self.strays):
             return misplaced
         sources = [" ".join(each.text for each in _expressions(step)) for step in self.steps]
+        found = self._terminating(targets) or found
         return self.missing_subject or stopped_component(self.context, goal, sources) or found
+
+    def _terminating(self, targets: Sequence[Target]) -> Advice | None:
+        for target in (each for each in targets if each.resource in self.context.view.registry.by_name):
+            if not target.is_owner and (obj := find(self.context, target)) and is_deleting(obj):
+                return Advice(pending_deletion(obj, self.context.list_objects), (target.name,), False)
+        return None
 
     def _misplaced(self, goal: Expression, named: Sequence[Target]) -> list[Target]:
         """For a goal that accepts any name, return the student's objects as targets in its namespace."""
@@ -194,6 +204,9 @@ class Advisor:
             obj, status = owner, owner.get("status", {})  # the student edits its template, not the Pod
             if status.get("observedGeneration") != owner["metadata"]["generation"] or not status.get("updatedReplicas"):
                 found = found._replace(path=("status",))
+        awaits_restart = obj["kind"] == "Pod" and not {"restartCount", "lastState"}.isdisjoint(found.path)
+        if awaits_restart and is_ready(obj) and not summary(obj).restarts:
+            return Advice(NO_RESTART.format(name=key_of(obj).name), (), False)
         if found.is_status:
             counts_pods = obj["apiVersion"] == "apps/v1" and found.path[-1] == "readyReplicas"
             replicas = obj["spec"].get("replicas") if counts_pods else None
