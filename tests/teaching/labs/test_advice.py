@@ -210,3 +210,11 @@ def test_terminating_claim_names_the_pod_that_uses_it(tmp_path, goal):
     with played(write_steps(tmp_path, task(goal, "false"))) as player:
         shown(player, f"echo '{json.dumps(claim)}' | kubectl apply -f -", f"{POD} --overrides='{json.dumps(pod)}'")
         assert "as long as the Pod web uses it" in shown(player, "run 2s", "kubectl delete pvc web --wait=false")
+
+
+def test_wrong_reading_is_not_called_an_event(tmp_path):
+    question = {"kind": "observe", "ask": "Port?", "number": {}, "when": "true", "truth": "80"}
+    with played(write_steps(tmp_path, task(READY), question)) as player:
+        shown(player, "open Step 2")
+        player.session.answer("81")
+        assert "does not match your cluster" in shown(player)

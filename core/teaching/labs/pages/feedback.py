@@ -5,14 +5,16 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from core.lib.language import phrase
 from core.teaching.labs.advice.advisor import Advisor
 from core.teaching.labs.clauses import Must
 from core.teaching.labs.model.step import Finding, StepResult, StepStatus
 from core.teaching.labs.recent_traffic import WINDOW, recent_traffic
 from core.teaching.labs.runs.lab_run import LabSession
 from core.teaching.labs.steps import ActStep
-from core.teaching.labs.steps.observe import EARLY
+from core.teaching.labs.steps.observe import EARLY, OTHERWISE
 
+NO_MATCH = phrase("That does not match your cluster. Check again.")
 SERVICE = re.compile(r"""\btraffic\[['"]([^'"]+)['"]\]""")
 
 
@@ -48,6 +50,8 @@ def without_answers(verdict: StepResult) -> StepResult:
 def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
     """Add what the goals have found, unless the step is passed or something else blocks it."""
     step, texts = session.step, [each.say for each in verdict.findings]
+    if texts == [OTHERWISE]:  # it does not fit a value that you read, but the scripts of existing labs expect it
+        return replace(verdict, findings=(replace(verdict.findings[0], say=NO_MATCH),))
     goals = [goal.say for goal in step.wants] if isinstance(step, ActStep) else [EARLY]
     if session.run.steps[step.id]["passed"] is not None or texts[: len(goals)] != goals:
         return verdict
