@@ -38,7 +38,9 @@ export class Keys {
       'Alt-w': () => this.find(''),
       'Ctrl-\\ Alt-r': openSearchPanel,
       'Ctrl-_ Ctrl-/ Alt-g': () => this.ask('Enter line number:', '', (number) => this.goToLine(number)),
-      'Ctrl-a': ({ state }) => this.goTo(state.doc.lineAt(state.selection.main.head).from),
+      'Ctrl-a': usesNano()
+        ? ({ state, dispatch }) => dispatch({ selection: { anchor: 0, head: state.doc.length } })
+        : ({ state }) => this.goTo(state.doc.lineAt(state.selection.main.head).from),
       'Ctrl-e': cursorLineBoundaryForward,
       'Alt-\\': () => this.goTo(0),
       'Alt-/': ({ state }) => this.goTo(state.doc.length),

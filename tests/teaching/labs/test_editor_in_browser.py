@@ -130,6 +130,11 @@ def test_a_make_step_shows_its_manifest_and_each_result_once(page: Page) -> None
     assert editor.inner_text().count("falsche Einrückung") == 1
     expect_room(page)
 
+    page.evaluate("(text) => navigator.clipboard.writeText(text)", "kind: Pod\nspec: {}")
+    text.press("Control+a")
+    text.press("Control+v")
+    expect(text).to_have_text("kind: Podspec: {}")
+
     editor.locator("[data-afresh]").click()
     editor.locator("[data-main]").click()
     expect(editor.locator(".why.api")).to_contain_text("pod/web")
