@@ -23,6 +23,7 @@ document.addEventListener('feed:notice', ({ detail }) => detail.includes('step')
 document.addEventListener('feed:batch', ({ detail }) => affects(detail, triggers) && asking.hear());
 document.addEventListener('feed:snapshot', () => asking.hear());
 document.addEventListener('deed', () => asking.hurry(performance.now()));
+document.addEventListener('terminal:stored', () => triggers === ANY_CHANGE && asking.hurry(performance.now())); // the feed omits files
 setInterval(async () => {
   if (document.hidden || !asking.begin(performance.now(), document.body.dataset.link === 'live' && needsPoll('step'))) return;
   try {

@@ -88,7 +88,10 @@ export class Shell {
       edit: () => this.edit(message),
       page: () => this.page(message),
       unedit: () => this.closeViewer(),
-      saved: () => this.saves.shift()?.(message.error),
+      saved: () => {
+        this.saves.shift()?.(message.error);
+        document.dispatchEvent(new Event('terminal:stored'));
+      },
       exit: () => message.status !== KILLED && this.exited(),
     };
     handlers[message.t]?.();
@@ -130,6 +133,7 @@ export class Shell {
     Object.assign(this, { mode, isRemote, unconfirmed: '' });
     if (mode === 'command' && !this.commands.length) Object.assign(this, { firstEdit: null, interrupted: null });
     if (mode !== 'busy' && !this.paging) this.screen.ask(mode === 'input' ? undefined : prompt, this.line);
+    if (mode === 'command') document.dispatchEvent(new Event('terminal:stored')); // a prompt waits for the home directory
     this.continue();
   }
 

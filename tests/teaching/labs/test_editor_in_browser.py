@@ -50,6 +50,14 @@ manifest: |
 wants: [{say: The Pod exists., that: "objects.pods.exists(p, p.metadata.name == 'web')"}]
 ---
 Add a probe.
+
+---
+kind: act
+title: Save
+layout: terminal
+wants: [{say: The file lists the nodes., file: nodes.txt, contains: worker-1}]
+---
+Save a file.
 """.replace("  spec:", "  #\n" * 30 + "  spec:")
 PATIENCE = 60_000
 
@@ -144,3 +152,18 @@ def test_a_make_step_shows_its_manifest_and_each_result_once(page: Page) -> None
     expect_panes(page, "lesson", "diagram", "terminal")
     page.locator("[data-manifest]").click()
     expect(text).to_contain_text("image: nginx")
+
+
+@pytest.mark.parametrize("locale", ["en"])
+def test_the_end_of_a_command_refreshes_a_file_goal(page: Page) -> None:
+    page.route_web_socket(
+        lambda url: "workstation" not in url, lambda _: None
+    )  # without a feed, the page does not poll
+    for title in ("Probe", "Save"):
+        page.locator("#lab-on").click()
+        expect(page.locator("#lab h3")).to_have_text(title)
+    page.reload()
+    expect(page.locator("#shell .xterm-rows")).to_contain_text("~$", timeout=PATIENCE)
+    page.locator("#shell .xterm-rows").click(force=True)
+    page.keyboard.type("kubectl get nodes > nodes.txt\n")
+    expect(page.locator("#lab article")).to_have_attribute("data-standing", "passed", timeout=PATIENCE)
