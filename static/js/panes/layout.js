@@ -13,6 +13,7 @@ const DIAGRAM_WITH_TIMELINE = 420; // the height below which the timeline gives 
 const DIAGRAM_WITH_PLOTS = 580; // and the plots of the Services, whose cards have the current figures
 const TERMINAL_USABLE = 262; // 12 rows in a low window
 const DIAGRAM_IN_LAB = 336; // a picture of 250 pixels, with its bar and the line about a failure
+const EDITOR_NARROW = 465; // 50 columns, which leaves a small laptop room for two cards side by side
 const EDITOR_USABLE = 550;
 const EDITOR_FULL = 680; // 80 columns
 const LOW = 720; // the height below which a lesson and the inspector cannot both be read in one column
@@ -68,7 +69,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
     const other = rows.includes('terminal') ? 0.34 : 0.6;
     return Object.fromEntries(rows.map((name) => [`${name}.height`, height * (name === 'terminal' ? terminal : other)]));
   }
-  const isTight = columns.length > 2 && columns[2][0] !== 'editor' && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
+  const isTight = columns.length > 2 && width - lessonWidth(width) - inspectorWidth(width) < DIAGRAM_USABLE;
   const rest = width - (columns[0][0] === 'lesson' ? lessonWidth(width) : 0);
   const isBelowEditor = columns.some((column) => column.includes('editor') && column.includes('terminal'));
   const wanted = Math.max(columns[0][0] === 'lesson' ? TERMINAL_USABLE : 0, favorsTerminal ? 0.48 * height : 0);
@@ -76,7 +77,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, keepsDia
   return {
     'lesson.width': isTight ? inspectorWidth(width) : lessonWidth(width),
     'inspector.width': inspectorWidth(width),
-    'editor.width': clamp(rest - DIAGRAM_FULL, EDITOR_USABLE, EDITOR_FULL),
+    'editor.width': clamp(rest - DIAGRAM_FULL, isTight ? EDITOR_NARROW : EDITOR_USABLE, EDITOR_FULL),
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
     'diagram.height': height * 0.5,
     'editor.height': height * (keepsDiagram && !isBelowEditor ? 0.53 : 0.36),

@@ -82,6 +82,7 @@ def page(empty_machine: Machine, browser: Browser, locale: str) -> Iterator[Page
 
 def expect_room(page: Page) -> None:
     expect_panes(page, "lesson", "diagram", "editor")
+    assert page.locator("#diagram").evaluate("(pane) => pane.offsetWidth") >= 545  # a Service beside its Pods
     scroller = page.locator("#editor .cm-scroller:visible")
     assert scroller.evaluate("(box) => box.clientHeight / box.querySelector('.cm-line').offsetHeight") >= 17
 
