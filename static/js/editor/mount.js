@@ -34,6 +34,7 @@ export function mount(form, { focus }) {
     quit: () => form.querySelector('[data-close-editor]:not([data-inspect])').click(),
     render: (message) => part('fault').replaceChildren(message),
   });
+  if (nano) form.querySelector('.editor-help').outerHTML = '<p class="editor-help" data-part="keys"></p>'; // as below a file
   if (nano) part('keys').textContent = tr('nano · Ctrl+O: apply · Ctrl+X: close · Ctrl+K, Ctrl+U: cut and paste a line · Ctrl+F: search · Esc, then Tab: leave the editor');
 
   const view = new EditorView({ state: EditorState.create({ doc: area.value, extensions: extensions() }) });
