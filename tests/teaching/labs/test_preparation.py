@@ -296,6 +296,8 @@ def test_setup_runs_once_and_a_hidden_one_leaves_no_history(start, before, is_hi
         assert "could not prepare" not in learner.column()
         assert (exists("planted"), Revision.objects.filter(key__endswith="/gone").exists()) == (True, not is_hidden)
         assert JournalEntry.objects.filter(kind="fault").exists() == bool(before and not is_hidden)
+        setup = JournalEntry.objects.get(data__how="setup")  # it keeps the set-up out of incidents
+        assert bool(setup.data.get("base")) == bool(before and not is_hidden)
     learner.do("on")
     assert "Correct." in learner.do("answer", "1")
     cluster = learner.run.cluster

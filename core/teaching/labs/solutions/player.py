@@ -5,9 +5,12 @@ from dataclasses import replace
 from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events import Continued
+from core.kubernetes.etcd import Group
 from core.models import Cluster, LabRun
 from core.teaching.labs.cel_context import mark
 from core.teaching.labs.model.lab import Lab, find_step
+from core.teaching.labs.model.setups import Setup
 from core.teaching.labs.model.step import StepResult, StepStatus
 from core.teaching.labs.records import Record
 from core.teaching.labs.runner import actions
@@ -50,10 +53,18 @@ class VirtualSession(LabSession):
         if self.step.setup is None:
             super()._begin()
             return
-        self._cluster.play(self.step.setup.script)
-        self._cluster.run(SETTLE)
+        play_setup(self._cluster, self.step.setup, is_first=not self.run.steps)
         self.refresh()
         self._open(Record(mark(self.cluster_view)))
+
+
+def play_setup(cluster: VirtualCluster, setup: Setup, *, is_first: bool) -> None:
+    """Run a set-up and journal it, so that no incident names it as its cause. Raises ScriptFailed."""
+    base = 0 if is_first or setup.is_hidden else cluster.look().cluster.revision
+    cluster.play(setup.script)
+    cluster.run(SETTLE)
+    with Group(cluster.cluster.pk, lambda _: cluster.now()).transaction() as transaction:
+        transaction.record(Continued("setup", cluster.cluster.name, base=base))
 
 
 def create_cluster(lab: Lab, name: str = "", seed: int = SEED) -> VirtualCluster:

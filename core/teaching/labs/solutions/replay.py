@@ -15,8 +15,7 @@ from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.records import Record, record_of
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.teaching.labs.runs.prepared_state import PreparedState
-from core.teaching.labs.runs.setup_runner import SETTLE
-from core.teaching.labs.solutions.player import FOREVER, NODES_READY, READING, Player
+from core.teaching.labs.solutions.player import FOREVER, NODES_READY, READING, Player, play_setup
 from core.teaching.labs.solutions.proofs import completed_steps, read_solution
 
 
@@ -42,8 +41,7 @@ def replay(
                 files = player.workstation().home.files()
                 del files["/"]
         if not completes and (setup := lab.steps[place].setup):
-            cluster.play(setup.script)
-            cluster.run(SETTLE)
+            play_setup(cluster, setup, is_first=not place)
         cluster.save()
         state = take(cluster.cluster, now=cluster.now())
         if hidden := [step.id for step in lab.steps[: place + 1] if step.setup and step.setup.is_hidden]:
@@ -65,6 +63,6 @@ def _state_since(cluster: VirtualCluster, since: Mark) -> Checkpoint:
     """Leave out the earlier history, which would show what a hidden set-up did."""
     row = cluster.look().cluster
     Fault.objects.filter(cluster=row, healed__lte=since.time).delete()
-    JournalEntry.objects.filter(cluster=row, seq__lte=since.seq).delete()
+    JournalEntry.objects.filter(cluster=row, seq__lt=since.seq).delete()  # that entry marks the set-up
     state = take(row, past=row.revision - since.revision, now=cluster.now())
     return replace(state, parts={**state.parts, JournalEntry: take(row).parts[JournalEntry]})
