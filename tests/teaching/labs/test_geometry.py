@@ -188,3 +188,22 @@ def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page:
     page.set_viewport_size(VIEWPORTS["laptop"])
     page.goto("about:blank")
     empty_machine.delete_clusters()
+
+
+def test_editor_diagram_and_dialog_fit_a_small_laptop_in_german(browser: Browser, empty_machine: Machine) -> None:
+    lab = LABS["basics-probes"]
+    with browser.new_page(viewport=SMALL_LAPTOP, locale="de", reduced_motion="reduce") as page:
+        page.goto(start(empty_machine, lab, skipped=[step.id for step in lab.steps].index("readiness")))
+        expect(page.locator("#manifest-editor .cm-content")).to_be_visible()
+        expect(page.locator(".app-card").first).to_be_visible()
+        expect(page.locator("#application svg").first).to_be_in_viewport(ratio=1)
+        assert lasting_problems(page) == []
+        page.locator("#lab-ask-supply").press("Enter")
+        expect(page.locator("#supply-dialog")).to_be_in_viewport(ratio=1)
+        expect(page.locator("#supply-dialog")).not_to_contain_text("The ")
+        assert Axe().run(page).response["violations"] == []
+        page.keyboard.press("Tab")
+        expect(page.locator("#lab-supply")).to_be_focused()
+        page.keyboard.press("Escape")
+        expect(page.locator("#lab-ask-supply")).to_be_focused()
+    empty_machine.delete_clusters()
