@@ -74,6 +74,7 @@ export const signOf = ({ key, code }) => (key === 'Dead' && ['Backquote', 'Equal
 export function listenEverywhere(bindings) {
   document.addEventListener('keydown', (event) => {
     if (isCommand(event) || event.target.closest('input, textarea, select, dialog[open], [contenteditable]')) return;
+    if (document.querySelector('[role="dialog"]:popover-open')) return; // or Esc would not close it
     if (event.key.startsWith('Page') && event.target.closest('#side, #lab, #editor')) return; // these panes scroll
     if (event.key === ' ' && event.target.closest('button, a, summary')) return;
     const action = bindings[signOf(event)];
