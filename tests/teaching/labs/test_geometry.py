@@ -136,6 +136,7 @@ def problems_in_a_low_window(page: Page) -> Iterator[str]:
         expect(page.locator("#shell .xterm-rows > div").nth(11)).to_be_in_viewport(ratio=0.9)
         if (height := page.locator(PICTURE).evaluate("(picture) => picture.clientHeight")) < 250:
             yield f"the picture is {height} pixels high"
+    expect(page.locator("#manifest-editor textarea:visible")).to_have_count(0)  # until the editor has loaded
     if len(controls := visible_controls(page, outside="#stage, .prose, .question")) > 12:
         yield f"too many controls besides the step's text and answers: {controls}"
 
