@@ -5,6 +5,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import NamedTuple
@@ -22,6 +23,7 @@ NO_VERB = marked("{program} {verb} is not available in this terminal")
 NO_FLAG = marked("{command} does not support {flag} in this terminal")
 NO_VALUE = marked("{flag} requires a value")
 NO_PART = marked("{command} requires one of these subcommands: {parts}")
+AFTER_DASHES = marked("The container's command and its flags go after --, as in: kubectl exec web -- ls -l")
 NOT_TEXT = marked("an argument contains a NUL character or is not valid Unicode")
 
 
@@ -126,8 +128,9 @@ class Grammar:
             if word == "--":
                 rest = tuple(left)
             elif word.startswith("-") and word != "-":
-                for name, value in self.parse_flags(verb, word, left):
-                    flags.setdefault(name, []).append(value)
+                with suggesting_dashes(verb, applies="--" not in words):
+                    for name, value in self.parse_flags(verb, word, left):
+                        flags.setdefault(name, []).append(value)
             elif verb:
                 names.append(word)
             elif word in self.verbs:
@@ -181,6 +184,17 @@ class Grammar:
     def refusal(self, name: str, message: str) -> Refused:
         """Return the error for a refused verb or flag, with the reason if there is one."""
         return Refused(f"{message}: {tr(self.reasons[name])}" if name in self.reasons else message)
+
+
+@contextmanager
+def suggesting_dashes(verb: str, *, applies: bool) -> Iterator[None]:
+    """Add advice to the refusal of a flag that may be meant for the container. kubectl's own errors stay unchanged."""
+    try:
+        yield
+    except Refused as error:
+        if applies and verb in ("exec", "run", "debug") and not isinstance(error, FlagRefused):
+            raise Refused(f"{error}\n{tr(AFTER_DASHES)}") from None
+        raise
 
 
 def next_value(left: Iterator[str], flag: str) -> str:

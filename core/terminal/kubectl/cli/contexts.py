@@ -12,7 +12,7 @@ from core.models import Cluster
 from core.simulator.engine.lifecycle.addresses import api_url, public_api_url
 from core.simulator.engine.nodes.client_certificates import instance_authority
 from core.terminal.kubectl.cli.allowlist import CLUSTER_FLAGS, ONE_CLUSTER, USER_FLAGS
-from core.terminal.kubectl.cli.arguments import Command
+from core.terminal.kubectl.cli.arguments import Command, suggesting_dashes
 from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.kubeconfig import SERVER, Kubeconfig, load_kubeconfig
@@ -44,12 +44,14 @@ async def with_context(files: Files, command: Command, flag: str) -> Command:
     `flag` is the name of the flag that selects a context.
     """
     process = files.process
+    may_lack_dashes = "server" in command.flags and not command.rest
     command, found = await select(files, await load_kubeconfig(files, command.value("kubeconfig")), command, flag)
     if found.server == SERVER.format(cluster=process.cluster.name):
         token = OWN_TOKEN if found.user == user_of(process.login).name else ""
         found = found._replace(is_insecure=True, token=found.token or token)
     else:
-        _check_server(process.cluster, found.server)
+        with suggesting_dashes(command.verb, applies=may_lack_dashes):
+            _check_server(process.cluster, found.server)
     if not found.token and not found.certificate:
         raise Refused(tr(NO_CREDENTIALS, user=found.user))
     return command if found.is_own and found.trusts(instance_authority()) else replace(command, credentials=found)
