@@ -17,6 +17,8 @@ from tests.support.teaching.labs.custom_lab import LESSON, write_lab
 
 def test_labs_are_numbered_through_the_parts_and_added_ones_come_last():
     parts = lab_parts([*lab_catalog().labs, "mine"])
+    assert list(parts[0].labs.items())[:3] == [("basics-pods", 1), ("basics-namespaces", 35), ("basics-deployments", 2)]
+    parts[3].labs["basics-namespaces"] = parts[0].labs.pop("basics-namespaces")
     assert [tuple(part.labs) for part in parts] == [*PARTS.values(), ("mine",)]
     assert [min(part.labs.values()) for part in parts[:4]] == [1, 7, 19, 27]
     assert parts[-1].labs == {"mine": len(lab_catalog().labs) + 1}

@@ -44,7 +44,7 @@ def test_next_lab(runs: list[tuple[int, bool]], finished: int, following: int | 
 
 @pytest.mark.django_db(transaction=True)
 def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client, settings) -> None:
-    first, second, *_ = lab_catalog().labs.values()
+    first, *_ = lab_catalog().labs.values()
     home = compact(client.get("/").content)
     assert f"0 of {len(topics())} topics completed" in home
     assert f"<h3>{first.title}</h3>" in home
@@ -63,7 +63,7 @@ def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client,
 
     LabRun.objects.update(steps=run_of(first, is_finished=True, moved=0).steps)
     assert "<h3>Finding and inspecting objects</h3>" in client.get("/").text
-    assert f'id="lab-{second.name}" aria-current="step"' in compact(client.get("/labs/").content)
+    assert 'id="lab-basics-namespaces" aria-current="step"' in compact(client.get("/labs/").content)
 
     settings.IS_SHARED = True
     client.force_login(User.objects.create_user("ada"))

@@ -67,6 +67,8 @@ PARTS = {
     "administration": ADMINISTRATION,
 }
 ORDER = tuple(lab for labs in PARTS.values() for lab in labs)
+LISTED_AFTER = {"basics-namespaces": "basics-pods"}
+"""Labs that the catalog page lists after another lab. They keep their numbers, because lessons refer to those."""
 
 HEADINGS = {
     "basics": (marked("Kubernetes basics"), marked("Run an application with kubectl. You need to know only Docker.")),
@@ -96,6 +98,8 @@ class Part(NamedTuple):
 def lab_parts(labs: Iterable[str]) -> list[Part]:
     """Number the lab names of the catalog and group them. A part without labs is left out."""
     parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
-    for number, lab in enumerate(labs, 1):
-        parts[next((name for name, names in PARTS.items() if lab in names), "added")].labs[lab] = number
+    numbers = {lab: number for number, lab in enumerate(labs, 1)}
+    for lab in sorted(numbers, key=lambda lab: numbers.get(LISTED_AFTER.get(lab, lab), 0)):
+        part = next((name for name, names in PARTS.items() if LISTED_AFTER.get(lab, lab) in names), "added")
+        parts[part].labs[lab] = numbers[lab]
     return [part for part in parts.values() if part.labs]
