@@ -174,6 +174,7 @@ def test_supplied_task_earns_points_only_after_a_return(start):
     assert not any(text in column for text in ("Skip", "The exact command", "Nothing is scheduled", "keeps running"))
     supply()
     assert all(text in learner.column() for text in ("The exact command", "Nothing is scheduled", "Do it myself"))
+    assert "The exact command" in learner.column().partition("Hint for this step:")[2]
     assert "Go back and pass" not in learner.do("on")
     learner.fault("resume", "scheduler")
     learner.column()
