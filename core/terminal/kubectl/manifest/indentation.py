@@ -9,6 +9,7 @@ from typing import NamedTuple
 from core.lib.apimachinery.yamlstream import EMPTY, pieces
 from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.language import marked, tr, trn
+from core.terminal.kubectl.manifest.advice import with_advice
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.documents import LineError
 
@@ -43,7 +44,8 @@ class Move(NamedTuple):
 
 
 def explained(text: str, faults: Sequence[LineError], registry: Registry = BUILT_IN) -> tuple[LineError, ...]:
-    """Replace the errors of the first invalid document with advice, if its indentation causes them."""
+    """Add advice to the errors. If indentation causes those of the first invalid document, advice replaces them."""
+    faults = [with_advice(text, fault) for fault in faults[:CHECKS_MAX]] + list(faults[CHECKS_MAX:])
     for before, piece in pieces(text) if faults and len(text) <= TEXT_MAX else ():
         end = before + piece.count("\n") + 1
         if before < faults[0].line <= end and (advice := _advice(piece, before, registry)):

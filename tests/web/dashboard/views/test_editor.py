@@ -78,3 +78,10 @@ def test_panels_of_the_editor_and_the_terminal_open(client: Client) -> None:
     assert "export KUBECONFIG=" in client.get("/clusters/lab/inspect/terminal/").content.decode()
     assert "is not a valid object reference" in client.get("/clusters/lab/inspect/edit/nonsense").content.decode()
     assert "Delete default?" in client.get("/clusters/lab/inspect/delete/namespaces/default").content.decode()
+
+
+def test_a_change_to_an_immutable_field_says_to_delete_the_object(client: Client) -> None:
+    World("lab", workers=0)
+    for text in (TEXT, TEXT.replace("app: hello", "app: other")):
+        page = client.post("/clusters/lab/do/apply", {"text": text, "verb": "apply"}, headers=HTMX).text
+    assert "immutable. To make this change, you must delete the object first" in page
