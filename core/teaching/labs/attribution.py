@@ -14,7 +14,7 @@ from django.db.models import Q, QuerySet
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.hidden_components import is_told
-from core.analysis.readmodel.history import name_of
+from core.analysis.readmodel.history import name_of, path_of
 from core.journal.actors import TEACHER
 from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, ShellUsed
 from core.journal.reading import Entry, of_kinds
@@ -170,6 +170,12 @@ def changed_by_student(cluster: Cluster, revision: int) -> list[tuple[str, str, 
 def _student_keys(cluster_id: int, after: int) -> QuerySet[Revision, tuple[str, str]]:
     writes = _student_writes(cluster_id).filter(revision__gt=after)
     return writes.order_by("-revision").values_list("resource", "key")[:BATCH]
+
+
+def last_student_write(cluster: Cluster, after: int, address: tuple[str, str, str]) -> int:
+    """Return the revision of the student's last write to an object since the revision `after`, or 0."""
+    writes = _student_writes(cluster.pk).filter(revision__gt=after, key__endswith=f"/{path_of(*address)}")
+    return writes.order_by("-revision").values_list("revision", flat=True).first() or 0
 
 
 def has_client_write(cluster: Cluster, revision: int) -> bool:

@@ -1,5 +1,6 @@
 """Tests the `run` and `request` goals of labs and drills, in a copy of the cluster."""
 
+import re
 import shlex
 
 from core.lib.kube.objects import Obj, is_true
@@ -15,6 +16,11 @@ GET = (
     'get() {{ if command -v curl >/dev/null; then curl -fsSk -m 5 "$1"; else wget -qO- -T 5 "$1"; fi; }}; '
     "for i in {times}; do get {url} || exit; echo {separator}; done"
 )
+
+
+def page_text(output: str) -> str:
+    """Remove the tags, the title and the styles from output that has an HTML page."""
+    return re.sub(r"(?i)<(title|style)>[^<]*|<[^<>]*>", " ", output) if "<html" in output.lower() else output
 
 
 class CommandTester:

@@ -5,8 +5,10 @@ import json
 import pytest
 
 from core.lib.language import retold, speaking
+from core.teaching.labs.command_tester import page_text
+from core.teaching.labs.model.step import Finding, StepStatus
 from core.teaching.labs.pages import step_state
-from core.teaching.labs.pages.feedback import without_answers
+from core.teaching.labs.pages.feedback import with_reasons, without_answers
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -30,6 +32,25 @@ ENDPOINT = (
 ENV = "x.spec.containers[0].envFrom.size() > 0 || x.spec.containers[0].env.exists(e, e.name == 'MODE' && true)"
 FIRST = "objects.pods.filter(p, p.metadata.name == 'web')[0]"
 CASES = {
+    "immutable": (named("pods", IMAGE), [POD], "create it again. Delete it with: kubectl delete pod web"),
+    "computed": (named("deployments", "[x.spec.replicas * 300].all(n, n < 9)"), [DEPLOY], "It depends on replicas"),
+    "last change": (
+        named("ingresses", "x.status.loadBalancer.ingress.size() > 0"),
+        [
+            "kubectl create ingress web --class=a --rule=/=web:80",
+            """kubectl patch ingress web -p '{"spec":{"ingressClassName":"b"}}'""",
+        ],
+        "You last set “ingressClassName: b” in the Ingress web",
+    ),
+    "old Job": (
+        "objects.jobs.exists(j, j.metadata.name.startsWith('web-') && j.spec.backoffLimit == 1)",
+        [
+            "kubectl create cronjob web --image=nginx:1.27 --schedule=@yearly",
+            "kubectl create job web-1 --from=cronjob/web",
+            """kubectl patch cronjob web -p '{"spec":{"jobTemplate":{"spec":{"backoffLimit":1}}}}'""",
+        ],
+        "web-1 is older than your change",
+    ),
     "namespace": (named("deployments"), [f"{DEPLOY} -n kube-public"], "kube-public, but this goal needs it in default"),
     "any name": ("objects.deployments.size() > 0", [f"{DEPLOY} -n kube-public"], "is in the namespace kube-public"),
     "old Pod": (
@@ -44,17 +65,17 @@ CASES = {
         ["kubectl cordon worker-1", DEPLOY],
         "status Pending",
     ),
-    "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, which does not meet"),
-    "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "a value in data.a that does not"),
+    "pattern": (named("configmaps", "x.data.a.matches('^b')"), [f"{MAP}a=c"], "“c”, and this goal is still open"),
+    "secret pattern": (named("secrets", "x.data.a.matches('^b')"), [f"{SECRET}a=c"], "It depends on data.a"),
     "unscheduled": (named("pods", "has(x.spec.nodeName)"), ["kubectl cordon worker-1", POD], "status Pending"),
     "name": (OWNED, [DEPLOY.replace("web", "wbe")], "The Deployment web does not exist, but wbe does"),
-    "other name": (named("pods", name="store"), [POD], "The Pod store does not exist."),
+    "other name": (named("pods", name="store"), [POD], "The Pod store does not exist, but web does"),
     "kind": (named("deployments"), [POD], "is a Pod, but this goal needs a Deployment"),
     "deleted": (CONNECT, [SERVICE, DELETE], "The Service web was deleted"),
     "image": (OWNED, [DEPLOY], "Deployment web has image set to “nginx:1.27”, but this goal needs “nginx:1.28”"),
     "key": (named("configmaps", "has(x.data.GREETING)"), [f"{MAP}GRETING=a"], "“GREETING” in data. It has “GRETING”"),
     "secret key": (named("secrets", "'PIN' in x.data"), [f"{SECRET}pin=a"], "It has “pin”"),
-    "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "a value in data.a that does not"),
+    "secret value": (named("secrets", "x.data.a == 'Yg=='"), [f"{SECRET}a=a"], "It depends on data.a"),
     "secret copy": (named("secrets", "x.metadata == {}"), [f"{SECRET}a=a --save-config"], "annotations=…"),
     "label": (ENDPOINT, [SERVICE, f"{POD} -l app=wb"], "“app=web”, but the Pod web has the labels “app=wb”"),
     "entry": (named("pods", f"({ENV})"), [f"{POD} --env=MOD=a"], "env.name set to “MODE”. It has “MOD”"),
@@ -106,10 +127,10 @@ def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
         )
 
 
-def test_puzzle_reports_only_what_the_student_deleted(tmp_path):
+def test_puzzle_reports_only_what_the_student_did(tmp_path):
     step = task(named("services", "x.spec.selector.app == 'webs'"), hide_cause=True)
     with played(write_steps(tmp_path, step)) as player:
-        assert shown(player, SERVICE) == "open"
+        assert shown(player, SERVICE) == "open | You created or changed the Service web. This goal is still open."
         assert "was deleted" in shown(player, DELETE)
 
 
@@ -210,6 +231,29 @@ def test_terminating_claim_names_the_pod_that_uses_it(tmp_path, goal):
     with played(write_steps(tmp_path, task(goal, "false"))) as player:
         shown(player, f"echo '{json.dumps(claim)}' | kubectl apply -f -", f"{POD} --overrides='{json.dumps(pod)}'")
         assert "as long as the Pod web uses it" in shown(player, "run 2s", "kubectl delete pvc web --wait=false")
+
+
+@pytest.mark.parametrize("goal", [named("secrets", "has(x.data.b)"), {"run": "false"}])
+def test_last_change_in_a_puzzle_hides_the_value_of_a_secret(tmp_path, goal):
+    with played(write_steps(tmp_path, task(goal, hide_cause=True))) as player:
+        shown(player, f"{SECRET}a=a", """kubectl patch secret web -p '{"data":{"a":"Yg=="}}'""")
+        (finding,) = with_reasons(player.session, 0, [Finding("Do it.", StepStatus.OPEN)])
+        assert "You last set “data.a" in finding.reason
+        assert "Yg==" not in finding.reason
+        assert not finding.is_public
+
+
+def test_only_the_student_sees_how_a_file_begins(tmp_path):
+    with played(write_steps(tmp_path, task({"file": "log", "contains": "error"}))) as player:
+        assert "is empty" in shown(player, f"{MAP}a=1", "touch log")
+        assert "begins with: hello" in shown(player, "echo hello > log")
+        player.session.is_read_only = True
+        assert "hello" not in shown(player)
+
+
+def test_check_reports_the_text_of_a_page():
+    assert page_text("<html><title>503</title><h1>503 Unavailable</h1></html>").strip() == "503 Unavailable"
+    assert page_text("web <none>") == "web <none>"
 
 
 def test_wrong_reading_is_not_called_an_event(tmp_path):

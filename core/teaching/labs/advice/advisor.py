@@ -11,19 +11,29 @@ from core.lib.kube.pods import is_ready
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
-from core.linux.kernel.encoding import from_text
+from core.linux.kernel.encoding import from_text, to_text
+from core.linux.kernel.inodes import FILE
 from core.models import LabRun
 from core.teaching.labs.advice import differences
+from core.teaching.labs.advice.changes import last_change, outdated, with_remedy
 from core.teaching.labs.advice.components import stopped_component
-from core.teaching.labs.advice.near_misses import Advice, deletion, find, is_stated, mistaken_object, similar_file
-from core.teaching.labs.advice.targets import Target, subject_targets, targets_of
+from core.teaching.labs.advice.near_misses import (
+    OTHER_NAME,
+    Advice,
+    deletion,
+    find,
+    is_stated,
+    mistaken_object,
+    similar_file,
+)
+from core.teaching.labs.advice.targets import Target, depends_on, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student
 from core.teaching.labs.cel_context import CelContext
-from core.teaching.labs.clauses import OLD_FILE, FileGoal, Must
+from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must
 from core.teaching.labs.expressions import Expression, stored_name
 from core.teaching.labs.model.lab import Lab
 from core.teaching.labs.model.step import Finding, StepStatus
-from core.teaching.labs.observations import NO_OBJECT, is_about_status, observation, pending_deletion, quote, status_of
+from core.teaching.labs.observations import is_about_status, observation, pending_deletion, quote, status_of
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
@@ -35,6 +45,8 @@ NO_FILE = noted("The file {verbatim} does not exist.")
 OTHER_FILE = noted("The file {name} does not exist, but {verbatim} does. Check the name and the directory.")
 NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 OTHER_TEXT = noted("The file {name} exists, but lacks the text that this goal needs.")
+EMPTY_FILE = noted("The file {name} is empty. Check what your command prints without the redirection.")
+FILE_START = noted("{reason} The file begins with: {verbatim}")
 OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
@@ -84,22 +96,30 @@ class Advisor:
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
         for index, (goal, finding) in enumerate(goals):
-            if (
-                finding.standing == StepStatus.PASSED
-                or finding.reason == OLD_FILE
-                or not isinstance(goal, Must | FileGoal)
-            ):
+            if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE or finding.output:
                 continue
-            advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, all(met))
-            if advice and self.hides_goals and not advice.is_stated_in(goal.say):
-                if self.is_puzzle:
-                    continue
-                advice = self._observation(goal.that) if isinstance(goal, Must) else advice
-            advice = advice and advice.limited_to(self.lesson)
+            advice = self._cause(goal, all(met)) if isinstance(goal, Must | FileGoal) else None
+            if not advice and finding.standing == StepStatus.OPEN and isinstance(goal, Must | CheckedGoal):
+                advice = self._last_change(goal)
             if advice and all(advice.text != each.reason for each in result):
                 result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
         return result if all(met) else result + self._references()
+
+    def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:
+        advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, is_last)
+        if advice and self.hides_goals and not advice.is_stated_in(goal.say):
+            if self.is_puzzle:
+                return None
+            advice = self._observation(goal.that) if isinstance(goal, Must) else advice
+        return advice and advice.limited_to(self.lesson)
+
+    def _last_change(self, goal: Must | CheckedGoal) -> Advice | None:
+        for address in (each for each in self.changed if each[0] in self.context.view.registry.by_name):
+            if isinstance(goal, CheckedGoal) or depends_on(goal.that, self.context.namespace, address):
+                text = goal.that.text if isinstance(goal, Must) else ""
+                return last_change(self.context, address, text, is_visitor=self.is_visitor)
+        return None
 
     def _observation(self, goal: Expression) -> Advice | None:
         """Describe the object without the value that the goal expects."""
@@ -166,8 +186,12 @@ class Advisor:
         earlier = [each for each in earlier if each.names((resource, target.namespace, target.name))]
         if (not earlier[-1].is_to_delete) if earlier else revision:
             return Advice(FROM_EARLIER.format(**words), (target.name,))
-        has_tried = any(each[0] == resource and self.context.view.objects.get(*each) for each in strays)
-        return Advice(NO_OBJECT.format(**words), tuple(words.values()), False, target.name) if has_tried else None
+        other = next((each[2] for each in strays if each[0] == resource and self.context.view.objects.get(*each)), "")
+        return (
+            Advice(OTHER_NAME.format(found=other, **words), tuple(words.values()), False, target.name)
+            if other
+            else None
+        )
 
     def _is_changed(self, obj: Obj) -> bool:
         """Whether the student has written the object, or the workload that it is named after."""
@@ -204,6 +228,14 @@ class Advisor:
             obj, status = owner, owner.get("status", {})  # the student edits its template, not the Pod
             if status.get("observedGeneration") != owner["metadata"]["generation"] or not status.get("updatedReplicas"):
                 found = found._replace(path=("status",))
+        for address in self.changed if found.path[:1] == ("spec",) else ():
+            is_owner = address[0] in WORKLOADS and address[1:] == (
+                key_of(obj).namespace,
+                (controller_of(obj) or {}).get("name"),
+            )
+            owner = self.context.view.objects.get(*address) if is_owner else None
+            if owner and (advice := outdated(obj, owner, found.path)):
+                return advice
         awaits_restart = obj["kind"] == "Pod" and not {"restartCount", "lastState"}.isdisjoint(found.path)
         if awaits_restart and is_ready(obj) and not summary(obj).restarts:
             return Advice(NO_RESTART.format(name=key_of(obj).name), (), False)
@@ -243,6 +275,8 @@ class Advisor:
         field, name = ".".join([*parents, *found.path[-1:]]), key_of(obj).name if obj else ""
         words = {"kind": kind, "name": name, "target": field, "found": found.found, "verbatim": found.expected}
         text, fallback = sentence.format(**words), differences.WITHOUT_EXPECTED.get(sentence, sentence).format(**words)
+        if not self.hides_goals:
+            text, fallback = (with_remedy(each, obj, found.path) for each in (text, fallback))
         key = "" if sentence in (differences.NO_KEY, differences.SUBJECT) else "".join(found.path[-1:]) or name
         reveals = tuple(filter(None, (key, found.expected.strip("…"))))
         return Advice(text, reveals, bool(obj) and not controller_of(obj), found.expected, fallback)
@@ -254,6 +288,9 @@ class Advisor:
         if from_text(goal.path) in files and goal.contains:
             sentence = NO_TEXT if is_stated(goal.contains, self.lesson) else OTHER_TEXT
             text = sentence.format(name=name, verbatim=goal.contains)
+            if not self.is_visitor and (file := files[from_text(goal.path)]).kind == FILE:
+                start = differences.as_text(to_text(file.data.strip()[:80]))
+                text = FILE_START.format(reason=text, verbatim=start) if start else EMPTY_FILE.format(name=name)
             return Advice(text, (goal.path[1:],)) if from_text(goal.path) in recent else None
         if other := similar_file(recent, goal.path):
             return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))

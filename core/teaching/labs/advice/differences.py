@@ -21,8 +21,8 @@ from core.teaching.labs.mismatch import excerpt
 Path = tuple[str, ...]
 
 VALUE = noted("The {kind} {name} has {target} set to “{found}”, but this goal needs “{verbatim}”.")
-OTHER_VALUE = noted("The {kind} {name} has a value in {target} that does not meet this goal.")
-UNMET = noted("The {kind} {name} has {target} set to “{found}”, which does not meet this goal.")
+OTHER_VALUE = noted("This goal is still open. It depends on {target} in the {kind} {name}.")
+UNMET = noted("The {kind} {name} has {target} set to “{found}”, and this goal is still open.")
 NO_FIELD = noted("The {kind} {name} does not set {target}.")
 NO_KEY = noted("The {kind} {name} has no key “{verbatim}” in {target}. It has “{found}”.")
 NO_ENTRY = noted("The {kind} {name} has no entry with {target} set to “{verbatim}”. It has “{found}”.")
@@ -154,6 +154,8 @@ class Search:
         searches = [self._with(macro.names[0], each, self._path(items)) for each in entries]
         found = [each.compare(condition) for each in searches if not each.holds(condition)]
         best = max(found, key=lambda each: each.rank, default=Difference())
+        if _is_computed(items) and best.sentence in (VALUE, UNMET):
+            return Difference(OTHER_VALUE, best.path)
         first = searches[0]._path(operands(condition)[0])
         if macro.value == "exists" and best.sentence == VALUE and best.path == first:  # it may be another entry
             values = sorted({each.found for each in found if each.sentence == VALUE})
@@ -187,7 +189,8 @@ class Search:
             return _without_key(path, found, str(expected))
         if absent := self._absent(actual):
             return absent._replace(expected=as_text(expected)) if absent.is_status else absent
-        is_plain = actual.kind is not Kind.CALL or actual.value in ("_[_]", ".orValue", "quantity")
+        is_plain = actual.kind is not Kind.CALL or actual.value in ("_[_]", ".orValue", "quantity", "string", "int")
+        is_plain = is_plain and not _is_computed(actual)
         if expected is None or not is_plain or node.value in ("_!=_", ".matches"):
             return Difference(UNMET, path, as_text(found)) if is_plain and found else Difference(OTHER_VALUE, path)
         if pattern == EXPECTED["@in"] and isinstance(expected, list):
@@ -214,6 +217,10 @@ def _indexed_object(node: Node) -> Node | None:
         case Node(Kind.CALL, _, "_[_]", (Node(Kind.MACRO, _, "filter", (items, _)), _)) if resource_of(items):
             return node
     return _indexed_object(node.children[0]) if node.children else None
+
+
+def _is_computed(node: Node) -> bool:
+    return any(each.kind is Kind.CALL and each.value in ("_+_", "_-_", "_*_", "_/_") for each in node.walk())
 
 
 def _key(node: Node) -> str:

@@ -9,7 +9,7 @@ from core.analysis.references.model import Address
 from core.lib.apimachinery.cel.tree import Kind, Node
 from core.lib.kube.resources import WORKLOADS
 from core.teaching.labs.expression_text import source_text
-from core.teaching.labs.expressions import RESOURCES, Expression
+from core.teaching.labs.expressions import RESOURCES, Expression, stored_name
 from core.web.dashboard.application.objects import path_patterns
 
 SERVICE_LABEL = '.labels["kubernetes.io/service-name"]'
@@ -42,6 +42,15 @@ def targets_of(expression: Expression, namespace: str = "") -> tuple[Target, ...
     """Return the objects that an expression looks up by name, connects to or measures."""
     ends = [Target(f"{word or 'service'}s", home, name) for word, home, name in ENDPOINT.findall(expression.text)]
     return *_targets(expression.program.tree, namespace if expression.takes_namespace else "", False), *ends
+
+
+def depends_on(expression: Expression, namespace: str, address: Address) -> bool:
+    """Return whether a change to an object can affect an expression, directly or through a controller."""
+    if named := [each for each in targets_of(expression, namespace) if each.resource == address[0]]:
+        return any(each.names(address) for each in named)
+    resources = {*map(stored_name, expression.resources), *re.findall(r"resource == .([\w.]+)", expression.text)}
+    is_owner = address[0] in WORKLOADS and not resources.isdisjoint(("pods", "jobs.batch", "replicasets.apps"))
+    return address[0] in resources or is_owner or bool(re.search(r"connect\(|traffic|endpointslices", expression.text))
 
 
 def subject_targets(subjects: Iterable[str], namespace: str) -> Iterator[Target]:

@@ -17,7 +17,7 @@ from core.simulator.jobs.protocol import JobCanceled, JobStalled
 from core.simulator.jobs.requesters import requester_of
 from core.teaching.labs.answer_types import BadAnswer
 from core.teaching.labs.clauses import CheckedGoal
-from core.teaching.labs.command_tester import CLIENT, CLIENT_NAMESPACE, CommandTester
+from core.teaching.labs.command_tester import CLIENT, CLIENT_NAMESPACE, CommandTester, page_text
 from core.teaching.labs.expressions import BadExpression
 from core.teaching.labs.home_files import checked_files
 from core.teaching.labs.mismatch import excerpt
@@ -133,5 +133,5 @@ def _problem(tester: CommandTester, goal: CheckedGoal) -> str:
         return ""
     if limit := tester.cluster.workstation().limit:
         return STOPPED.format(verbatim=limit)
-    output = excerpt(tester.values.hide(wrong.output))
+    output = excerpt(page_text(tester.values.hide(wrong.output)))
     return OUTPUT.format(verbatim=output) if output else NO_OUTPUT
