@@ -162,6 +162,12 @@ def announce_continuation(cluster: Cluster, how: Continued) -> None:
     _announce(_record_continuation(cluster, how))
 
 
+def record_at(cluster: Cluster, how: Continued, time: float) -> None:
+    """Journal a continuation of a cluster that runs in virtual time, which no other process has cached."""
+    with Group(cluster.pk, lambda _: time).transaction() as transaction:
+        transaction.record(how)
+
+
 def _record_continuation(cluster: Cluster, how: Continued) -> Transaction:
     with Group(cluster.pk, WallClock().now).transaction() as transaction:
         transaction.record(how)

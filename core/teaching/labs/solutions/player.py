@@ -6,8 +6,8 @@ from functools import partial
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
-from core.kubernetes.etcd import Group
 from core.models import Cluster, LabRun
+from core.simulator.engine.history import forks
 from core.teaching.labs.cel_context import mark
 from core.teaching.labs.model.lab import Lab, find_step
 from core.teaching.labs.model.setups import Setup
@@ -63,8 +63,7 @@ def play_setup(cluster: VirtualCluster, setup: Setup, *, is_first: bool) -> None
     base = 0 if is_first or setup.is_hidden else cluster.look().cluster.revision
     cluster.play(setup.script)
     cluster.run(SETTLE)
-    with Group(cluster.cluster.pk, lambda _: cluster.now()).transaction() as transaction:
-        transaction.record(Continued("setup", cluster.cluster.name, base=base))
+    forks.record_at(cluster.cluster, Continued("setup", cluster.cluster.name, base=base), cluster.now())
 
 
 def create_cluster(lab: Lab, name: str = "", seed: int = SEED) -> VirtualCluster:
