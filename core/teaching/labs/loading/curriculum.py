@@ -99,7 +99,8 @@ def lab_parts(labs: Iterable[str]) -> list[Part]:
     """Number the lab names of the catalog and group them. A part without labs is left out."""
     parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
     numbers = {lab: number for number, lab in enumerate(labs, 1)}
-    for lab in sorted(numbers, key=lambda lab: numbers.get(LISTED_AFTER.get(lab, lab), 0)):
+    positions = {lab: numbers.get(LISTED_AFTER.get(lab, lab), 0) for lab in numbers}
+    for lab in sorted(numbers, key=lambda lab: positions[lab]):
         part = next((name for name, names in PARTS.items() if LISTED_AFTER.get(lab, lab) in names), "added")
         parts[part].labs[lab] = numbers[lab]
     return [part for part in parts.values() if part.labs]
