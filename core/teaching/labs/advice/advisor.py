@@ -27,7 +27,7 @@ from core.teaching.labs.advice.near_misses import (
     similar_file,
 )
 from core.teaching.labs.advice.targets import Target, depends_on, subject_targets, targets_of
-from core.teaching.labs.attribution import changed_by_student
+from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
 from core.teaching.labs.clauses import OLD_FILE, CheckedGoal, FileGoal, Must
 from core.teaching.labs.expressions import Expression, stored_name
@@ -112,6 +112,8 @@ class Advisor:
             if self.is_puzzle:
                 return None
             advice = self._observation(goal.that) if isinstance(goal, Must) else advice
+        elif not advice and self.hides_goals and not self.is_puzzle and isinstance(goal, Must):
+            advice = self._observation(goal.that)
         return advice and advice.limited_to(self.lesson)
 
     def _last_change(self, goal: Must | CheckedGoal) -> Advice | None:
@@ -123,7 +125,9 @@ class Advisor:
 
     def _observation(self, goal: Expression) -> Advice | None:
         """Describe the object without the value that the goal expects."""
-        found = self.context.explain(goal) if self.changed and "traffic" not in goal.names else None
+        since = self.context.since
+        has_begun = self.changed or has_acted(self.context.view.cluster, since.revision, since.seq)
+        found = self.context.explain(goal) if has_begun and "traffic" not in goal.names else None
         text = observation(found, self.context.list_objects) if found and not found.is_absent else ""
         return Advice(text, () if is_about_status(text) else (text,)) if text else None
 
