@@ -88,10 +88,11 @@ def test_every_command_of_a_lesson_is_built_in(folder: Path) -> None:
     with closing(words.Desk(folder)) as desk:
         words.begin(desk, [], "")
         for step in desk.lab.steps:
-            if "kind: CustomResourceDefinition" in getattr(step, "manifest", ""):  # later commands name its resource
+            if "metadata:" in getattr(step, "manifest", ""):  # later commands name its objects
                 desk.player.editor.apply(step.manifest)
                 desk.on.run(5)
-            for command in typed(step):
+            for command in (each for line in typed(step) for each in invocations(line)):
                 printed = kubectl(desk.on, command)
                 assert not FAILURE.search(printed), f"kubectl {command}\n{printed}"
                 desk.on.run(5)
+            desk.at.go_on()  # runs the next set-up

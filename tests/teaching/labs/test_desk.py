@@ -86,9 +86,9 @@ def test_hints_come_one_after_the_other(client: Client, desk: str) -> None:
     column(client, desk, "on")
     column(client, desk, "on")
     first, second = column(client, desk, "hint"), column(client, desk, "hint")
-    assert "The leader is the filled circle" in first
-    assert "After you kill the leader" not in first
-    assert "After you kill the leader" in second
+    assert "Which member sends them?" in first
+    assert "The filled circle is the leader" not in first
+    assert "The filled circle is the leader" in second
 
 
 def test_step_can_be_started_over_with_the_cluster_as_it_was(desk: str) -> None:

@@ -37,7 +37,8 @@ class Student:
 
     def type_block(self, number):
         """Runs one of the step's code blocks."""
-        return words.typed(self.desk, [CODE_BLOCK.findall(self.desk.at.step.text)[number].removeprefix("kubectl ")], "")
+        blocks = CODE_BLOCK.findall("\n".join([self.desk.at.step.text, *self.desk.at.step.hints]))
+        return words.typed(self.desk, [blocks[number].removeprefix("kubectl ")], "")
 
 
 def test_the_terminal_reports_a_dead_api_server_as_the_lesson_quotes_it():
