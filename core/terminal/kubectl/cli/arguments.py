@@ -193,7 +193,7 @@ def suggesting_dashes(verb: str, *, applies: bool) -> Iterator[None]:
         yield
     except Refused as error:
         if applies and verb in ("exec", "run", "debug") and not isinstance(error, FlagRefused):
-            raise Refused(f"{error}\n{tr(AFTER_DASHES)}") from None
+            raise Refused(f"{tr(AFTER_DASHES)}\n{error}") from None
         raise
 
 

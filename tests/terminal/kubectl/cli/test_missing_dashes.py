@@ -24,3 +24,4 @@ def test_only_the_terminals_own_refusal_says_where_the_command_goes() -> None:
     for line, has_advice in HAS_ADVICE.items():
         result = run_kubectl(world, line.split())
         assert (result.status, AFTER_DASHES in result.stderr) == (1, has_advice), (line, result.stderr)
+        assert AFTER_DASHES not in result.stderr.partition("\n")[2], "the advice comes first"
