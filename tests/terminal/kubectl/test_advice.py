@@ -30,3 +30,11 @@ def test_advice_follows_the_message_of_the_parser(lines: str, sentence: str) -> 
     text = f"apiVersion: v1\nkind: Pod\n{lines}"
     (fault,) = check(text)
     assert explained(text, [fault]) == ((fault.line, f"{fault.message}. {sentence}"),)
+
+
+def test_wrong_api_version_is_reported_on_its_line() -> None:
+    text = "apiVersion: v1\nkind: Pot\n---\napiVersion: v1\nkind: NetworkPolicy"
+    kind, version = explained(text, check(text))
+    assert kind == check(text)[0]
+    assert version.line == 4
+    assert version.message.endswith("set apiVersion to networking.k8s.io/v1.")

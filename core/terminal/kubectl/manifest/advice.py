@@ -3,8 +3,9 @@
 import re
 
 from core.lib.apimachinery.yamlstream import EMPTY
+from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.language import marked, tr
-from core.terminal.kubectl.manifest.documents import LineError
+from core.terminal.kubectl.manifest.documents import UNKNOWN_KIND, LineError, parse
 
 QUOTE = marked('Put quotes around a value that starts with a symbol such as *, &, @ or a brace, or that contains ": ".')
 COLON = marked('Check that each key on this line and the one above ends with a colon and a space, as in "name: web".')
@@ -15,7 +16,9 @@ CLOSE_BRACKET = marked(
 )
 INDENT = marked("Check the indentation here and above: use spaces, and start an object's fields in the same column.")
 RECREATE = marked("To make this change, you must delete the object first and then create it again.")
+API_VERSION = marked("For the kind {kind}, set apiVersion to {version}.")
 
+NO_MATCHES = re.compile(UNKNOWN_KIND.format(kind=r"(\w+)", version=".*"))
 COLUMNS_MAX = 200
 STRUCTURE = r"^(mapping \w+ are not allowed|block sequence entries|(did|could) not find expected|found a tab)"
 ADVICE = (
@@ -46,8 +49,13 @@ ADVICE = (
 )
 
 
-def with_advice(text: str, fault: LineError) -> LineError:
+def with_advice(text: str, fault: LineError, registry: Registry = BUILT_IN) -> LineError:
     """Append a sentence on how to correct an error in the manifest `text`, if the error is a common one."""
+    unknown = NO_MATCHES.fullmatch(fault.message)
+    if unknown and (row := next((each for each in registry.by_name.values() if each.kind == unknown[1]), None)):
+        places = (each.spot.line_of("apiVersion") for each in parse(text)[0] if each.unknown_kind == fault)
+        sentence = tr(API_VERSION, kind=row.kind, version=row.api_version)
+        return LineError(next(places, fault.line), f"{fault.message}. {sentence}")
     for message, pattern, advice in ADVICE:
         if re.search(message, fault.message):
             lines = [line[:COLUMNS_MAX] for line in text.split("\n")[: fault.line] if not EMPTY.match(line)]

@@ -45,7 +45,7 @@ class Move(NamedTuple):
 
 def explained(text: str, faults: Sequence[LineError], registry: Registry = BUILT_IN) -> tuple[LineError, ...]:
     """Add advice to the errors. If indentation causes those of the first invalid document, advice replaces them."""
-    faults = [with_advice(text, fault) for fault in faults[:CHECKS_MAX]] + list(faults[CHECKS_MAX:])
+    faults = [with_advice(text, fault, registry) for fault in faults[:CHECKS_MAX]] + list(faults[CHECKS_MAX:])
     for before, piece in pieces(text) if faults and len(text) <= TEXT_MAX else ():
         end = before + piece.count("\n") + 1
         if before < faults[0].line <= end and (advice := _advice(piece, before, registry)):
