@@ -9,6 +9,7 @@ from core.teaching.labs.command_tester import page_text
 from core.teaching.labs.model.step import Finding, StepStatus
 from core.teaching.labs.pages import step_state
 from core.teaching.labs.pages.feedback import with_reasons, without_answers
+from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -35,13 +36,14 @@ CASES = {
     "immutable": (named("pods", IMAGE), [POD], "create it again. Delete it with: kubectl delete pod web"),
     "computed": (named("deployments", "[x.spec.replicas * 300].all(n, n < 9)"), [DEPLOY], "It depends on replicas"),
     "last change": (
-        named("ingresses", "x.status.loadBalancer.ingress.size() > 0"),
+        named("services", "x.status.loadBalancer.ingress.size() > 0"),
         [
-            "kubectl create ingress web --class=a --rule=/=web:80",
-            """kubectl patch ingress web -p '{"spec":{"ingressClassName":"b"}}'""",
+            "kubectl create service externalname web --external-name=a",
+            """kubectl patch service web -p '{"spec":{"externalName":"b"}}'""",
         ],
-        "You last set “ingressClassName: b” in the Ingress web",
+        "You last set “externalName: b” in the Service web",
     ),
+    "last namespace": (CONNECT, [f"{MAP}a=1 -n kube-system"], "that change in the namespace kube-system"),
     "old Job": (
         "objects.jobs.exists(j, j.metadata.name.startsWith('web-') && j.spec.backoffLimit == 1)",
         [
@@ -130,7 +132,14 @@ def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):
 def test_puzzle_reports_only_what_the_student_did(tmp_path):
     step = task(named("services", "x.spec.selector.app == 'webs'"), hide_cause=True)
     with played(write_steps(tmp_path, step)) as player:
-        assert shown(player, SERVICE) == "open | You created or changed the Service web. This goal is still open."
+        assert (
+            shown(player, SERVICE)
+            == "open | You last set “selector.app: web” in the Service web. This goal is still open."
+        )
+        patch = """kubectl patch service web --type=merge -p '{"spec":{"ports":[{"port":90}]}}'"""
+        reason = shown(player, patch)
+        assert "null" not in reason
+        assert reason.count("ports.") == 2
         assert "was deleted" in shown(player, DELETE)
 
 
@@ -247,6 +256,7 @@ def test_only_the_student_sees_how_a_file_begins(tmp_path):
     with played(write_steps(tmp_path, task({"file": "log", "contains": "error"}))) as player:
         assert "is empty" in shown(player, f"{MAP}a=1", "touch log")
         assert "begins with: hello" in shown(player, "echo hello > log")
+        assert "similar line is: eror" in shown(player, "echo eror >> log")
         player.session.is_read_only = True
         assert "hello" not in shown(player)
 
@@ -262,3 +272,49 @@ def test_wrong_reading_is_not_called_an_event(tmp_path):
         shown(player, "open Step 2")
         player.session.answer("81")
         assert "does not match your cluster" in shown(player)
+
+
+def test_node_that_registered_again_is_reported_as_deleted(tmp_path):
+    with played(write_steps(tmp_path, task("objects.nodes.size() == 9", hide_cause=True))) as player:
+        assert "You deleted the Node" in shown(
+            player, "kubectl delete node worker-1", "run 30s", "kubectl get no worker-1"
+        )
+
+
+def apply_policy(name, client, port):
+    rule = {"from": [{"podSelector": {"matchLabels": {"app": client}}}], "ports": [{"port": port}]}
+    policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": name}}
+    return f"echo '{json.dumps(policy | {'spec': {'podSelector': {}, 'ingress': [rule]}})}' | kubectl apply -f -"
+
+
+LESSON_MISTAKES = {
+    "basics-deployments": [("create", "kubectl create deployment hello --image=hello-app:1.0", "needs “gcr.io/")],
+    "basics-services": [
+        ("expose", "kubectl expose deploy docs --name=hello --port=80 --target-port=8080", "app set to “docs”")
+    ],
+    "apps-network-policies": [
+        ("deny", apply_policy("deny-ingress", "none", 1) + " -n ops", "ops, but this goal needs it in default"),
+        ("allow", apply_policy("api-from-web", "web", 80), "ports.port: 80”"),
+        ("namespaces", apply_policy("api-from-monitor", "moniter", 5678), "“moniter”, but this goal needs “monitor”"),
+    ],
+}
+
+
+@pytest.mark.parametrize("lab", LESSON_MISTAKES)
+def test_built_in_lesson_names_the_mistake(lab):
+    with played(CATALOGUE / lab) as player:
+        for step, command, expected in LESSON_MISTAKES[lab]:
+            assert expected in shown(player, f"open {step}", command, "run 2s")
+
+
+@pytest.mark.parametrize(
+    ("commands", "expected"),
+    [
+        ([POD, SERVICE], "No Pod matches app=web"),
+        ([DEPLOY, "kubectl set serviceaccount deployment web absent"], "ServiceAccount absent does not exist"),
+    ],
+)
+def test_broken_reference_of_the_changed_object_replaces_the_last_change(tmp_path, commands, expected):
+    with played(write_steps(tmp_path, task(CONNECT))) as player:
+        _, reason = shown(player, *commands, "run 2s").split(" | ")
+        assert expected in reason

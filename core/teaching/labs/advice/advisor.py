@@ -26,6 +26,7 @@ from core.teaching.labs.advice.near_misses import (
     mistaken_object,
     similar_file,
 )
+from core.teaching.labs.advice.spelling import similar_line
 from core.teaching.labs.advice.targets import Target, depends_on, subject_targets, targets_of
 from core.teaching.labs.attribution import changed_by_student, has_acted
 from core.teaching.labs.cel_context import CelContext
@@ -37,6 +38,7 @@ from core.teaching.labs.observations import is_about_status, observation, pendin
 from core.teaching.labs.steps import ActStep, Step
 from core.teaching.labs.steps.observe import Observe
 from core.teaching.labs.variables import VARIABLES
+from core.web.dashboard.application.objects import path_of
 
 DELETED = noted("The {kind} {name} was deleted. Create it again, or select Start over.")
 FROM_EARLIER = noted("The {kind} {name} from an earlier step is missing. Create it, or use Start over to get it back.")
@@ -47,6 +49,7 @@ NO_TEXT = noted("The file {name} does not contain “{verbatim}”.")
 OTHER_TEXT = noted("The file {name} exists, but lacks the text that this goal needs.")
 EMPTY_FILE = noted("The file {name} is empty. Check what your command prints without the redirection.")
 FILE_START = noted("{reason} The file begins with: {verbatim}")
+SIMILAR_LINE = noted("{reason} The most similar line is: {verbatim}")
 OTHER_OBJECT = noted("You changed the {kind} {found}, but this goal is about {name}.")
 NO_RESTART = noted("The Pod {name} is ready, and none of its containers has restarted yet.")
 UNOBSERVABLE = phrase("This question is about an object that is not in your cluster.")
@@ -95,16 +98,18 @@ class Advisor:
             return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, is_public=not advice.reveals)]
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
         met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
+        broken: list[Finding] = []
         for index, (goal, finding) in enumerate(goals):
             if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE or finding.output:
                 continue
             advice = self._cause(goal, all(met)) if isinstance(goal, Must | FileGoal) else None
             if not advice and finding.standing == StepStatus.OPEN and isinstance(goal, Must | CheckedGoal):
-                advice = self._last_change(goal)
+                own = self._own_references(goal) if isinstance(goal, Must) else []
+                advice, broken = None if own else self._last_change(goal), broken or own
             if advice and all(advice.text != each.reason for each in result):
                 result[index] = replace(finding, reason=advice.text, is_public=advice.is_stated_in(goal.say))
                 self.has_mistake |= advice.is_mistake
-        return result if all(met) else result + self._references()
+        return result if all(met) else result + (broken or self._references())
 
     def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:
         advice = self._condition(goal.that) if isinstance(goal, Must) else self._file(goal, is_last)
@@ -116,12 +121,19 @@ class Advisor:
             advice = self._observation(goal.that)
         return advice and advice.limited_to(self.lesson)
 
-    def _last_change(self, goal: Must | CheckedGoal) -> Advice | None:
+    def _last_changed(self, goal: Must | CheckedGoal) -> Address | None:
         for address in (each for each in self.changed if each[0] in self.context.view.registry.by_name):
             if isinstance(goal, CheckedGoal) or depends_on(goal.that, self.context.namespace, address):
-                text = goal.that.text if isinstance(goal, Must) else ""
-                return last_change(self.context, address, text, is_visitor=self.is_visitor)
+                return address
         return None
+
+    def _own_references(self, goal: Must) -> list[Finding]:
+        address = self._last_changed(goal)
+        return self._references(f"object/{path_of(address)}") if address else []
+
+    def _last_change(self, goal: Must | CheckedGoal) -> Advice | None:
+        address, text = self._last_changed(goal), goal.that.text if isinstance(goal, Must) else ""
+        return last_change(self.context, address, text, is_visitor=self.is_visitor) if address else None
 
     def _observation(self, goal: Expression) -> Advice | None:
         """Describe the object without the value that the goal expects."""
@@ -131,10 +143,10 @@ class Advisor:
         text = observation(found, self.context.list_objects) if found and not found.is_absent else ""
         return Advice(text, () if is_about_status(text) else (text,)) if text else None
 
-    def _references(self) -> list[Finding]:
+    def _references(self, subject: str = "") -> list[Finding]:
         if self.is_puzzle or self.has_mistake or not self.changed or not isinstance(self.step, ActStep):
             return []
-        if (reference := self.step.broken_reference(self.context)) is None:
+        if (reference := self.step.broken_reference(self.context, subject)) is None:
             return []
         fields = filter(None, (reference.source, reference.missing, *reference.found))
         self.context.inputs.resources.update({"pods", *(each.resource for each in fields)})
@@ -294,7 +306,10 @@ class Advisor:
             text = sentence.format(name=name, verbatim=goal.contains)
             if not self.is_visitor and (file := files[from_text(goal.path)]).kind == FILE:
                 start = differences.as_text(to_text(file.data.strip()[:80]))
-                text = FILE_START.format(reason=text, verbatim=start) if start else EMPTY_FILE.format(name=name)
+                if line := similar_line(to_text(file.data), goal.contains):
+                    text = SIMILAR_LINE.format(reason=text, verbatim=differences.as_text(line))
+                else:
+                    text = FILE_START.format(reason=text, verbatim=start) if start else EMPTY_FILE.format(name=name)
             return Advice(text, (goal.path[1:],)) if from_text(goal.path) in recent else None
         if other := similar_file(recent, goal.path):
             return Advice(OTHER_FILE.format(name=name, verbatim=quote(f"~{other}")), (goal.path[1:],))

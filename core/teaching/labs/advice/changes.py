@@ -10,11 +10,14 @@ from core.teaching.labs.advice.near_misses import Advice
 from core.teaching.labs.attribution import last_student_write
 from core.teaching.labs.cel_context import CelContext
 from core.terminal.kubectl.field_diff import differences
-from core.web.dashboard.history.diffs import diffs_of
+from core.web.dashboard.history.diffs import Diff, diff_of, diffs_of
 
+FIELDS_MAX = 2
+INDEX = re.compile(r"\[\d+\]")
 LAST_SET = noted("You last set “{verbatim}” in the {kind} {name}. This goal is still open.")
 LAST_WRITE = noted("You created or changed the {kind} {name}. This goal is still open.")
 LAST_DELETED = noted("You deleted the {kind} {name}. This goal is still open.")
+IN_NAMESPACE = noted("{reason} You made that change in the namespace {found}.")
 RECREATE = noted("{reason} To change this, delete the object and create it again. Delete it with: {verbatim}")
 OUTDATED = noted("The {kind} {name} is older than your change to the template of {target}, and keeps its old settings.")
 IMMUTABLE = re.compile(
@@ -25,17 +28,36 @@ IMMUTABLE = re.compile(
 
 def last_change(context: CelContext, address: Address, goal: str, *, is_visitor: bool) -> Advice:
     """Report the fields of the student's last write, or only those that the expression `goal` reads."""
-    cluster, name = context.view.cluster, address[2]
-    words = {"kind": context.view.registry.by_name[address[0]].kind, "name": name}
-    if context.view.objects.get(*address) is None:
-        return Advice(LAST_DELETED.format(**words), (name,), False)
+    resource, namespace, name = address
+    cluster, obj = context.view.cluster, context.view.objects.get(*address)
     revision = last_student_write(cluster, context.since.revision, address)
-    diff = diffs_of(cluster, [revision], is_shared=is_visitor).get(str(revision), [])
-    fields = {path: "null" if value is None else value for path, _, value in diff if path != "metadata.generation"}
-    read = {path: key for path in fields if (key := path.rpartition(".")[2]) != "name" and f".{key}" in goal}
-    text = as_text([f"{path.rpartition('spec.')[2]}: {fields[path]}" for path in read or fields])
-    sentence = LAST_SET if text else LAST_WRITE
-    return Advice(sentence.format(verbatim=text, **words), (name, *read.values()), False)
+    fields: dict[str, str] = {}
+    if obj is None or cluster.revisions.filter(revision=revision, value__isnull=True).exists():
+        sentence = LAST_DELETED
+    else:
+        update = diffs_of(cluster, [revision], is_shared=is_visitor).get(str(revision))
+        if update is None:
+            fields = _read_by(goal, _fields(diff_of(resource, {}, {"spec": obj.get("spec")}, is_visitor)))
+        else:
+            fields = _read_by(goal, _fields(update)) or _fields(update)
+        sentence = LAST_SET if fields else LAST_WRITE
+    settings = [f"{INDEX.sub('', path.rpartition('spec.')[2])}: {value}" for path, value in fields.items()]
+    kind = context.view.registry.by_name[resource].kind
+    text = sentence.format(verbatim=as_text(settings[:FIELDS_MAX]), kind=kind, name=name)
+    if namespace not in ("", context.namespace or "default"):
+        text = IN_NAMESPACE.format(reason=text, found=namespace)
+    return Advice(text, (name, *(path.rpartition(".")[2] for path in _read_by(goal, fields))), False)
+
+
+def _fields(diff: Diff) -> dict[str, str]:
+    """Return the fields that were set or, if there are none, those that were removed."""
+    values = {path: value for path, _, value in diff if path != "metadata.generation"}
+    return {path: value for path, value in values.items() if value is not None} or dict.fromkeys(values, "null")
+
+
+def _read_by(goal: str, fields: dict[str, str]) -> dict[str, str]:
+    keys = set(re.findall(r"\.\??(\w+)", goal)) - {"name"}
+    return {path: value for path, value in fields.items() if path.rpartition(".")[2] in keys}
 
 
 def with_remedy(text: str, obj: Obj, path: Path) -> str:

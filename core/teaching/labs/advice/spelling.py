@@ -1,8 +1,9 @@
-"""Recognizes a misspelled name. Pure."""
+"""Recognizes a misspelled name or line. Pure."""
 
-from difflib import SequenceMatcher
+from difflib import SequenceMatcher, get_close_matches
 
 LENGTH_MAX = 300  # characters
+TEXT_MAX = 16_000  # characters
 
 
 def is_misspelling(found: str, expected: str) -> bool:
@@ -12,3 +13,9 @@ def is_misspelling(found: str, expected: str) -> bool:
     found, expected = found.lower(), expected.lower()
     common = sum(block.size for block in SequenceMatcher(None, found, expected).get_matching_blocks())
     return common > 0 and max(len(found), len(expected)) - common <= (2 if len(expected) > 10 else 1)
+
+
+def similar_line(text: str, expected: str) -> str:
+    """Return the line of a text that most resembles `expected`, or "" if none does."""
+    lines = {line.strip()[:LENGTH_MAX] for line in text[:TEXT_MAX].splitlines()}
+    return "".join(get_close_matches(expected[:LENGTH_MAX], lines, n=1, cutoff=0.5))

@@ -61,11 +61,11 @@ class ActStep(Step):
             )
         )
 
-    def broken_reference(self, context: CelContext) -> Reference | None:
-        """Return the reference that keeps the step open, if any."""
+    def broken_reference(self, context: CelContext, subject: str = "") -> Reference | None:
+        """Return the reference that keeps the step open, if any. `subject` replaces the step's subjects."""
         if not self.checks_references or context.is_passed or context.teacher.has_last_change:
             return None
-        return broken_reference(context.view, self.subjects, self.namespace)
+        return broken_reference(context.view, [subject] if subject else self.subjects, self.namespace)
 
     def reference_finding(self, reference: Reference, context: CelContext) -> Finding:
         """Describe a broken reference, as far as the step allows."""
