@@ -71,6 +71,12 @@ def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
                 perform(client, command)  # raises Refused
 
 
+def solved_manifest(step: Step) -> str:
+    """The whole manifest of the last hint, or else that of the editor."""
+    texts = [*BLOCK.findall("".join(step.hints[-1:])), step.manifest] if step.kind == "make" else []
+    return next((text for text in texts if text.startswith("apiVersion:") and "metadata:" in text), "")
+
+
 def needs_shell(folder: Path) -> bool:
     uses_files = folder.name in ("04-nobody-overwrites-me", "admin-kustomize", "admin-rbac")
     return uses_files or "\nssh " in (folder / "lesson.md").read_text()
@@ -88,8 +94,8 @@ def test_every_command_of_a_lesson_is_built_in(folder: Path) -> None:
     with closing(words.Desk(folder)) as desk:
         words.begin(desk, [], "")
         for step in desk.lab.steps:
-            if "metadata:" in getattr(step, "manifest", ""):  # later commands name its objects
-                desk.player.editor.apply(step.manifest)
+            if manifest := solved_manifest(step):  # later commands name its objects
+                desk.player.editor.apply(manifest)
                 desk.on.run(5)
             for command in (each for line in typed(step) for each in invocations(line)):
                 printed = kubectl(desk.on, command)
