@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 from django.template.loader import render_to_string
+from django.utils import translation
 from playwright.sync_api import Browser
 
 from core.lib.language import speaking
@@ -51,7 +52,7 @@ def contents() -> Iterator[Content]:
 
 def test_everything_fits_in_large_type(browser: Browser) -> None:
     context = JOINING | {"qr_code": qr_code("https://kubernetes.example.edu/join/WMWMWM")}
-    with speaking("de"):  # the longer language
+    with speaking("de"), translation.override("de"):  # the longer language
         fragments = [
             render_to_string("classroom/room/content.html", context | {"content": each}) for each in contents()
         ]

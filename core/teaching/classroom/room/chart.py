@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 TEXT_SIZES = ((420, "large"), (620, "medium"))  # the size for a poll of up to so many characters
 LINE = 60  # characters; a short choice still takes a line
+MARK = 20  # characters; the room for the words that mark a correct answer or a misconception
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +35,8 @@ class Chart:
     def text_size(self) -> str:
         """The largest type in which the poll fits on the screen."""
         lines = (*(bar.label for bar in self.bars), *self.misconceptions)
-        length = len(self.question) + len(self.note) + sum(max(LINE, len(line)) for line in lines)
+        marks = sum(bar.is_correct for bar in self.bars) + len(self.misconceptions)
+        length = len(self.question) + len(self.note) + MARK * marks + sum(max(LINE, len(line)) for line in lines)
         return next((size for most, size in TEXT_SIZES if length <= most), "small")
 
 
