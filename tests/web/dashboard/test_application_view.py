@@ -61,6 +61,8 @@ def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
         )
         expect(file).to_contain_text("hello")
 
+        cluster.kubectl("patch", "configmap", "settings", "-p", "data: {GREETING: bonjour}")
+        expect(page.locator("#lab article")).to_have_attribute("data-standing", "passed", timeout=60_000)
         cluster.kubectl("patch", "configmap", "settings", "-p", f"data: {{GREETING: '{NEW_VALUE}'}}")
         expect(file).to_contain_text(NEW_VALUE, timeout=60_000)
         expect(variable).to_contain_text("hello")
