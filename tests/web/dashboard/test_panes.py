@@ -23,9 +23,9 @@ EDITOR_SIZE = """(scroller) => {
 }"""
 
 
-def expect_wide_editor(page: Page, lines_min: int = 25) -> None:
+def expect_wide_editor(page: Page, lines_min: int = 25, columns_min: int = 80) -> None:
     columns, lines = page.locator("#editor .cm-scroller:visible").evaluate(EDITOR_SIZE)
-    assert columns >= 80
+    assert columns >= columns_min
     assert lines >= lines_min
 
 
@@ -128,7 +128,7 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     assert violations(page) == []
 
     page.evaluate("location.hash = 'edit/deployments.apps/default/web'")
-    expect_wide_editor(page, lines_min=10)
+    expect_wide_editor(page, columns_min=49)  # with `editor: nano`, it is beside the diagram
     expect_panes(page, "lesson", "diagram", "editor", "inspector")
     page.get_by_role("button", name="Close the editor").click()
 
@@ -154,5 +154,12 @@ def test_lab_fits_a_laptop_a_desktop_and_a_phone(machine: Machine, browser: Brow
     speed = page.locator("#speeds").get_by_role("button", name="¼×", include_hidden=True)
     speed.click()
     expect(speed).to_have_attribute("aria-pressed", "true")
+
+    page.set_viewport_size(VIEWPORTS["laptop"])
+    page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+    page.locator("form[action$='who-talks-to-etcd/'] button").first.click()
+    expect(title).to_be_visible()
+    page.evaluate("location.hash = 'edit/services/default/kubernetes'")
+    expect_wide_editor(page, lines_min=10)  # without `editor: nano`, it is below the diagram
     assert not problems
     page.close()
