@@ -107,6 +107,9 @@ class Keys(Mouse):
 
     def open_terminal(self) -> None:
         """The key closes a terminal that the step has opened, and opens it with the focus."""
+        if self.page.locator(".cm-content:focus").count():  # the editor would take the key as text
+            self.page.keyboard.press("Escape")
+            self.page.keyboard.press("Shift+Tab")
         for _ in range(2 if self.page.locator("#shell").is_visible() else 1):
             self.page.keyboard.press("`")
 
