@@ -66,6 +66,7 @@ export class Play {
 
   /** What only time changes, ten times a second: the clock; heartbeats and lamps that go out, a little less often. */
   tick() {
+    this.picture.room?.toggleAttribute('data-running', Boolean(this.state && !this.state.paused && this.director.clock.speed && this.link.isLive()));
     if (!this.state || document.hidden || !this.link.isLive()) return;
     this.ticks += 1;
     if (!this.isFlood) this.picture.topbar.tick(this.state, this.now(performance.now()));

@@ -33,6 +33,13 @@ export class Scene {
   }
 }
 
+/** Returns a new group with what `paint(pen)` draws, for a view that is not a `Scene`. */
+export function painted(paint) {
+  const group = document.createElementNS(SVG, 'g');
+  paint(new Pen({ group, kept: new Map() }, new Set()));
+  return group;
+}
+
 class Pen {
   constructor(region, named, parent = null, prefix = '', words = null) {
     this.region = region;

@@ -2,12 +2,16 @@
 // Gives every view the figures of the report and the time of the page's clock, although the views load at different times.
 import { setText } from '../dom.js';
 import { tr } from '../language.js';
+import { advanceTimers } from '../marks/timer.js';
 import { span } from '../words.js';
 import { report } from './report.js';
 
 const NEARLY_ALL = 0.9; // of a Service's requests
 
 let now = NaN;
+
+/** The cluster time that the page shows. */
+export const shownTime = () => now;
 
 /** @param {string} subject */
 export const failuresOf = (subject) => report()?.failures?.[subject];
@@ -28,6 +32,7 @@ export function drawFigures(time = now) {
     const { due, since, text = '' } = element.dataset;
     setText(element, text.replace('{time}', span(due ? Number(due) - now : now - Number(since))));
   }
+  for (const view of all('#application, #part')) advanceTimers(view, now);
   for (const card of all('#part .part-summary > .part-card')) {
     const failures = failuresOf(card.dataset.contains ?? '');
     if (failures) setText(card.querySelector('p'), tr('{percent} % of requests fail', failures));

@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
+from core.web.dashboard.marks.model import Mark
+
 Tone = Literal["", "wait", "bad", "gone", "active"]
 """Healthy, waiting or out of date, broken, finished or terminating, and on the path of a request."""
 
@@ -15,6 +17,7 @@ class Row:
     key   shown as it is, so it includes its colon if it needs one
     path  the keys and indexes of the field in the card's object; empty if the manifest has no such field
     filled  the length of a bar below the text, from 0 to 1
+    mark  drawn below the text, or alone if the row has no text
 
     If the field comes from a Pod template, `object` is the workload, and `path` leads into it.
     """
@@ -28,6 +31,7 @@ class Row:
     path: tuple[str | int, ...] = ()
     filled: float = 0
     object: str = ""
+    mark: Mark | None = None
 
 
 @dataclass(slots=True)
@@ -42,6 +46,9 @@ class Card:
     request   the value for `?request=` that the card offers
     figures   the lines that the card shows if the labels of its calls do not fit; the first replaces its kind
     is_subject  whether the focus names it
+    icon      its key in `static/js/icons.js`, if that is not `kind`
+    workload  the name that decides its color; a Pod is named by this and its `suffix`
+    marks     drawn between the title and the rows
     """
 
     id: str
@@ -61,6 +68,10 @@ class Card:
     request: str = ""
     figures: list[str] = field(default_factory=list)
     is_subject: bool = False
+    icon: str = ""
+    workload: str = ""
+    suffix: str = ""
+    marks: list[Mark] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -72,6 +83,7 @@ class Edge:
     message  a sentence that says what is wrong
     rate     the requests per second, if the line is a call
     subject  what selecting the line opens
+    failed   the share of the requests that fail
     """
 
     source: str
@@ -83,6 +95,7 @@ class Edge:
     message: str = ""
     rate: int | None = None
     subject: str = ""
+    failed: float = 0
 
 
 @dataclass(frozen=True, slots=True)
