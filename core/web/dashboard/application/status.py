@@ -17,9 +17,9 @@ from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Tone
 from core.web.dashboard.feed.compact import attachment, compact, endpointslice
 from core.web.dashboard.feed.custom import status_of
+from core.web.dashboard.marks.pods import SUFFIX_LENGTH, is_off
 
 NAME_MAX = 26
-SUFFIX_LENGTH = 5  # of a Pod's generated name
 TONES: dict[str, Tone] = {
     "make": "wait",
     "wait": "wait",
@@ -79,7 +79,7 @@ class Statuses:
             state, namespace = endpointslice(obj), key_of(obj).namespace
             ready = set(state.get("pods", ())) - set(state.get("unready", ()))
             pods = (self.view.objects.get("pods", namespace, name) for name in ready)
-            dead = sum(self._is_off(node_of(pod)) for pod in pods if pod)
+            dead = sum(is_off(self.view, node_of(pod)) for pod in pods if pod)
             counts[Key(namespace, state["service"])].update(ready=state["ready"], total=state["total"], dead=dead)
         return counts
 
@@ -100,12 +100,8 @@ class Statuses:
         states = sorted(map(attachment, self.view.objects.all(ATTACHMENTS)), key=lambda each: not each["attached"])
         return {state["volume"]: state for state in reversed(states)}
 
-    def _is_off(self, node: str) -> bool:
-        machine = self.view.parts.get(f"node/{node}")
-        return machine is not None and not machine.hidden_reason and machine.state == "stopped"
-
     def _node(self, node: Obj) -> tuple[str, Tone]:
-        if self._is_off(key_of(node).name):
+        if is_off(self.view, key_of(node).name):
             return tr("powered off"), "bad"
         if (word := word_of(node)) != "Ready":
             return word, "bad"
@@ -113,7 +109,7 @@ class Statuses:
 
     def _pod(self, pod: Obj) -> tuple[str, Tone]:
         word = summary(pod).word
-        if word == "Running" and self._is_off(node_of(pod)):
+        if word == "Running" and is_off(self.view, node_of(pod)):
             return tr("no response"), "bad"
         if word == "Running" and not is_ready(pod):
             return tr("not ready"), "wait"
