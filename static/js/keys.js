@@ -35,7 +35,7 @@ export function rove(svg) {
 export function listenInPicture(svg, open) {
   const activate = (hit) => {
     if (hit.dataset.folds) document.dispatchEvent(new CustomEvent('diagram:fold', { detail: hit.dataset.folds }));
-    else if (!hit.matches('.part-toggle')) open(hit.dataset.inspect ?? hit.dataset.opens, hit);
+    else if (!hit.matches('.part-toggle, .power')) open(hit.dataset.inspect ?? hit.dataset.opens, hit);
   };
   svg.addEventListener('click', (event) => {
     const hit = event.target.closest('.hit, [data-opens]'); // some things have a second place, for the pointer only
@@ -54,7 +54,7 @@ export function listenInPicture(svg, open) {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
       event.stopPropagation();
-      if (hit.matches('.part-toggle')) hit.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      if (hit.matches('.part-toggle, .power')) hit.dispatchEvent(new MouseEvent('click', { bubbles: true }));
       else activate(hit);
     } else if (DIRECTIONS[event.key]) {
       event.preventDefault();

@@ -1,4 +1,5 @@
 // Everything that is drawn, in one place. Given a state and the time, it draws what looks different; it keeps nothing of the cluster.
+import { bindPowerButtons } from './cards/power.js';
 import { DiagramFocus } from './diagram-focus.js';
 import { isCrowd } from './draw/crowd.js';
 import { Stage } from './draw/stage.js';
@@ -12,7 +13,6 @@ import { changed } from './model/regions.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
-import { bindQuickAction } from './quick-action.js';
 import { Bar } from './top-bar/overflow.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
@@ -46,8 +46,8 @@ export class Picture {
     this.traffic = undefined; // the recent requests (see model/traffic-summary.js)
     this.requestRedraw = () => {}; // play.js, which owns the frames, replaces it
     this.focus = new DiagramFocus(this.room, () => this.requestRedraw());
-    const action = document.getElementById('quick-action'); // absent for a read-only visitor
-    if (action) bindQuickAction(action, this.viewport);
+    const sender = document.getElementById('send-fault'); // absent for a read-only visitor
+    if (sender) bindPowerButtons(sender, this.stage.svg, () => this.requestRedraw('etcd'));
   }
 
   get scale() {

@@ -15,7 +15,7 @@ export class Play {
   /** `link`: {isLive(), known(wall)}, whether the server speaks and up to when it was heard; `told()` is called after changes. */
   constructor(picture, link, told) {
     this.picture = picture;
-    picture.requestRedraw = () => this.redraw('nodes');
+    picture.requestRedraw = (...regions) => this.redraw('nodes', ...regions);
     this.link = link;
     this.told = told;
     this.director = new Director(performance.now());

@@ -34,8 +34,8 @@ export function drawCaption(pen, { x, y, room, font = 'strong' }, name, notes, t
 }
 
 /**
- * The attributes that offer Kill or Restart (see quick-action.js). A hidden component has neither.
- * @type {(state: State, row: any) => object}
+ * The attributes that offer Kill or Restart (see power.js). A hidden component has neither.
+ * @type {(state: State, row: any) => Record<string, string | false>}
  */
 export function faultAttributes(state, row) {
   const verb = row && !isHidden(state) && VERBS[row.state];

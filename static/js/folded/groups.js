@@ -24,7 +24,7 @@ import { worded } from '../words.js';
  * @property {string[]} [contains] The subjects that the chip stands for.
  * @property {boolean} [isPinned]
  * @property {boolean} [isLinked] Whether the open part belongs to it.
- * @property {object} [target] The member or machine that the quick action kills or restarts.
+ * @property {object} [target] The member or machine that the `x` key kills or restarts.
  */
 /** @typedef {{ kind: string, label: string, subject: string, chips: Chip[] }} Group */
 /** @typedef {import('../layout/types.js').State} State */

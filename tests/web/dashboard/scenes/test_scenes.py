@@ -145,7 +145,7 @@ def test_pointing_at_a_node_offers_its_action_and_dims_nothing(recorded: Recorde
         with page.expect_request("**/do/fault") as sent:
             page.get_by_role("button", name="Restart node/worker-2").click()
         assert "verb=restart&target=node%2Fworker-2" in str(sent.value.post_data)
-        expect(page.locator("#quick-action")).not_to_have_attribute("aria-busy", "true")
+        expect(page.locator("#send-fault")).not_to_have_attribute("aria-busy", "true")
         page.locator('#picture [data-inspect="member/etcd-1"]').focus()
         page.locator('#picture [data-inspect="node/worker-1"]').hover()
         with page.expect_request("**/do/fault") as sent:
