@@ -1,11 +1,11 @@
 // @ts-check
 // What the card of a Pod shows, and which Pods of a node share one card. Pure.
-import { podStatus } from '../draw/nodes.js';
+import { beliefOf, podStatus } from '../draw/nodes.js';
 import { tr, trn } from '../language.js';
 import { podFault } from '../model/links.js';
 import { staticPodName } from '../model/machines.js';
 import { namespaceOf } from '../model/subjects.js';
-import { shortPodName } from '../words.js';
+import { podName, shortPodName } from '../words.js';
 
 /**
  * @typedef {object} PodCard
@@ -36,6 +36,22 @@ export const isSystemObject = (key) => namespaceOf(key) === 'kube-system';
 
 /** @param {string} key */
 const podNameOf = (key) => key.slice(key.indexOf('/') + 1);
+
+/** @type {Record<string, import('../marks/types.js').PodState>} */
+const STATES = { ok: 'ready', make: 'starting', wait: 'starting', bad: 'failed', gone: 'ended', done: 'ended' };
+
+/**
+ * Returns the shape of a Pod. core/web/dashboard/marks/pods.py does the same for the other views.
+ *
+ * @param {import('./types.js').State} state
+ * @param {string} key
+ * @returns {import('../marks/types.js').Replica}
+ */
+export function replicaOf(state, key) {
+  const pod = state.tables.pods.get(key);
+  const { tone } = podStatus(state, key, pod, beliefOf(state, pod.node, 0));
+  return { workload: podName(podNameOf(key), pod.owner)[0], state: STATES[tone], title: podNameOf(key) };
+}
 
 /**
  * @param {import('./types.js').State} state
