@@ -33,7 +33,10 @@ export class Scene {
   }
 }
 
-/** Returns a new group with what `paint(pen)` draws, for a view that is not a `Scene`. */
+/**
+ * Returns a new group with what `paint(pen)` draws, for a view that is not a `Scene`.
+ * @param {(pen: import('./layout/types.js').Pen) => unknown} paint
+ */
 export function painted(paint) {
   const group = document.createElementNS(SVG, 'g');
   paint(new Pen({ group, kept: new Map() }, new Set()));

@@ -1,13 +1,36 @@
 // @ts-check
 // Draws a layout as SVG. Strings always become text nodes or attribute values.
 /** @import {Card, CardBox, Frame, Label, Layout, Line, Point, Row} from './types.js' */
+/** @import {Mark, Replica} from '../marks/types.js' */
+import { drawIcon } from '../cards/card.js';
 import { withSign } from '../cards/status.js';
+import { shownTime } from '../incidents/figures.js';
 import { tr } from '../language.js';
+import { blockName, drawBlock } from '../marks/block.js';
+import { drawFlow } from '../marks/flow.js';
+import { colorClass, drawPod } from '../marks/pod.js';
+import { painted } from '../scene.js';
 import { updateChildren } from '../update-dom.js';
-import { FRAME, LINE, PADDING, ROW, STACK, TITLE, TOGGLE, hasToggle, signedTone, valueOffset } from './measure.js';
+import {
+  FRAME,
+  LINE,
+  PADDING,
+  TITLE,
+  TOGGLE,
+  hasToggle,
+  marksHeight,
+  nameOffset,
+  nameParts,
+  rowHeight,
+  rowTop,
+  shapeWidth,
+  signedTone,
+  textHeight,
+  valueOffset,
+} from './measure.js';
 
 const RADIUS = 10;
-const [ARROW, WEIGHT_MAX] = [9, 3];
+const [ARROW, NAME_MIDDLE] = [9, 31.5];
 
 /** @type {(tag: string, attributes: Record<string, unknown>, ...children: (Node | string)[]) => SVGElement} */
 function element(tag, attributes, ...children) {
@@ -42,11 +65,12 @@ export function draw(svg, layout, scale, isSelected = () => false) {
   const lines = layout.lines.toSorted(
     (one, other) => Number(one.edge.state !== 'met') - Number(other.edge.state !== 'met'),
   );
-  const names = new Map(layout.cards.map(({ card }) => [card.id, `${card.kind} ${card.name}`]));
+  const cards = new Map(layout.cards.map(({ card }) => [card.id, card]));
+  const passOn = new Set(lines.filter(({ edge }) => edge.failed && edge.rate).map(({ edge }) => edge.source));
   const layers = [
     element('g', {}, ...layout.frames.map(drawFrame)),
     element('g', {}, ...layout.cards.map((box) => drawCard(box, isSelected))),
-    element('g', {}, ...lines.map((line) => drawLine(line, names))),
+    element('g', {}, ...lines.map((line) => drawLine(line, cards, passOn))),
     element('g', {}, ...layout.labels.map(drawLabel)),
   ];
   updateChildren(svg, element('g', {}, element('g', { 'data-region': 'application' }, ...layers)));
@@ -61,19 +85,23 @@ function drawFrame({ label, ...box }) {
 /** @type {(box: CardBox, isSelected: (card: Card, row?: Row) => boolean) => SVGElement} */
 function drawCard({ card, x, y, width, height }, isSelected) {
   const shape = { width, height, rx: RADIUS };
-  const offsets = card.count > 1 ? [STACK, STACK / 2] : [];
+  const { pods = [], marks = [] } = card;
+  const [bold, suffix] = nameParts(card);
+  const name = [element('tspan', { class: 'strong' }, bold), element('tspan', { class: 'mute' }, suffix)];
   const title = element(
     'g',
     {
-      ...button('head', card.kind, card.name, card.status),
+      ...button('head', card.kind, bold + suffix, card.status),
       id: idOf('head', card.id),
       'data-inspect': card.subject,
       'data-contains': card.subjects.join(' '),
     },
     element('rect', { ...shape, height: TITLE, class: 'app-area' }),
-    text(card.kind, PADDING, 18, 'small mute'),
-    text(withSign(card.status, card.tone), width - PADDING, 18, 'small end app-note'),
-    text(card.name, PADDING, 36, 'strong'),
+    element('title', {}, (card.count === 1 && card.object?.split('/').at(-1)) || card.name),
+    text(card.kind, PADDING, 16, 'small mute'),
+    text(withSign(card.status, card.tone), width - PADDING, 16, 'small end app-note'),
+    element('text', { x: PADDING + nameOffset(card), y: 36, class: 'app-name' }, ...name),
+    pods.length > 1 ? '' : drawShape(card, pods[0], 0),
   );
   const attributes = {
     id: `card-${encodeURIComponent(card.id)}`,
@@ -85,12 +113,39 @@ function drawCard({ card, x, y, width, height }, isSelected) {
   return element(
     'g',
     attributes,
-    ...offsets.map((offset) => element('rect', { ...shape, x: offset, y: offset, class: 'app-stack' })),
     element('rect', { ...shape, class: 'room' }),
     title,
+    ...(pods.length > 1 ? pods.map((pod, index) => drawStackedPod(card, pod, index)) : []),
+    ...marks.map((mark, index) => drawMark(mark, TITLE + 2 + marksHeight(marks.slice(0, index)), width)),
     hasToggle(card) ? drawToggle(card, width) : '',
     ...card.rows.map((row) => drawRow(card, row, width, isSelected(card, row))),
   );
+}
+
+/** @type {(card: Card, pod: Replica | undefined, index: number) => SVGElement} A Pod's shape, or the kind's icon. */
+function drawShape(card, pod, index) {
+  const step = shapeWidth(card);
+  const circle = { x: PADDING - 1 + (index + 0.5) * step, y: NAME_MIDDLE, r: (step - 1) / 2 };
+  const [kind, place] = [card.icon || card.kind, { x: PADDING, y: NAME_MIDDLE, size: 18 }];
+  if (!pod) return painted((pen) => drawIcon(pen, kind, place, colorClass(card.workload)));
+  return element(
+    'g',
+    { 'aria-hidden': true },
+    painted((pen) => drawPod(pen, 'pod', pod, circle)),
+  );
+}
+
+/** @type {(card: Card, pod: Replica, index: number) => SVGElement} */
+function drawStackedPod(card, pod, index) {
+  const { subject = '', title = '' } = pod;
+  const attributes = { ...button('app-pod', title), id: idOf('pod', subject), 'data-opens': subject };
+  return element('g', attributes, drawShape(card, pod, index));
+}
+
+/** @type {(mark: Mark, y: number, width: number) => SVGElement} */
+function drawMark(mark, y, width) {
+  const block = painted((pen) => drawBlock(pen, mark, { x: PADDING, y, w: width - 2 * PADDING }, shownTime()));
+  return element('g', { class: 'app-mark', role: 'img', 'aria-label': blockName(mark, shownTime()) }, block);
 }
 
 /** @type {(card: Card, width: number) => SVGElement} */
@@ -112,8 +167,9 @@ function drawToggle(card, width) {
 /** @type {(card: Card, row: Row, width: number, isSelected: boolean) => SVGElement} */
 function drawRow(card, row, width, isSelected) {
   const classes = `app-row${row.is_heading ? ' is-heading' : ''}${isSelected ? ' is-selected' : ''}`;
-  const transform = `translate(0 ${TITLE + card.rows.indexOf(row) * ROW})`;
+  const transform = `translate(0 ${rowTop(card, card.rows.indexOf(row))})`;
   const id = idOf('row', card.id, row.id);
+  const name = [row.key, row.value, row.note, row.mark ? blockName(row.mark, shownTime()) : ''];
   const content = row.is_heading
     ? [text(`${row.key} ${row.value}`, PADDING, 17, 'small strong app-note')]
     : [
@@ -122,26 +178,22 @@ function drawRow(card, row, width, isSelected) {
       ];
   return element(
     'g',
-    { ...button(classes, row.key, row.value, row.note), id, transform, 'data-row': row.id, 'data-tone': row.tone },
-    element('rect', { x: 0.75, width: width - 1.5, height: ROW, class: 'app-area' }),
+    { ...button(classes, ...name), id, transform, 'data-row': row.id, 'data-tone': row.tone },
+    element('rect', { x: 0.75, width: width - 1.5, height: rowHeight(row), class: 'app-area' }),
     element('path', { d: `M1 0H${width - 1}`, class: 'rule' }),
-    row.filled
-      ? element('rect', {
-          x: PADDING,
-          y: ROW - 3,
-          width: row.filled * (width - 2 * PADDING),
-          height: 4,
-          rx: 2,
-          class: 'app-bar',
-        })
-      : '',
+    row.mark ? drawMark(row.mark, textHeight(row), width) : '',
     ...content,
     text(withSign(row.note, signedTone(row)), width - PADDING, 17, 'small end app-note'),
   );
 }
 
-/** @type {(line: Line, names: Map<string, string>) => SVGElement} */
-function drawLine({ edge, points, mark, isReversed }, names) {
+/**
+ * A failing call has its cross where the requests stop, so not at a card in `passOn`, whose own calls fail.
+ * @type {(line: Line, cards: Map<string, Card>, passOn: Set<string>) => SVGElement}
+ */
+function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
+  const points = isReversed ? fromLeft.toReversed() : fromLeft;
+  const [source, target] = [cards.get(edge.source), cards.get(edge.target)];
   const curves = points.slice(1).map(({ x, y }, index) => {
     const from = points[index];
     const bend = edge.source === edge.target ? x + ((mark.x - x) * 4) / 3 : (from.x + x) / 2;
@@ -149,24 +201,26 @@ function drawLine({ edge, points, mark, isReversed }, names) {
   });
   const cross = [element('circle', { r: 9 }), element('path', { d: 'M-3-3l6 6m0-6l-6 6', class: 'app-cross' })];
   const d = `M${points[0].x} ${points[0].y}${curves.join('')}`;
-  const title = `${names.get(edge.source)} → ${names.get(edge.target)}\n${edge.message || edge.label}`;
+  const title = `${source?.kind} ${source?.name} → ${target?.kind} ${target?.name}\n${edge.message || edge.label}`;
   const role = edge.subject
     ? { ...button('app-line'), id: idOf('line', edge.source, edge.target), 'data-opens': edge.subject }
     : { class: 'app-line', role: 'img' };
-  const weight = edge.rate ? Math.min(WEIGHT_MAX, Math.round(Math.log10(edge.rate))) : '';
-  const [start, end] = isReversed ? [points[points.length - 1], points[0]] : [points[0], points[points.length - 1]];
+  const [start, end] = [points[0], points[points.length - 1]];
   const back = end.x + (end.x > start.x ? -ARROW : ARROW);
   const dot = (/** @type {Point} */ { x, y }) => element('circle', { cx: x, cy: y, r: 3.2 });
   const arrow = () => element('polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
+  const isBroken = edge.state === 'broken';
+  const flow = { rate: edge.rate ?? 0, failed: edge.failed ?? Number(isBroken), workload: target?.workload };
+  const stop = flow.rate ? !passOn.has(edge.target) && { x: back, y: end.y } : mark;
   return element(
     'g',
-    { ...role, 'data-state': edge.state, 'data-weight': weight },
+    { ...role, 'data-state': edge.state },
     element('title', {}, title.trim()),
-    element('path', { d }),
-    edge.subject ? element('path', { d, class: 'app-target' }) : '',
+    flow.rate ? painted((pen) => drawFlow(pen, flow, d)) : element('path', { d }),
+    edge.subject || flow.rate ? element('path', { d, class: 'app-target' }) : '',
     dot(start),
     typeof edge.rate === 'number' && start.x !== end.x ? arrow() : dot(end),
-    edge.state === 'broken' ? element('g', { transform: `translate(${mark.x} ${mark.y})` }, ...cross) : '',
+    isBroken && stop ? element('g', { transform: `translate(${stop.x} ${stop.y})` }, ...cross) : '',
   );
 }
 

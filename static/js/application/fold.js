@@ -3,7 +3,7 @@
 /** @import {Card, Edge, Graph, Row} from './types.js' */
 import { groupBy } from './columns.js';
 
-/** What each step leaves out, in addition to the steps before it. The subjects of a focus keep their rows the longest. */
+/** What each step leaves out, in addition to the steps before it. The subjects of a focus keep their rows and marks the longest. */
 export const FOLD = {
   nothing: 0,
   unlinkedRows: 1,
@@ -12,6 +12,7 @@ export const FOLD = {
   statuses: 4,
   unlinkedSubjectRows: 5,
   subjectRows: 6,
+  subjectMarks: 7,
 };
 
 const JOINED_MAX = 26; // characters of a card's problems that share one row
@@ -65,11 +66,15 @@ function foldCard(card, edges, step) {
     ...edges.filter(({ source }) => source === card.id).map((edge) => edge.source_row),
     ...edges.filter(({ target }) => target === card.id).map((edge) => edge.target_row),
   ]);
-  const matters = (/** @type {Row} */ row) => Boolean(row.tone) || linked.has(row.id);
+  const keepsMarks = step < (card.is_subject || card.tone === 'bad' ? FOLD.subjectMarks : FOLD.rows);
+  const isKept = (/** @type {Row['mark']} */ mark) => mark && (keepsMarks || mark.tone);
+  const marks = card.marks?.filter(isKept);
+  const matters = (/** @type {Row} */ row) => row.tone || linked.has(row.id) || isKept(row.mark);
   const kept = card.rows.filter((row) => row.is_heading || matters(row));
   const rows = kept.filter((row, index) => matters(row) || (kept[index + 1] && !kept[index + 1].is_heading));
   const status = step >= FOLD.statuses && !card.tone ? '' : card.status;
-  return { ...card, rows, status, isFolded: rows.length < card.rows.length };
+  const isFolded = rows.length < card.rows.length || marks?.length !== card.marks?.length;
+  return { ...card, rows, marks, status, isFolded };
 }
 
 /**
@@ -81,7 +86,7 @@ function foldCard(card, edges, step) {
  */
 export const withoutFields = (content) => ({
   ...content,
-  cards: content.cards.map((card) => ({ ...card, rows: [], can_open: false })),
+  cards: content.cards.map((card) => ({ ...card, rows: [], marks: [], can_open: false })),
   edges: content.edges.map((edge) => ({ ...edge, source_row: '', target_row: '', label: '', message: '' })),
   notes: [],
 });

@@ -1,13 +1,15 @@
 // @ts-check
 // The sizes of cards and labels. Pure.
 /** @import {Card, Row, Size} from './types.js' */
+/** @import {Mark} from '../marks/types.js' */
 import { SIGNS, withSign } from '../cards/status.js';
-import { width } from '../draw/letters.js';
+import { fit, width } from '../draw/letters.js';
+import { blockSize } from '../marks/block.js';
 
-export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, STACK] = [46, 25, 5, 11, 15, 24, 8];
+export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, MARK_GAP] = [46, 25, 5, 11, 15, 24, 6];
 export const [PAIR_GAP, BELOW] = [12, '\n']; // BELOW starts the row ids of a pair's lower card (pairs.js)
 export const FRAME = { top: 30, side: 12 };
-const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX] = [14, 80, 10, 90];
+const [GAP, WIDTH_MIN, WIDTH_STEP, ALIGN_MAX, NAME_MAX] = [14, 80, 10, 90, 160];
 
 /**
  * A heading without a note says what is wrong itself, and needs no sign.
@@ -41,6 +43,30 @@ export function valueOffset(card, row) {
   return isAligned ? Math.max(...widths) + GAP / 2 : keyWidth(row);
 }
 
+/** @type {(card: Card) => number} The width of the icon, or of each Pod's shape. */
+export const shapeWidth = ({ pods = [] }) => (pods.length > 6 ? 15 : 21);
+
+/** @type {(card: Card) => number} */
+export const nameOffset = (card) => (card.pods?.length || 1) * shapeWidth(card) + 3;
+
+/** @type {(card: Card) => [string, string]} The bold part of the name, and the rest. */
+export const nameParts = ({ name, workload, suffix }) =>
+  workload && suffix ? [fit(workload, NAME_MAX, 'strong'), ` ${suffix}`] : [name, ''];
+
+/** @type {(marks?: (Mark | null | undefined)[]) => number} */
+export const marksHeight = (marks = []) =>
+  marks.reduce((sum, mark) => sum + (mark ? blockSize(mark).height + MARK_GAP : 0), 0);
+
+/** @type {(row: Row) => number} */
+export const textHeight = ({ key, value, note, mark }) => (key || value || note || !mark ? ROW : MARK_GAP);
+
+/** @type {(row: Row) => number} */
+export const rowHeight = (row) => textHeight(row) + marksHeight([row.mark]);
+
+/** @type {(card: Card, index: number) => number} */
+export const rowTop = ({ marks, rows }, index) =>
+  rows.slice(0, index).reduce((sum, row) => sum + rowHeight(row), TITLE + marksHeight(marks));
+
 /** @type {(card: Card) => Size} */
 export function cardSize({ below, ...card }) {
   if (below) {
@@ -51,15 +77,17 @@ export function cardSize({ below, ...card }) {
     row.is_heading
       ? width(`${row.key} ${row.value}`, 'small strong')
       : valueOffset(card, row) + width(row.value, 'mono small');
+  const marks = [...(card.marks ?? []), ...card.rows.flatMap((row) => row.mark ?? [])];
   const widest = Math.max(
     (card.kind === card.figures?.[0] ? steadyWidth(card.kind) : width(card.kind, 'small')) +
       noteWidth(card.status, card.tone),
-    width(card.name, 'strong') + (hasToggle(card) ? TOGGLE : 0),
+    ...marks.map((mark) => blockSize(mark).width),
+    nameOffset(card) + width(nameParts(card).join(''), 'strong') + (hasToggle(card) ? TOGGLE : 0),
     ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, signedTone(row))),
   );
   return {
     width: Math.max(card.widthMin ?? WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),
-    height: TITLE + (card.rows.length ? card.rows.length * ROW + FOOT : 0),
+    height: rowTop(card, card.rows.length) + (card.rows.length || marks.length ? FOOT : 0),
   };
 }
 
@@ -70,7 +98,7 @@ export function cardSize({ below, ...card }) {
 export function portOffset({ below, ...card }, rowId) {
   if (below && rowId.startsWith(BELOW)) return cardSize(card).height + PAIR_GAP + portOffset(below, rowId.slice(1));
   const index = card.rows.findIndex(({ id }) => id === rowId);
-  return index < 0 ? TITLE / 2 : TITLE + (index + 0.5) * ROW;
+  return index < 0 ? TITLE / 2 : rowTop(card, index) + ROW / 2;
 }
 
 /** @type {(text: string, widthMax: number) => Size & {lines: string[]}} */

@@ -1,15 +1,17 @@
 // @ts-check
 // The document of the Application view, which core/web/dashboard/application/model.py describes, and its layout.
+/** @import {Mark, Replica} from '../marks/types.js' */
 
 /**
  * @typedef {(string | number)[]} Path
  * @typedef {{id: string, key: string, value: string, note: string, tone: string, is_heading: boolean, path: Path,
- *   filled?: number, object?: string}} Row
+ *   filled?: number, object?: string, mark?: Mark | null}} Row
  * @typedef {{id: string, kind: string, name: string, subject: string, subjects: string[], object: string, group: string,
  *   status: string, tone: string, count: number, can_open: boolean, is_open: boolean, is_missing: boolean, rows: Row[],
+ *   icon?: string, workload?: string, suffix?: string, pods?: Replica[], marks?: Mark[], incident?: string,
  *   request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
- *   message: string, rate?: number | null, subject?: string}} Edge
+ *   message: string, rate?: number | null, subject?: string, failed?: number}} Edge
  * @typedef {{cards: Card[], edges: Edge[], groups: {id: string, label: string}[]}} Graph
  * @typedef {Graph & {notes: string[], omitted: number, namespaces: string[], is_changing?: boolean}} Document
  *

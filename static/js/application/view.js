@@ -234,7 +234,7 @@ export class ApplicationView {
     const opener = this.openerOf(hit);
     if (hit.dataset.opens) this.inspector.open(hit.dataset.opens, opener);
     const card = this.content?.cards.find(({ id }) => id === hit.parentElement?.dataset.card);
-    if (!card) return;
+    if (!card || hit.dataset.opens) return;
     const row = card.rows.find(({ id }) => id === hit.dataset.row);
     const [object, path] = [row?.object || card.object, row?.path];
     const editor = this.inspector.at === null && document.getElementById('manifest-editor');

@@ -4,6 +4,7 @@
 /** @import {Mark} from './types.js' */
 import { statusStyle } from '../cards/status.js';
 import { width } from '../draw/letters.js';
+import { tr } from '../language.js';
 import { span } from '../words.js';
 import { LABEL_GAP, labelsWidth } from './bounds.js';
 import { drawGauge } from './gauge.js';
@@ -20,6 +21,18 @@ const textOf = ({ text = '' }, seconds) => text.replace('{time}', span(Math.max(
 
 /** @type {(mark: Mark) => number} */
 const captionHeight = ({ type, label, text }) => (type !== 'timer' && (label || text) ? LINE : 0);
+
+/** @type {(mark: Mark, time: number) => string} The accessible name. */
+export function blockName(mark, time) {
+  const parts = [mark.label, textOf(mark, 'due' in mark ? mark.due - time : 0)];
+  if ('bounds' in mark) parts.push(...(mark.bounds ?? []).map(({ label }) => label));
+  if ('results' in mark) parts.push(mark.results.map((hasPassed) => (hasPassed ? '✓' : '✕')).join(' '));
+  if ('pods' in mark) {
+    const ready = mark.pods.filter(({ state }) => state === 'ready').length;
+    parts.push(mark.text ? '' : tr('{ready} of {total} ready', { ready, total: mark.count }));
+  }
+  return parts.filter(Boolean).join(', ');
+}
 
 /**
  * Returns the height, and the least width.

@@ -16,8 +16,11 @@ from core.web.dashboard.application.fields import shortened, values_at
 from core.web.dashboard.application.model import Card, Row
 from core.web.dashboard.application.objects import matching, path_of, path_patterns, release_status, subject_of
 from core.web.dashboard.application.status import NAME_MAX, TONES, Statuses, pod_name
+from core.web.dashboard.marks.model import Slots
+from core.web.dashboard.marks.pods import name_of, replica_of
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
+SHAPES_MAX = 12  # beside the name of a stack
 VOLUME_UID_TAIL = re.compile(r"(?<=^pvc-[0-9a-f]{8})[0-9a-f-]{28}$")  # of a provisioned volume's name
 OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
 FOLDING_ORDER = (
@@ -58,6 +61,8 @@ class Cards:
         if obj:
             card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened
             card.status, card.tone = self._statuses.of(resource, obj)
+            if resource in WORKLOADS:
+                card.workload, card.suffix = _workload_name(obj)
             if status := release_status(obj):
                 card.kind, card.name = tr("Helm release"), shortened(address[2].removeprefix("sh.helm.release.v1."))
                 card.status, card.tone = shortened(status), TONES.get(status, "")
@@ -126,10 +131,15 @@ class Cards:
         self._stacks[card_id] = pods
         card.count, card.subjects = len(pods), [subject_of(pod) for pod in pods]
         self.by_address.update(dict.fromkeys(pods, card))
+        card.icon, card.pods = "Pod", [replica_of(self.view, self.objects[pod]) for pod in pods]
+        card.workload, card.suffix = name_of(self.objects[pods[0]])
+        if len(pods) > SHAPES_MAX:
+            card.marks, card.pods = [Slots(card.pods, len(pods))], []
         kind, _, name = workload_of(self.objects[pods[0]]).split("/", 2)
         if kind != "Pod":
             card.kind = trn("Pod of {kind}", "{count} Pods of {kind}", len(pods), kind=shortened(kind))
         if len(pods) > 1:
+            card.suffix = ""
             card.name = trn("{count} Pod", "{count} Pods", len(pods)) if kind == "Pod" else shortened(name, NAME_MAX)
 
     def fold_owners(self, references: Sequence[Reference], subjects: Collection[Address]) -> None:
@@ -174,6 +184,14 @@ class Cards:
         if card.tone or self._statuses.of(address[0], self.objects[address])[1] != "wait":
             self.by_address[address] = card
             card.subjects.append(subject_of(address))
+
+
+def _workload_name(obj: Obj) -> tuple[str, str]:
+    """Split the name of a ReplicaSet or Job into that of its owner and the generated rest."""
+    name, owner = obj["metadata"]["name"], controller_of(obj)
+    prefix, _, suffix = name.rpartition("-")
+    is_generated = owner and owner["kind"] in ("Deployment", "CronJob") and owner["name"] == prefix
+    return (prefix, suffix) if is_generated else (name, "")
 
 
 def _images(pod: Obj) -> Hashable:

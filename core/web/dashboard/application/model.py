@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
-from core.web.dashboard.marks.model import Mark
+from core.web.dashboard.marks.model import Mark, Replica
 
 Tone = Literal["", "wait", "bad", "gone", "active"]
 """Healthy, waiting or out of date, broken, finished or terminating, and on the path of a request."""
@@ -48,6 +48,7 @@ class Card:
     is_subject  whether the focus names it
     icon      its key in `static/js/icons.js`, if that is not `kind`
     workload  the name that decides its color; a Pod is named by this and its `suffix`
+    pods      the shapes that replace its icon
     marks     drawn between the title and the rows
     """
 
@@ -71,6 +72,7 @@ class Card:
     icon: str = ""
     workload: str = ""
     suffix: str = ""
+    pods: list[Replica] = field(default_factory=list)
     marks: list[Mark] = field(default_factory=list)
 
 

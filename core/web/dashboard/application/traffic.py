@@ -142,7 +142,7 @@ class _Traffic:
         return min(distinct, key=lambda card: (clients.isdisjoint(card.subjects), bool(card.tone)), default=None)
 
     def _users(self) -> Card:
-        return self._show(Card("users", tr("Outside"), tr("Users")))
+        return self._show(Card("users", tr("Outside"), tr("Users"), icon="users"))
 
     def _show(self, card: Card) -> Card:
         return self.shown.setdefault(card.id, card)
@@ -192,7 +192,13 @@ def call_edge(view: ClusterView, source: str, target: str, flow: Flow) -> Edge:
     count, rate = flow
     state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
     label = " · ".join([rate_text(rate), *call_problems(view, count)])
-    return Edge(source, target, state=state, label=label, rate=round(rate))
+    return Edge(
+        source, target, state=state, label=label, rate=_whole(rate), failed=count.failed / (count.requests or 1)
+    )
+
+
+def _whole(rate: float) -> int:
+    return max(round(rate), 1) if rate else 0
 
 
 def call_problems(view: ClusterView, count: EdgeCount) -> Iterator[str]:
