@@ -4,7 +4,7 @@
 /** @import {Box, Card, Edge, Graph, Layout, Line, Point} from './types.js' */
 import { Graph as DagreGraph, layout } from '../../vendor/dagre.js';
 import { width as textWidth } from '../draw/letters.js';
-import { FRAME, STACK, cardSize, portOffset, wrap } from './measure.js';
+import { FRAME, cardSize, portOffset, wrap } from './measure.js';
 
 /**
  * @typedef {Box & {column: number, group: string, links: [Port, Port][], card?: Card, lines?: string[]}} Slot
@@ -240,7 +240,7 @@ function spread(column) {
     runs.push(run);
     slot.y = offset;
     const gap = slot.card || column[index + 1]?.card ? GAP.cards : GAP.lines;
-    offset += slot.height + gap + (slot.card && (slot.card.below ?? slot.card).count > 1 ? STACK / 2 : 0);
+    offset += slot.height + gap;
   }
   const shifts = runs.flatMap((run) => run.map(() => mean(run)));
   for (const [index, slot] of column.entries()) slot.y += shifts[index];
