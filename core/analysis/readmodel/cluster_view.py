@@ -33,7 +33,8 @@ from core.kubernetes.apiserver.store.watchcache import Event
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.volumes import Volumes, volumes_of
 from core.lib.apimachinery.clienttime import to_client_time
-from core.lib.kube.objects import Key, Obj
+from core.lib.kube.grouping import group_by
+from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.registry import BUILT_IN, Registry
 from core.lib.kube.resources import CRDS, Resource
 from core.lib.kube.secret_values import SecretValues
@@ -282,6 +283,23 @@ class ClusterView:
             if entries and entries[-1].end - WINDOW >= since:
                 break
         return recent_in(entries)
+
+    @cached_property
+    def controlled(self) -> Mapping[str, list[Obj]]:
+        """The Pods, ReplicaSets and Jobs, by the UID of their controller."""
+        found = (obj for resource in ("pods", "replicasets.apps", "jobs.batch") for obj in self.objects.all(resource))
+        return group_by(found, lambda obj: (controller_of(obj) or {}).get("uid", ""))
+
+    @cached_property
+    def unhealthy_pods(self) -> Collection[str]:
+        """The UIDs of the Pods for which an Event reports a failed probe."""
+        events = self.objects.all("events")
+        return {each.get("involvedObject", {}).get("uid") for each in events if each.get("reason") == "Unhealthy"}
+
+    @cached_property
+    def newest_usage(self) -> Mapping[str, UsageSampled]:
+        """The usage sample that applies now, by node."""
+        return {entry.event.node: entry.event for entry in self.usage(self.now, "")}
 
     @cached_property
     def newest_failures(self) -> list[Past[FailuresCounted]]:

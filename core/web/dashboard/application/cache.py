@@ -1,5 +1,6 @@
 """Keeps the newest documents of each cluster, so that its viewers share them until an input changes."""
 
+import re
 from threading import Lock
 from weakref import WeakKeyDictionary
 
@@ -8,6 +9,7 @@ import orjson
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import recent_failures
 from core.analysis.references.table import TABLE, object_versions
+from core.journal.events import UsageSampled
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.language import language
 from core.web.dashboard.application.document import Query, document_of
@@ -16,8 +18,9 @@ from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.inspect.disclosure import disclosed_references
 
 DOCUMENTS_MAX = 8  # of one cluster
+TIMED = re.compile(rb'"type":"(gauge|ticks|timer)"')  # a document with such a mark holds for one second
 
-_clusters: WeakKeyDictionary[WatchCache, tuple[Lock, dict[str, tuple[object, bytes]]]] = WeakKeyDictionary()
+_clusters: WeakKeyDictionary[WatchCache, tuple[Lock, dict[str, tuple[object, bytes, int]]]] = WeakKeyDictionary()
 
 
 def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = False) -> bytes:
@@ -37,8 +40,9 @@ def document_json(view: ClusterView, query: Query, *, is_traffic_map: bool = Fal
         references = () if is_traffic_map else disclosed_references(view, *TABLE)
         version = object_versions(objects), view.cluster.topology, view.cluster.paused, rates, failures, references
         cached = documents.pop(key, None)
-        if cached is None or cached[0] != version:
-            cached = version, build()
+        marks = objects.versions.get("events"), [past.seq for past in view.journal(UsageSampled, most=1)]
+        if cached is None or cached[0] != (version, marks) or (cached[2] != int(view.now) and TIMED.search(cached[1])):
+            cached = (version, marks), build(), int(view.now)
         documents[key] = cached
         if len(documents) > DOCUMENTS_MAX:
             del documents[next(iter(documents))]

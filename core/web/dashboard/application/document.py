@@ -9,6 +9,7 @@ from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.ports import STARTING
 from core.analysis.references.table import TABLE
 from core.lib.language import tr, trn
+from core.web.dashboard.application.card_marks import add_marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
 from core.web.dashboard.application.focus import focused
@@ -64,6 +65,7 @@ def document_of(view: ClusterView, query: Query) -> Document:
     shown = {card.id for card in document.cards}
     document.omitted = sum(cards.of(address).id not in shown for address in own) if subjects else 0
     document.is_changing = not view.cluster.paused and any(each.reason == STARTING for each in references)
+    add_marks(document, cards, is_recording=query.is_recording)
     document.namespaces = [name for resource, _, name in objects if resource == "namespaces"]
     if rest := len(wanted - shown):
         document.notes.append(trn("{count} more object is not shown.", "{count} more objects are not shown.", rest))

@@ -9,7 +9,7 @@ from core.analysis.references.model import Kind
 from core.lib.language import tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.containers import pod_rows, with_headings
-from core.web.dashboard.application.fields import field_rows
+from core.web.dashboard.application.fields import field_rows, is_named
 from core.web.dashboard.application.links import Link
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 
@@ -80,7 +80,7 @@ class Graph:
         card = self.cards[card_id]
         is_pod = card.object.startswith("pods/")
         if not card.is_open and (names := self.source.named_fields.get(card_id)):
-            rows = [row for row in rows if any(f".{name}." in f".{row.id}." for name in names)]
+            rows = [row for row in rows if is_named(row.id, names)]
         elif is_pod and not card.is_open and not card.tone:  # an image matters only if nothing else does
             busy = {row.path[:3] for row in rows if row.id in linked}
             rows = [row for row in rows if row.id in linked or row.path[:3] not in busy or "volumeMounts" in row.path]

@@ -1,7 +1,7 @@
 """The fields that the card of each kind lists, and how a value becomes short text."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Any
 
@@ -121,6 +121,11 @@ def field_rows(resource: str, obj: Obj, *, is_open: bool) -> Iterator[Row]:
             if resource == "resourcequotas" and (used := obj.get("status", {}).get("used", {}).get(path[-1])):
                 row.note = tr("{amount} used", amount=shortened(str(used)))
             yield row
+
+
+def is_named(path: str, names: Iterable[str]) -> bool:
+    """Return whether one of the names after the `#` of a subject is a part of a field's path."""
+    return any(f".{name}." in f".{path}." for name in names)
 
 
 def values_at(value: Any, pattern: list[str] | Path, path: Path = ()) -> Iterator[tuple[Path, Any]]:

@@ -23,8 +23,9 @@ from core.lib.language import decimal, tr
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.fields import HIDDEN, shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Row, Tone
+from core.web.dashboard.marks.gauges import queue
+from core.web.dashboard.marks.model import severity
 
-QUEUE_CELLS = 14  # each stands for LONG_WAIT, and only a full queue fills the last
 RESOURCES = {"Service": "services", "Ingress": INGRESSES, "Gateway": GATEWAYS}
 API_SERVICE = "service/default/kubernetes"
 CALLS_MAX, FAILURES_PER_CARD, COUNTS_LISTED = 100, 3, 5
@@ -216,14 +217,9 @@ def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]
     """Yield the longest queue among the Pods of a group, if the requests that it gets have to wait."""
     if view.hidden or (count.millis < LONG_WAIT and not count.failed):
         return
-    pods = {str(key_of(pod)) for pod in pods_in(view, group)}
-    samples = (usage for entry in view.usage(view.now, "") for usage in entry.event.pods if usage.pod in pods)
-    refused, wait = max(((usage.refused, usage.wait) for usage in samples), default=(0, 0))
-    if refused:
-        yield Row("queue", tr("queue full"), note=latency_text(wait), tone="bad", filled=1)
-    elif wait >= LONG_WAIT:
-        filled = min(QUEUE_CELLS - 1, wait / LONG_WAIT) / QUEUE_CELLS
-        yield Row("queue", tr("queue"), note=latency_text(wait), tone="wait", filled=filled)
+    if queues := [gauge for pod in pods_in(view, group) for gauge in queue(view, pod) if gauge.tone]:
+        longest = max(queues, key=severity)
+        yield Row("queue", "", tone="bad" if longest.tone == "bad" else "wait", mark=longest)
 
 
 def flows_of(view: ClusterView, seconds: float = LATE_MAX) -> list[Flow]:

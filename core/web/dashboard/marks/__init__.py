@@ -1,6 +1,9 @@
 """The values of the diagram's marks, read from the components' own state. `static/js/marks` draws them.
 
-model   slots, gauges, ticks and timers
+model                          the types
+pods                           the name and the shape of a Pod
+slots, gauges, ticks, timers   one function for each use
+table                          which object gets which marks
 
-Start with: `model.py`
+Start with: `table.py`
 """

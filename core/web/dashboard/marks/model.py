@@ -43,6 +43,7 @@ class Caption:
     label: str = ""
     text: str = ""
     tone: str = ""
+    row: str = ""  # the path of the field that it belongs to
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,3 +86,9 @@ class Timer(Caption):
 
 
 Mark = Slots | Gauge | Ticks | Timer
+
+
+def severity(mark: Mark) -> tuple[float, ...]:
+    """Return a sort key by which the worst of several marks of one use comes last."""
+    amount = sum(each.value for each in mark.segments) if isinstance(mark, Gauge) else 0
+    return mark.tone == "bad", mark.tone == "wait", mark.results.count(False) if isinstance(mark, Ticks) else amount

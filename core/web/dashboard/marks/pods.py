@@ -36,6 +36,13 @@ def replica_of(view: ClusterView, pod: Obj) -> Replica:
     return Replica(name_of(pod)[0], state, is_old, f"v{own}" if is_old else "", f"pod/{key}", f"{key.name}: {word}")
 
 
+def pods_of(view: ClusterView, obj: Obj) -> list[Obj]:
+    """Return the Pods of a workload, also those of its ReplicaSets or Jobs."""
+    children = view.controlled.get(obj["metadata"]["uid"], [])
+    grandchildren = [each for child in children for each in view.controlled.get(child["metadata"]["uid"], [])]
+    return [each for each in children + grandchildren if each["kind"] == "Pod"]
+
+
 def is_off(view: ClusterView, node: str) -> bool:
     """Return whether a node is powered off, and the reader may know it."""
     machine = view.parts.get(f"node/{node}")

@@ -1,16 +1,83 @@
-"""Which object gets which marks."""
+"""Which object gets which marks. A new use is a row of `TABLE`, and one in docs/reference/labs.md."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.kube.objects import Obj
+from core.analysis.readmodel.secrecy import CAUSES
+from core.analysis.why.availability import unavailability_of
+from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
+from core.lib.kube.objects import Obj, is_true, key_of
+from core.lib.kube.pods import BEST_EFFORT, qos_class
 from core.lib.kube.resources import WORKLOADS
-from core.web.dashboard.marks.model import Mark, Slots
-from core.web.dashboard.marks.pods import name_of, replica_of
+from core.lib.kube.storage import CLAIMS
+from core.web.dashboard.marks import gauges, slots, ticks, timers
+from core.web.dashboard.marks.model import Mark
+
+
+class Use(NamedTuple):
+    """One use of a mark.
+
+    fields       the paths by which a focus names it; without any, it is always shown
+    is_relevant  a cheap test of whether to read it if it is not named
+    is_live      whether it changes without a feed message
+    """
+
+    resource: str
+    read: Callable[[ClusterView, Obj], Iterator[Mark]]
+    fields: str = ""
+    is_relevant: Callable[[ClusterView, Obj], bool] = lambda view, obj: True
+    is_live: bool = False
+
+
+def failed_a_probe(view: ClusterView, pod: Obj) -> bool:
+    """Return whether an Event reports that a probe of the Pod has failed."""
+    return pod["metadata"]["uid"] in view.unhealthy_pods
+
+
+def _has_resources(view: ClusterView, pod: Obj) -> bool:
+    return qos_class(pod["spec"]) != BEST_EFFORT
+
+
+def _is_silent(view: ClusterView, node: Obj) -> bool:
+    return bool(unavailability_of(view, f"kubelet/{key_of(node).name}"))
+
+
+TABLE = (
+    *(Use(resource, slots.completions if resource == "jobs.batch" else slots.replicas) for resource in WORKLOADS),
+    Use("deployments.apps", timers.progress_deadline, "progressDeadlineSeconds"),
+    Use("jobs.batch", ticks.attempts, "backoffLimit failed"),
+    Use("cronjobs.batch", timers.next_run, "schedule"),
+    Use("poddisruptionbudgets.policy", slots.budget, "minAvailable maxUnavailable disruptionsAllowed"),
+    Use("resourcequotas", gauges.quota, "hard"),
+    Use(AUTOSCALERS, gauges.target, "metrics resource"),
+    Use(AUTOSCALERS, timers.stabilization, "behavior desiredReplicas"),
+    Use(CLAIMS, gauges.claim_disk, "storage", lambda view, claim: False, is_live=True),
+    Use("nodes", partial(gauges.requests, "cpu"), "allocatable.cpu", is_live=True),
+    Use("nodes", partial(gauges.requests, "memory"), "allocatable.memory", is_live=True),
+    Use("nodes", gauges.node_disk, "ephemeral-storage", lambda view, node: is_true(node, "DiskPressure"), is_live=True),
+    Use("nodes", timers.heartbeat, "conditions", _is_silent, is_live=True),
+    Use("pods", gauges.queue, "queue", lambda view, pod: False, is_live=True),
+    Use("pods", partial(gauges.usage, "cpu"), "resources.requests.cpu limits.cpu", _has_resources, is_live=True),
+    Use(
+        "pods", partial(gauges.usage, "memory"), "resources.requests.memory limits.memory", _has_resources, is_live=True
+    ),
+    Use("pods", partial(ticks.probe, "startup"), "startupProbe", failed_a_probe),
+    Use("pods", partial(ticks.probe, "readiness"), "readinessProbe", failed_a_probe, is_live=True),
+    Use("pods", partial(ticks.probe, "liveness"), "livenessProbe", failed_a_probe, is_live=True),
+    Use("pods", timers.back_off, "restartPolicy image livenessProbe startupProbe resources.limits.memory"),
+    Use("pods", timers.eviction, "tolerations nodeName"),
+    Use("pods", timers.grace_period, "terminationGracePeriodSeconds"),
+)
 
 
 def marks_of(view: ClusterView, resource: str, obj: Obj, *, is_subject: bool) -> list[Mark]:
-    """Return the marks of a Pod, a node, a workload or another object. A workload's slots come first."""
-    if resource not in WORKLOADS:
-        return []
-    pods = view.objects.all("pods", obj["metadata"]["namespace"])
-    own = [replica_of(view, pod) for pod in pods if name_of(pod)[0] == obj["metadata"]["name"]]
-    return [Slots(own, obj["spec"].get("replicas", 0))]
+    """Return all marks of a subject. Another object gets a workload's slots, and the marks that wait or fail.
+
+    An exercise that hides anything leaves only those slots. If it hides only causes, a subject keeps its marks.
+    """
+    is_hidden = view.hidden.keys() - {CAUSES} if is_subject else view.hidden
+    uses = [use for use in TABLE if use.resource == resource and not (use.fields and is_hidden)]
+    relevant = (use for use in uses if is_subject or use.is_relevant(view, obj))
+    return [mark for use in relevant for mark in use.read(view, obj) if is_subject or mark.tone or not use.fields]

@@ -11,7 +11,7 @@ from core.journal.reading import Entry
 from core.journal.traffic_text import latency_text
 from core.lib.kube.quantities import write_size
 from core.lib.language import tr, trc, trn
-from core.web.dashboard.application.traffic import QUEUE_CELLS
+from core.web.dashboard.marks.gauges import QUEUE_CELLS
 from core.web.dashboard.parts.model import Chart, Gauge, cells, percent, stacked
 
 PERIOD = 300.0  # virtual seconds that a chart covers, at most

@@ -78,7 +78,7 @@ def test_an_overloaded_service_shows_its_queue_unless_an_exercise_hides_the_caus
     failures.throttling(world)
     view = view_of(world)
     for document in (traffic_map(view), document_of(view, Query())):
-        assert any(row.id == "queue" and row.filled for card in document.cards for row in card.rows)
+        assert any(row.id == "queue" and row.mark.segments[0].value for card in document.cards for row in card.rows)
     assert "queue" not in repr(traffic_map(replace(view, hidden={CAUSES: "hidden"})))
 
 
