@@ -60,12 +60,17 @@ export class Plots {
   }
 }
 
-function drawPlots(pen, list, { left, wide }, xOf) {
+/** A green bar, with the share of failed requests in red. */
+export function drawOutcomes(pen, list, { left, wide }, xOf, bar = RATE) {
   const box = (step, top, high) => `M${xOf(step.from)} ${top}H${Math.max(xOf(step.to), xOf(step.from) + 1)}v${high}H${xOf(step.from)}z`;
-  const failed = (step) => (step.failed ? Math.max(2, (RATE.high * step.failed) / step.requests) : 0);
-  pen.rect('track', left, RATE.top, wide, RATE.high, 0, 'plot-track');
-  pen.path('succeeded', list.map((step) => box(step, RATE.top + failed(step), RATE.high - failed(step))).join(''), 'plot-success');
-  pen.path('failed', list.filter(failed).map((step) => box(step, RATE.top, failed(step))).join(''), 'plot-failure');
+  const failed = (step) => (step.failed ? Math.max(2, (bar.high * step.failed) / step.requests) : 0);
+  pen.rect('track', left, bar.top, wide, bar.high, 0, 'plot-track');
+  pen.path('succeeded', list.map((step) => box(step, bar.top + failed(step), bar.high - failed(step))).join(''), 'plot-success');
+  pen.path('failed', list.filter(failed).map((step) => box(step, bar.top, failed(step))).join(''), 'plot-failure');
+}
+
+function drawPlots(pen, list, axis, xOf) {
+  drawOutcomes(pen, list, axis, xOf);
   const highest = Math.max(FLAT, ...list.map(({ millis }) => millis));
   const yOf = ({ millis }) => LATENCY.top + LATENCY.high * (1 - millis / highest);
   const line = list.map((step, i) => `${list[i - 1]?.to === step.from ? 'V' : `M${xOf(step.from)} `}${yOf(step)}H${xOf(step.to)}`);

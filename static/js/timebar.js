@@ -1,11 +1,19 @@
 // The time bar: a slider over all that is kept of the cluster's life. It draws a timeline (timeline.js), and tells where somebody
 // wants to go; it changes nothing itself.
+import { setText } from './dom.js';
+import { tr } from './language.js';
+import { keep, kept } from './memory.js';
+import { drawOutcomes } from './plots.js';
+import { stripOf } from './request-strip.js';
 import { Scene } from './scene.js';
+import { steps } from './series.js';
 import { nextMark } from './timeline.js';
 import { clamp, clock } from './words.js';
 
 const LEFT = 96; // pixels before the oldest moment, for the names of the plots
 const STATE = 96; // and behind the present, for the words: LIVE, PAUSED, AS IT WAS
+const STRIP = { left: 184, right: 140, top: 12, high: 21 }; // the bar of the closed timeline
+const MEMORY = 'cluster-viz.timeline-open';
 const SIGN = 24; // what a mark takes: as wide as a finger needs
 const LIVES = [60, 120, 300, 600, 1200, 1800, 3600, 5400, 7200]; // virtual seconds shown, the shortest that holds the cluster's life
 const SPARE = 0.04; // of what is shown lies ahead
@@ -81,6 +89,8 @@ export class TimeBar {
     this.hand = root.querySelector('[role="slider"]');
     this.list = root.querySelector('.marks');
     this.spans = document.getElementById('spans');
+    this.toggle = document.getElementById('timeline-toggle');
+    this.applyDefault();
     this.scene = new Scene(this.svg);
     this.span = 0;
     this.held = null; // the ends while a finger is down: the bar does not move away under it
@@ -93,36 +103,62 @@ export class TimeBar {
     this.listen();
   }
 
-  /** `at` is the moment that the picture shows, null for the present; `word` says what that is, with its tone. */
-  draw(timeline, now, at, [word, tone]) {
+  /** A recording opens the timeline, and so does a lab step that needs it. */
+  applyDefault() {
+    const isNeeded = Boolean(document.querySelector('body.recording, #lab [data-opens-timeline]'));
+    if (isNeeded !== this.isNeeded) this.setOpen(isNeeded || kept(MEMORY) === 'true');
+    this.isNeeded = isNeeded;
+  }
+
+  /** The height changes, which redraws the bar. */
+  setOpen(isOpen) {
+    this.isOpen = isOpen;
+    this.toggle.ariaExpanded = String(isOpen);
+    this.root.parentElement.toggleAttribute('data-closed', !isOpen);
+  }
+
+  /** `at` is the moment that the picture shows, null for the present; `word` says what that is, with its tone. `shown` is for stripOf(). */
+  draw(timeline, now, at, [word, tone], shown) {
     const [width, height] = this.size;
     if (!width || !timeline) return;
     Object.assign(this, { timeline, now, at });
-    const wide = width - LEFT - STATE;
+    const [left, right] = this.isOpen ? [LEFT, STATE] : [Math.min(STRIP.left, width / 3), STRIP.right];
+    const wide = width - left - right;
     const range = this.held ?? ends(timeline, now, this.span, at);
-    this.range = range;
-    this.wide = wide;
-    const xOf = (time) => LEFT + clamp((time - range[0]) / (range[1] - range[0]), 0, 1) * wide;
+    const strip = this.isOpen ? null : stripOf(timeline.traffic, range, { ...shown, time: at ?? now });
+    Object.assign(this, { range, left, wide });
+    const xOf = (time) => left + clamp((Math.min(time, now) - range[0]) / (range[1] - range[0]), 0, 1) * wide;
     const base = height - 22;
     this.svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
+    const x = xOf(at ?? now);
     this.scene.region('time', (pen) => {
+      if (!this.isOpen) return this.drawStrip(pen, strip, xOf, [word, tone]);
       const top = this.drawLanes(pen, timeline, now, xOf);
       pen.path('base', `M${LEFT} ${base + 0.5}H${LEFT + wide}`, 'rule');
       for (const { x, say } of ticks(range, timeline.started, wide)) pen.text(`tick-${say}`, LEFT + x, height - 6, say, 'tiny mute middle');
-      const x = xOf(at ?? now);
       if (at !== null) pen.path('present', `M${xOf(now)} ${top}V${base}`, 'present');
       pen.path('hand', `M${x} 22V${base + 5}`, 'hand');
       const isLeft = x + STATE > width;
       pen.text('live', isLeft ? x - 9 : x + 9, base - 6, word, `tiny strong tone-${tone}${isLeft ? ' end' : ''}`);
-      this.hand.style.left = `${x}px`;
     });
+    this.hand.style.left = `${x}px`;
+    setText(this.toggle.firstElementChild, strip?.label ?? tr('Timeline'));
+    this.toggle.ariaLabel = [tr('Timeline'), strip?.label, strip?.figure].filter(Boolean).join(', ');
     this.say(word);
-    this.drawMarks(placeMarks(timeline.marks, range, wide));
+    this.drawMarks(placeMarks(strip ? [] : timeline.marks, range, wide));
+  }
+
+  /** Without requests, `strip` is null, and the markers lie on the empty bar. */
+  drawStrip(pen, strip, xOf, [word, tone]) {
+    const { range: [from, to], left, wide } = this;
+    drawOutcomes(pen, steps(strip?.rows ?? [], wide / (to - from)), this.axis, xOf, STRIP);
+    pen.text('figure', left + wide + 12, 21, strip?.figure ?? '', `strong ${strip?.isBad ? 'tone-bad' : 'mute'}`);
+    pen.text('live', left + wide + 12, strip?.figure ? 36 : 27, word, `tiny tone-${tone}`);
   }
 
   /** Where time runs on the bar, as it was last drawn. */
   get axis() {
-    return { range: this.range, left: LEFT, wide: this.wide };
+    return { range: this.range, left: this.left, wide: this.wide };
   }
 
   /** When something was broken, elected or stopped: a strip each, right under the marks; answers where they end. */
@@ -159,7 +195,7 @@ export class TimeBar {
         label.dataset.drawn = signature;
       }
       label.dataset.at = spot.at;
-      label.style.left = `${LEFT + spot.x}px`;
+      label.style.left = `${this.left + spot.x}px`;
       keep.set(spot.s, label);
     }
     for (const [s, label] of this.kept) if (!keep.has(s)) label.remove();
@@ -169,6 +205,11 @@ export class TimeBar {
   // -- what a hand does -----------------------------------------------------------------------------------------------------
 
   listen() {
+    document.addEventListener('htmx:after:swap', () => this.applyDefault());
+    this.toggle.addEventListener('click', () => {
+      this.setOpen(!this.isOpen);
+      keep(MEMORY, String(this.isOpen));
+    });
     this.hand.addEventListener('keydown', (event) => this.press(event));
     this.list.addEventListener('click', (event) => {
       const mark = event.target.closest('.marks > *');
@@ -197,7 +238,7 @@ export class TimeBar {
     const [from, to] = this.held;
     const box = this.root.getBoundingClientRect();
     const x = (clientX - box.left) * (this.root.clientWidth / box.width);
-    const time = from + ((x - LEFT) / this.wide) * (to - from);
+    const time = from + ((x - this.left) / this.wide) * (to - from);
     if (time >= this.now) this.on.live();
     else this.on.go(Math.max(time, this.timeline.first));
   }

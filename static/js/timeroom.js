@@ -90,8 +90,9 @@ export class TimeRoom {
       const { at, isOn } = this.past;
       const word = isOn || !this.isLive() ? [this.timeline.isFinal ? '' : tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
-      this.bar.draw(withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []), this.now(), isOn ? this.timeline.started + at : null, word);
-      if (this.bar.range) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject, this.play.state?.tables);
+      const shown = { entries: this.play.traffic.entries, services: this.play.state?.tables.services };
+      this.bar.draw(withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []), this.now(), isOn ? this.timeline.started + at : null, word, shown);
+      if (this.bar.range && this.bar.isOpen) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject, this.play.state?.tables);
     });
   }
 

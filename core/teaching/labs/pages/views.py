@@ -292,6 +292,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "last_hint": html(say(session.step.hints[-1]), pictures) if is_shown and session.step.hints else "",
         "preparation": preparation.context_of(session, record),
         "hidden_controls": _hidden_controls(session),
+        "opens_timeline": "timeline" in _step_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
         "measurements": state.measurements,
         "can_check": session.can_check,
@@ -352,10 +353,15 @@ def _hidden_controls(session: LabSession) -> list[str]:
     """Return the controls that neither the lab nor a begun step lists, and that the current step does not name."""
     begun = (step for step in session.lab.steps if step.id in session.run.steps)
     needed = {*session.lab.controls, *(name for step in begun for name in step.controls)}
-    needed |= mentioned_controls(session.step.text, *session.step.hints)
+    needed |= _step_controls(session)
+    return [name for name in CONTROLS if name not in needed]
+
+
+def _step_controls(session: LabSession) -> set[str]:
+    needed = {*session.step.controls, *mentioned_controls(session.step.text, *session.step.hints)}
     if has_passed(stored := session.run.steps.get(session.step.id, {})) or counts_as_supplied(stored):
         needed |= mentioned_controls(session.step.result)
-    return [name for name in CONTROLS if name not in needed]
+    return needed
 
 
 def _answer_attempts(session: LabSession) -> int | None:
