@@ -13,6 +13,7 @@ const openMenus = () => [...document.querySelectorAll('.menu[open]')];
 function closeSuggestions() {
   document.getElementById('tries').remove();
   keepAsked('start', null);
+  document.dispatchEvent(new CustomEvent('pane:offer', { detail: !document.getElementById('incidents').hidden }));
 }
 
 /** Bind the page's buttons, links and keys to the play, the inspector, the zoom and the time bar. */

@@ -3,10 +3,11 @@
 // Other scripts send `pane:open` and `pane:close` to the document, with the detail {name}, and get `pane:opened` and `pane:closed` with
 // the same detail. `passive` in it means that the user did not ask for the pane, which must then not take the focus. `temporary` opens
 // a pane only until a `pane:close` that is also temporary. `pane:layout` with {layout} arranges the panes as a lab step does.
+// `pane:offer` says whether the dashboard's inspector has an incident to show.
 import { keep, kept } from '../memory.js';
 import { arrange, gridOf } from './layout.js';
 import { Separator, STEP } from './separator.js';
-import { closed, opened, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
+import { closed, offered, opened, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
 
 const IDS = { lesson: 'lab', chart: 'chart', diagram: 'diagram', inspector: 'side', terminal: 'shell', editor: 'editor' };
 const SIZES_KEY = 'cluster-viz.panes.sizes';
@@ -20,7 +21,8 @@ const narrow = matchMedia('(max-width: 899px)'); // as in panes.css
 const isFramed = page.matches('[data-beside], .embedded');
 const isRemembered = !isFramed && !page.matches('.showing');
 const openKey = `cluster-viz.panes.${element('lesson') ? 'lab' : 'dashboard'}`;
-const defaults = element('lesson') ? ['diagram', 'lesson'] : ['inspector', 'diagram'];
+const isDashboard = isRemembered && !element('lesson') && !page.matches('.recording');
+const defaults = element('lesson') ? ['diagram', 'lesson'] : [...(isDashboard ? [] : ['inspector']), 'diagram'];
 const scale = () => Number(getComputedStyle(page).getPropertyValue('--grow')) || 1;
 const isEditingFile = () => document.getElementById('file-editor')?.hidden === false; // a command in the terminal waits for it
 const send = (type, detail) => document.dispatchEvent(new CustomEvent(type, { detail }));
@@ -31,6 +33,7 @@ let state = { open: stored.open.length ? stored.open : defaults, temporary: [], 
 if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1)); // a phone starts on this tab
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
+let isOffered = false; // the inspector is open for an incident or for suggestions, and outlasts a panel
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 const separators = new Map(); // by key
 
@@ -103,7 +106,14 @@ function close(detail) {
   if (!state.open.includes(detail.name)) return;
   isMaximized &&= detail.name !== 'terminal';
   update(detail.temporary ? released(state, detail.name) : closed(state, detail.name));
+  if (detail.name === 'inspector' && isOffered) offerInspector(detail.temporary);
   if (!state.open.includes(detail.name)) send('pane:closed', detail);
+}
+
+function offerInspector(isWanted) {
+  isOffered = isDashboard && isWanted;
+  if (isOffered) update(offered(state, 'inspector'));
+  else if (isDashboard && !element('inspector').dataset.open) update(released(state, 'inspector'));
 }
 
 /** Close a pane and put the focus on the button that opens it again. */
@@ -163,6 +173,7 @@ document.addEventListener('click', (event) => {
 document.addEventListener('pane:open', ({ detail }) => open(detail));
 document.addEventListener('pane:close', ({ detail }) => close(detail));
 document.addEventListener('pane:layout', ({ detail }) => applyLayout(detail));
+document.addEventListener('pane:offer', ({ detail }) => offerInspector(detail || Boolean(document.getElementById('tries'))));
 // By then, the scripts of the panes listen.
 addEventListener('DOMContentLoaded', () => state.open.forEach((name) => send('pane:opened', { name, passive: true })));
 
@@ -177,4 +188,5 @@ new MutationObserver(() => {
 }).observe(page, { attributeFilter: ['data-big', 'data-link', 'data-level'] });
 if (element('editor')) new MutationObserver(render).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
 new MutationObserver(render).observe(element('inspector'), { attributeFilter: ['data-open'] });
+if (document.getElementById('tries')) offerInspector(true);
 render();

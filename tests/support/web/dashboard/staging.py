@@ -8,12 +8,17 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.support.machine import Machine
 
+OPEN_LOG_AND_TIMELINE = """
+  localStorage['cluster-viz.log-details'] = localStorage['cluster-viz.timeline-open'] = 'true';
+  localStorage['cluster-viz.panes.dashboard'] ??= '{"open": ["inspector", "diagram"]}';
+"""
+
 
 @contextmanager
 def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
-    """The demo's stage in a browser with the event log's details, and what the browser complains of."""
+    """The demo's stage in a browser with the timeline and the detailed event log, and what the browser complains of."""
     page = browser.new_page(viewport={"width": 1440, "height": 900})
-    page.add_init_script("localStorage.setItem('cluster-viz.log-details', 'true')")
+    page.add_init_script(OPEN_LOG_AND_TIMELINE)
     problems: list[str] = []
     page.on("pageerror", lambda error: problems.append(str(error)))
     page.on(
