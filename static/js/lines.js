@@ -9,6 +9,8 @@ import { podName } from './words.js';
 const KEPT = 120; // lines
 const TOGETHER = 4; // virtual seconds within which the like is told together
 const LOOK_BACK = 8; // lines
+const STARTING = 15; // virtual seconds in which a new cluster's components come up
+export const START = 'start'; // the kind of the chapter that holds their lines
 const ROUNDED = 1; // seconds by which an Event may seem to be older than what it follows from
 
 /** The lines, oldest first, after one more entry; those handed in are not changed. */
@@ -142,6 +144,15 @@ export function chapters(list) {
     }
   }
   return told;
+}
+
+/** Folds the routine lines of the cluster's start into a last chapter. Warnings, and what a user did, stay outside. Pure. */
+export function withStartFolded(list, started) {
+  const end = Math.min(started + STARTING, ...list.filter(({ kind }) => kind === FAULT).map(({ at }) => at - ROUNDED));
+  const routine = list.filter(({ kind, at, warn }) => at < end && !warn && kind !== WRITE && kind !== CLOCK);
+  if (!routine.length) return list;
+  const start = lineOf({ k: START, s: 0, at: started, say: tr('The cluster started') });
+  return [...list.filter((line) => !routine.includes(line)), { ...start, after: routine.flatMap((line) => [line, ...line.after]) }];
 }
 
 /** What happens after a fault is no longer the result of an earlier write. */

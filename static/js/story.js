@@ -1,7 +1,7 @@
 // The story: what happened, newest first. A redraw replaces only the lines that changed.
 import { RAFT_ELECTION, WRITE } from './events.gen.js';
 import { tr, trn } from './language.js';
-import { chapters, counted } from './lines.js';
+import { chapters, counted, START, withStartFolded } from './lines.js';
 import { keep, kept } from './memory.js';
 import { clock } from './words.js';
 
@@ -9,7 +9,7 @@ const SHOWN = 60; // lines
 const MEMORY = 'cluster-viz.log-details';
 
 /** Kind of a chapter → what is folded under it. */
-const FOLDED = { [WRITE]: tr('result'), [RAFT_ELECTION]: tr('election steps') };
+const FOLDED = { [WRITE]: tr('result'), [RAFT_ELECTION]: tr('election steps'), [START]: tr('startup events') };
 
 export class Story {
   constructor(list) {
@@ -30,7 +30,7 @@ export class Story {
 
   draw(state) {
     this.state = state;
-    const all = chapters(state.story.slice(-SHOWN));
+    const all = withStartFolded(chapters(state.story.slice(-SHOWN)), state.started);
     const newest = all.find((line) => line.kind === WRITE)?.id;
     const told = this.showsAll ? all : all.map((line) => brief(line, line.id === newest));
     const items = this.update(this.list, told, (line) => (FOLDED[line.kind] ? this.chapter(line, state) : this.item(line, state)));
@@ -114,9 +114,9 @@ export class Story {
   }
 }
 
-/** A line as plain text. Only the newest write keeps its results and its buttons. */
+/** A line as plain text. Only the newest write keeps its results and its buttons, and the start its lines. */
 function brief(line, isNewest = false) {
-  return { ...line, subject: '', isPlain: !isNewest, after: isNewest ? line.after.map((one) => brief(one)) : [] };
+  return { ...line, subject: '', isPlain: !isNewest, after: isNewest || line.kind === START ? line.after.map((one) => brief(one)) : [] };
 }
 
 /** To the page that follows a write to all that it caused. */
