@@ -47,6 +47,7 @@ export class Director {
   /** Take in a batch that came `now` (milliseconds). With `still` nothing shall fly, and so nothing waits. */
   hear(batch, now, still = false) {
     this.advance(now);
+    const isAtRest = this.clock.paused && !this.isHolding;
     const { clock, ...status } = batch.status ?? {};
     const journal = this.news(batch);
     const { hops, tellings } = this.score.write({ ...batch, journal, status: batch.status && status }, this.at);
@@ -62,7 +63,8 @@ export class Director {
       this.flows.add(dots.filter((dot) => dot.at >= this.at), now);
       this.catchUp(now);
     } else this.dots = dots;
-    if (this.playsToEnd || journal.some(isDeed)) this.allowAll(now);
+    const hasNothingToHold = this.clock.paused && (isAtRest || !this.dots.some(this.isDrawn ?? Boolean));
+    if (this.playsToEnd || hasNothingToHold || journal.some(isDeed)) this.allowAll(now);
   }
 
   /** Play all that was heard, even if the clock is paused. */
@@ -93,8 +95,13 @@ export class Director {
   /** Milliseconds that the picture is behind what was heard; 0 when it is not late, for it is about to tell it. */
   get behind() {
     const end = this.line.at(-1)?.moment ?? this.at;
-    const left = this.isDrawn && !this.isStanding ? this.drawnHops(end) : end - this.at;
-    return left > (this.isStanding ? 0 : LATE) ? left * this.hop : 0;
+    const left = this.isDrawn ? this.drawnHops(end) : end - this.at;
+    return left > LATE && !this.clock.paused ? left * this.hop : 0;
+  }
+
+  /** Whether a pause has stopped messages on their way, whose effects the diagram does not show yet. */
+  get isHolding() {
+    return this.isStanding && this.line.at(-1)?.moment > this.at;
   }
 
   /**

@@ -1,11 +1,12 @@
 // Everything that is drawn, in one place. Given a state and the time, it draws what looks different; it keeps nothing of the cluster.
 import { bindPowerButtons } from './cards/power.js';
 import { DiagramFocus } from './diagram-focus.js';
+import { setText } from './dom.js';
 import { isCrowd } from './draw/crowd.js';
 import { Stage } from './draw/stage.js';
 import { report, withTones } from './incidents/report.js';
 import { rove } from './keys.js';
-import { decimal } from './language.js';
+import { decimal, tr } from './language.js';
 import { level } from './level.js';
 import { growth, scale, typeFor } from './layout/scale.js';
 import { WHOLE } from './layout.js';
@@ -110,17 +111,21 @@ export class Picture {
     this.topbar.draw(state);
   }
 
-  /** Paint what moves, and say how many milliseconds the picture is behind. */
-  move(dots, flows, behind, requests) {
+  /** Paint what moves. */
+  move(dots, flows, requests) {
     if (!this.stage.plan || !this.isShown) return;
     const isTold = this.view.layers.messages || level() !== 'internals'; // only Internals has layers
     const hasRates = isTold && !this.stage.plan.isControlFolded; // their labels would cover the open part
     const hasDots = isTold && !(this.part && requests); // a playback has no requests, and keeps its dot
     this.overlay.paint(hasDots ? dots : [], hasRates ? flows : [], this.stage.plan, isTold ? requests : undefined);
-    const seconds = this.late.firstElementChild;
-    const said = decimal(behind / 1000, 1);
-    this.late.toggleAttribute('hidden', !behind);
-    if (behind && seconds.textContent !== said) seconds.textContent = said;
+  }
+
+  /** Say so if the diagram does not show all that has happened. A demo has no notice, because it catches up by itself. */
+  showDelay({ behind, isHolding }) {
+    if (!this.late) return;
+    this.late.toggleAttribute('hidden', !behind && !isHolding);
+    if (isHolding) setText(this.late, tr('Deliver the paused messages'));
+    else if (behind) setText(this.late, tr('Diagram is {seconds} s behind · Catch up', { seconds: decimal(behind / 1000, 1) }));
   }
 
   /** Follow the size of the pane, the level and the size of the cluster. In one pane the scale only shrinks, so a rollout does not pulse. */

@@ -112,7 +112,8 @@ export class Play {
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture
     const { speed } = this.director.clock; // 0 in a moment of the past
     const requests = this.traffic.shown(wall, this.now(wall).time, speed, this.still.matches || !speed);
-    this.picture.move(led ?? flying, led ? [] : this.flows, this.director.behind, led ? undefined : requests);
+    this.picture.move(led ?? flying, led ? [] : this.flows, led ? undefined : requests);
+    this.picture.showDelay(this.director);
     if (!isDue || this.picture.postponed.length || this.director.isBusy || this.traffic.isBusy || this.guide?.isBusy) this.go();
   }
 }

@@ -36,11 +36,26 @@ test('a pause lets the dots stand in the air, and they go on from there', () => 
   director.hear(clock(1, true), HOP / 2);
   assert.deepEqual(director.flying(60_000), before);
   assert.ok(!director.isBusy);
-  assert.ok(director.behind > 0, 'and it says that there is more');
+  assert.deepEqual([director.behind, director.isHolding], [0, true]);
   assert.deepEqual(objects(director.take(60_000)), []);
   director.hear(clock(1), 60_000);
   assert.deepEqual(director.flying(60_000 + HOP / 4).map(({ progress }) => progress), [0.75]);
   assert.deepEqual(objects(director.take(60_000 + 5 * HOP)), [11]);
+});
+
+test('a cluster that you open while it is paused is not behind, and holds nothing back', () => {
+  const director = new Director();
+  director.begin({ at: [10, 0], status: { clock: { speed: 1, paused: true }, etcd: { leader: null } } });
+  director.hear(write(11), 0);
+  assert.deepEqual([director.behind, director.isHolding], [0, false]);
+  assert.deepEqual(objects(director.take(60_000)), [11]);
+});
+
+test('a pause holds no message that the level does not draw', () => {
+  const director = Object.assign(new Director(), { isDrawn: () => false });
+  director.hear(write(11), 0);
+  director.hear(clock(1, true), 1);
+  assert.deepEqual(objects(director.take(60_000)), [11]);
 });
 
 const deeds = [['steps', { k: CLOCK, stepped: true, paused: true }], ['writes', { k: 'write', actor: 'kubernetes-admin', s: 12 }], ['breaks', kill('scheduler')]];
