@@ -66,7 +66,6 @@ export class Play {
 
   /** What only time changes, ten times a second: the clock; heartbeats and lamps that go out, a little less often. */
   tick() {
-    this.picture.room?.toggleAttribute('data-running', Boolean(this.state && !this.state.paused && this.director.clock.speed && this.link.isLive()));
     if (!this.state || document.hidden || !this.link.isLive()) return;
     this.ticks += 1;
     if (!this.isFlood) this.picture.topbar.tick(this.state, this.now(performance.now()));
@@ -113,6 +112,7 @@ export class Play {
     const { speed } = this.director.clock; // 0 in a moment of the past
     const requests = this.traffic.shown(wall, this.now(wall).time, speed, this.still.matches || !speed);
     this.picture.move(led ?? flying, led ? [] : this.flows, led ? undefined : requests);
+    this.picture.room.toggleAttribute('data-running', !this.director.clock.paused && this.director.clock.speed > 0 && this.link.isLive());
     this.picture.showDelay(this.director);
     if (!isDue || this.picture.postponed.length || this.director.isBusy || this.traffic.isBusy || this.guide?.isBusy) this.go();
   }
