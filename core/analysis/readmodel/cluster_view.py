@@ -170,6 +170,7 @@ class ClusterView:
     is_shared: bool = False
     failed_at: Callable[[], float] = lambda: inf  # no call has failed since
     pushed_tags: Callable[[], Mapping[str, str]] = dict
+    pushed_manifest: Callable[[str], str] = str
     secret_filter: SecretFilter | None = None
     unfiltered: "ClusterView | None" = None
 
@@ -242,6 +243,7 @@ class ClusterView:
             traffic=counts.since,
             failed_at=counts.failed_at,
             pushed_tags=ImageStore(cluster.pk).pushed_tags,
+            pushed_manifest=ImageStore(cluster.pk).manifest,
             usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             listener_rows=lambda: dict(load_listeners(cluster.pk)),
             container_rows=partial(load_container_rows, cluster.pk),

@@ -36,6 +36,7 @@ SHOWN = {
     ("apps-daemonsets", "create", "end"): r"worker-2 .*dedicated=db NoSchedule",
     ("apps-gateways", "weights", "end"): r"canary:80 weight 1",
     ("operations-admission", "policy", "end"): r"expression: .*replicas",
+    ("operations-image-builds", "push", "end"): r"Image registry .*Image layers .*COPY .*FROM",
     ("operations-image-builds", "stale", "end"): r"digest: (\S+)[\s\S]*digest: \1",
 }
 """What a picture must say, by lab, step and moment."""
@@ -82,7 +83,9 @@ class Pictures:
             if not step.focus:
                 yield f"{step.id} has no subject"
             for subject in (*step.focus, *step.presentation.highlight, *marks):
-                if not subject.startswith("packet/") and not any(_shows(card, subject) for card in cards):
+                if not subject.startswith(("packet/", "registry/")) and not any(
+                    _shows(card, subject) for card in cards
+                ):
                     yield f"{step.id} lacks {subject}"
             named = [subject for subject in step.focus if "/kube-system/" in subject]
             others = [card for card in cards if not any(_shows(card, subject) for subject in named)]
