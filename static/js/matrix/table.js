@@ -1,10 +1,12 @@
 // @ts-check
 // Builds the table of an access matrix, and the details of one cell. core/web/dashboard/matrices/model.py describes the data.
-import { html } from '../history/markup.js';
+import { html, svg } from '../history/markup.js';
+import { kindIcon } from '../icons.js';
 import { tr } from '../language.js';
+import { colorClass } from '../marks/pod.js';
 
 /**
- * @typedef {{name: string, detail: string}} Heading
+ * @typedef {{name: string, detail: string, icon?: string, workload?: string}} Heading
  * @typedef {{text: string, links: {kind: string, name: string, subject: string}[]}} Reason
  * @typedef {{extent: string, text: string, cause: string, reasons: Reason[]}} Cell
  * @typedef {{rows: Heading[], columns: Heading[], grid: number[][], cells: Cell[], note: string}} Matrix
@@ -15,12 +17,20 @@ const WIDE_COLUMNS_MAX = 12; // with more, a cell shows only its symbol
 /** @param {Heading} heading */
 export const titleOf = ({ name, detail }) => (detail ? `${name} (${detail})` : name);
 
+/** @param {Heading} heading */
+const iconOf = ({ icon, workload }) =>
+  svg(
+    'svg',
+    { class: `kind-icon ${colorClass(workload)}`, 'aria-hidden': 'true' },
+    svg('use', { href: kindIcon(icon) }),
+  );
+
 /** @type {(heading: Heading, scope: string) => Element} */
 const headingOf = (heading, scope) =>
   html(
     'th',
     { scope, title: titleOf(heading) },
-    html('span', {}, heading.name),
+    html('span', {}, heading.icon ? iconOf(heading) : '', heading.name),
     ' ',
     html('small', {}, heading.detail),
   );

@@ -17,6 +17,7 @@ from core.linux.network.ports import ALL_PORTS, Ports
 from core.linux.network.possible_peers import address_ranges
 from core.linux.network.reachability import Connection, Profile, Reachability, Side, is_active, peer_of
 from core.linux.network.servers import builtin_servers
+from core.web.dashboard.marks.pods import name_of
 from core.web.dashboard.matrices.model import (
     ALL,
     LISTED_MAX,
@@ -70,15 +71,16 @@ def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[
     workloads: dict[Heading, dict[str, Profile]] = defaultdict(dict)
     for peer in _peers(view):
         if peer.pod is not None:
-            _, namespace, name = workload_of(peer.pod).split("/", 2)
-            workloads[Heading(name, namespace)][key_of(peer.pod).name] = reachability.profile(peer)
+            kind, namespace, name = workload_of(peer.pod).split("/", 2)
+            heading = Heading(name, namespace, kind, name_of(peer.pod)[0])
+            workloads[heading][key_of(peer.pod).name] = reachability.profile(peer)
     for heading in sorted(workloads, key=lambda each: (each.detail == "kube-system", each.detail, each.name)):
         first, *others = workloads[heading].values()
         if all(each == first for each in others):
             yield heading, _Group(first, is_one_pod=not others)
         else:
             for name, profile in workloads[heading].items():
-                yield Heading(name, heading.detail), _Group(profile, is_one_pod=True)
+                yield Heading(name, heading.detail, "Pod", heading.workload), _Group(profile, is_one_pod=True)
 
 
 def _peers(view: ClusterView) -> list[Peer]:
@@ -95,8 +97,8 @@ def _addresses(reachability: Reachability) -> Iterator[tuple[Heading, _Group]]:
             ranges[reachability.profile(Peer(str(each.first)))].append(str(each))
     rest, *blocks = ranges
     for profile in blocks:
-        yield Heading(listed(ranges[profile]), "ipBlock"), _Group(profile)
-    yield Heading(tr("Outside"), tr("other addresses")), _Group(rest)
+        yield Heading(listed(ranges[profile]), "ipBlock", "users"), _Group(profile)
+    yield Heading(tr("Outside"), tr("other addresses"), "users"), _Group(rest)
 
 
 def _cell(reasons_of: Callable[[str, Side], tuple[Reason, ...]], connection: Connection) -> Cell:

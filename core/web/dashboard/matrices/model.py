@@ -25,10 +25,12 @@ class Filters(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """`detail` is the second line, such as a namespace."""
+    """`detail` is the second line, such as a namespace. The name of the `workload` decides the color of the `icon`."""
 
     name: str
     detail: str = ""
+    icon: str = field(default="", compare=False)
+    workload: str = field(default="", compare=False)
 
     def contains(self, text: str) -> bool:
         """Return whether it passes a filter."""

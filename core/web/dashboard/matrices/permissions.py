@@ -65,7 +65,8 @@ class MatrixBuilder:
             for namespace in sorted(namespaces):
                 self.steps.count(len(bindings))
                 scope = tr("in {namespace}", namespace=namespace) if namespace else tr("cluster-wide")
-                if (heading := Heading(name, f"{kind}, {scope}")).contains(self.filters.rows):
+                icon = kind if kind == "ServiceAccount" else "users"
+                if (heading := Heading(name, f"{kind}, {scope}", icon)).contains(self.filters.rows):
                     yield heading, Row(subject, [each for each in bindings if each.key.namespace in ("", namespace)])
 
     def columns(self, rows: Sequence[Row]) -> Iterator[tuple[Heading, Permission]]:
@@ -76,7 +77,9 @@ class MatrixBuilder:
         targets = [*common, *sorted(named.difference(common))]
         for target in sorted(targets, key=lambda each: (each.url, each.resource == "*", each not in named)):
             if target.has_effect:
-                yield Heading(target.url, "URL") if target.url else Heading(target.resource, target.group), target
+                known = self.view.registry.find(f"{target.resource}.{target.group}".rstrip("."))
+                heading = Heading(target.resource, target.group, known.kind if known else "")
+                yield Heading(target.url, "URL") if target.url else heading, target
 
     def cell(self, row: Row, target: Permission) -> Cell:
         """Return the verbs of a subject on a resource."""
