@@ -146,6 +146,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "no Pods": "keine Pods",
 "During a drill, this list does not name failing objects. Use kubectl to find them.": "Während eines Drills nennt diese Liste keine fehlerhaften Objekte. Suche sie mit kubectl.",
 "Details of {name}": "Details zu {name}",
+"{name} has an incident": "Vorfall bei {name}",
 "The server is not responding. Retrying…": "Der Server antwortet nicht. Neuer Versuch läuft …",
 "the objects of this incident": "die Objekte dieses Vorfalls",
 "a button\u0004Kill": "Beenden",

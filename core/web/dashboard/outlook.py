@@ -8,6 +8,7 @@ from core.analysis.incidents.detection import detect, with_cached_reads
 from core.analysis.incidents.grouping import Incident, incidents
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.story import story_of
+from core.analysis.incidents.tones import tones_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Verdict
 from core.analysis.why.formatting import capitalized
@@ -93,6 +94,8 @@ def report_of(
     if pane := pane_html(view.cluster, context):
         fields |= diagram_fields(context) | {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
         fields["explained"] = len(context["incidents"]) + context["more_incidents"]
+        explained = [problem for each in explained_incidents(view, found) for problem in each.problems]
+        fields["marked"] = tones_of(view, explained)
     return fields
 
 

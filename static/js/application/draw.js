@@ -72,8 +72,21 @@ export function draw(svg, layout, scale, isSelected = () => false) {
     element('g', {}, ...layout.cards.map((box) => drawCard(box, isSelected))),
     element('g', {}, ...lines.map((line) => drawLine(line, cards, passOn))),
     element('g', {}, ...layout.labels.map(drawLabel)),
+    element('g', {}, ...layout.cards.filter(({ card }) => card.incident).map(drawIncident)),
   ];
   updateChildren(svg, element('g', {}, element('g', { 'data-region': 'application' }, ...layers)));
+}
+
+/** @param {CardBox} box */
+function drawIncident({ card, x, y, width, height }) {
+  return element(
+    'g',
+    { class: 'app-incident', role: 'img', 'data-tone': card.incident },
+    element('title', {}, tr('{name} has an incident', { name: card.name })),
+    element('rect', { x, y, width, height, rx: RADIUS }),
+    element('circle', { cx: x, cy: y, r: 11 }),
+    painted((pen) => drawIcon(pen, 'incident', { x: x - 7, y: y - 1, size: 14 }, '')),
+  );
 }
 
 /** @param {Frame} frame */
@@ -209,12 +222,12 @@ function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
   const back = end.x + (end.x > start.x ? -ARROW : ARROW);
   const dot = (/** @type {Point} */ { x, y }) => element('circle', { cx: x, cy: y, r: 3.2 });
   const arrow = () => element('polygon', { points: [end.x, end.y, back, end.y - 5, back, end.y + 5] });
-  const isBroken = edge.state === 'broken';
+  const isBroken = edge.state === 'broken' || (edge.state === 'met' && Boolean(edge.failed));
   const flow = { rate: edge.rate ?? 0, failed: edge.failed ?? Number(isBroken), workload: target?.workload };
   const stop = flow.rate ? !passOn.has(edge.target) && { x: back, y: end.y } : mark;
   return element(
     'g',
-    { ...role, 'data-state': edge.state },
+    { ...role, 'data-state': isBroken ? 'broken' : edge.state },
     element('title', {}, title.trim()),
     flow.rate ? painted((pen) => drawFlow(pen, flow, d)) : element('path', { d }),
     edge.subject || flow.rate ? element('path', { d, class: 'app-target' }) : '',

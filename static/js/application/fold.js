@@ -41,8 +41,10 @@ export function fold(graph, step) {
   const visible = edges.filter(
     (edge) => edge.source !== edge.target || edge.source_row !== edge.target_row || !isQuiet(edge),
   );
-  const equal = groupBy(visible, (edge) => JSON.stringify(isQuiet(edge) ? { ...edge, message: '' } : edge));
-  return { ...graph, cards, edges: equal.map(([edge]) => edge) };
+  const equal = groupBy(visible, (edge) =>
+    JSON.stringify(isQuiet(edge) ? { ...edge, message: '', rate: 0, failed: 0 } : edge),
+  );
+  return { ...graph, cards, edges: equal.map((same) => same.find(({ rate }) => rate) ?? same[0]) };
 }
 
 /** @type {(card: Card, figures: string[]) => Card} */
@@ -78,15 +80,22 @@ function foldCard(card, edges, step) {
 }
 
 /**
- * Returns the document with only names and statuses.
+ * Returns the document with only names, statuses and the callers' own requests.
  *
- * @template {{ cards: object[], edges: object[] }} T
+ * @template {{ cards: object[], edges: Edge[] }} T
  * @param {T} content
  * @returns {T}
  */
 export const withoutFields = (content) => ({
   ...content,
   cards: content.cards.map((card) => ({ ...card, rows: [], marks: [], can_open: false })),
-  edges: content.edges.map((edge) => ({ ...edge, source_row: '', target_row: '', label: '', message: '' })),
+  edges: content.edges.map((edge) => ({
+    ...edge,
+    source_row: '',
+    target_row: '',
+    label: '',
+    message: '',
+    ...(!edge.label && { rate: null, failed: 0 }),
+  })),
   notes: [],
 });

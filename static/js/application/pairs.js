@@ -14,7 +14,9 @@ export function withPairs(graph) {
   const joints = new Map();
   const isOnly = (/** @type {Edge} */ edge) =>
     graph.edges.every((other) => other === edge || (other.source !== edge.source && other.target !== edge.target));
-  const plain = graph.edges.filter((edge) => isQuiet(edge) && !edge.label && !edge.source_row && !edge.target_row);
+  const plain = graph.edges.filter(
+    (edge) => isQuiet(edge) && !edge.failed && !edge.label && !edge.source_row && !edge.target_row,
+  );
   const isToStack = (/** @type {Edge} */ { target }) => Number(cards.get(target)?.count !== 1);
   for (const edge of plain.sort((one, other) => isToStack(other) - isToStack(one))) {
     const [upper, below] = [cards.get(edge.source), cards.get(edge.target)];

@@ -3,7 +3,7 @@
 /** @import {Card, Document, Row} from './types.js' */
 import { asked, keepAsked } from '../address.js';
 import { SMALLEST } from '../draw/letters.js';
-import { withFailures } from '../incidents/figures.js';
+import { withFailures, withIncident } from '../incidents/figures.js';
 import { incidentFocus } from '../incidents/focus.js';
 import { report } from '../incidents/report.js';
 import { listenInPicture, rove } from '../keys.js';
@@ -53,7 +53,7 @@ export class ApplicationView {
   setting = '';
   scale = 1;
   problem = '';
-  percents = '';
+  reported = '';
   isShown = false;
 
   /** @param {{at: string | null, subject: string, open: (subject: string, opener: any) => void}} inspector */
@@ -77,8 +77,9 @@ export class ApplicationView {
 
   onReport() {
     const percents = String(Object.entries(report()?.failures ?? {}).map(([key, { percent }]) => [key, percent]));
-    if (percents !== this.percents) this.fit();
-    this.percents = percents;
+    const reported = percents + JSON.stringify(report()?.marked);
+    if (reported !== this.reported) this.fit();
+    this.reported = reported;
   }
 
   /** @returns {import('./bar.js').Scope} */
@@ -131,7 +132,7 @@ export class ApplicationView {
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
     const content = withFailures(this.content);
     const cards = content.cards.map((card) => ({
-      ...card,
+      ...(presented.hidesFields ? card : withIncident(card)),
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
     }));

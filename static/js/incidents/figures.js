@@ -82,3 +82,12 @@ export function withFailures(content) {
   }
   return { ...content, cards, edges };
 }
+
+/**
+ * Gives each card the worst tone among the incidents of all that it stands for.
+ * @param {import('../application/types.js').Card} card
+ */
+export function withIncident(card) {
+  const tones = (card.subjects ?? []).map((subject) => report()?.marked?.[subject]);
+  return { ...card, incident: tones.includes('bad') ? 'bad' : tones.find(Boolean) };
+}

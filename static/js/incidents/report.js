@@ -8,7 +8,7 @@
  * @typedef {{at?: number, faults?: Fault[], tones?: Tones, failing_pods?: string[], incidents?: number, explained?: number, problems?: Problem[], progressing?: Problem[], pane?: string, isUnknown?: boolean}} Health
  * @typedef {{key: string, subjects: string[], part: string, has_mismatch: boolean}} Focus
  * @typedef {{at: number, text: string, label: string, is_fault: boolean}} Mark The cause of an incident.
- * @typedef {{focus?: Focus[], marks?: Mark[], failures?: Record<string, {percent: number, failed: number, millis: number}>}} Diagram
+ * @typedef {{marked?: Tones, focus?: Focus[], marks?: Mark[], failures?: Record<string, {percent: number, failed: number, millis: number}>}} Diagram
  * @typedef {import('../outlook.js').Outlook & Health & Diagram} Report
  */
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import template_of
 from core.analysis.references.model import Address, Kind, Reference, State
-from core.lib.kube.objects import Obj, controller_of
+from core.lib.kube.objects import Obj, controller_of, key_of
 from core.lib.kube.pods import container_statuses, containers_of, workload_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.language import tr, trn
@@ -20,6 +20,7 @@ from core.web.dashboard.marks.model import Slots
 from core.web.dashboard.marks.pods import name_of, replica_of
 
 STACKS_MAX = 12  # of one owner; further Pods are stacked by their status alone
+LISTED_MAX = 5  # Pods of a stack whose values are shown one by one
 SHAPES_MAX = 12  # beside the name of a stack
 VOLUME_UID_TAIL = re.compile(r"(?<=^pvc-[0-9a-f]{8})[0-9a-f-]{28}$")  # of a provisioned volume's name
 OWNING = (Kind.OWNER, Kind.WORKLOAD_SELECTOR, Kind.RELEASE)
@@ -64,6 +65,7 @@ class Cards:
             if resource in WORKLOADS:
                 card.workload, card.suffix = _workload_name(obj)
             if status := release_status(obj):
+                card.icon = "registry"
                 card.kind, card.name = tr("Helm release"), shortened(address[2].removeprefix("sh.helm.release.v1."))
                 card.status, card.tone = shortened(status), TONES.get(status, "")
         else:
@@ -92,16 +94,39 @@ class Cards:
             for row in rows
         ]
 
-    def for_all_pods(self, card_id: str, row: Row) -> Row:
-        """Return a row that is true of the whole stack. It lists strings that differ, and omits other such values."""
-        values = [value for pod in self._stacks.get(card_id, ()) for _, value in values_at(self.objects[pod], row.path)]
-        if all(each == values[0] for each in values):
-            return row
-        listed = ",".join(sorted({each for each in values if isinstance(each, str)}))
-        return replace(row, value=shortened(listed), note="" if listed else tr("varies by Pod"))
+    def pods_of(self, card_id: str) -> dict[str, Obj]:
+        """Return the Pods of a card, by their subject."""
+        return {subject_of(pod): self.objects[pod] for pod in self._stacks.get(card_id, ())}
 
-    def stack_pods(self, references: Sequence[Reference], separate: Collection[str]) -> None:
-        """Give all Pods their cards. Those whose path is in `separate` get their own."""
+    def for_all_pods(self, card_id: str, row: Row) -> list[Row]:
+        """Return a row that is true of the whole stack, or one for each of a few Pods if the focus names the field."""
+        pods = [self.objects[pod] for pod in self._stacks[card_id]]
+        if row.is_heading:
+            name = row.id.removeprefix("heading.")
+            restarts = {container_statuses(pod).get(name, {}).get("restartCount") for pod in pods}
+            return [replace(row, note="") if len(restarts) > 1 else row]
+        values = [next((value for _, value in values_at(pod, row.path)), "–") for pod in pods]
+        if all(each == values[0] for each in values):
+            return [row]
+        if not all(isinstance(each, str) for each in values):
+            return [replace(row, value="", note=tr("varies by Pod"))]
+        if card_id not in self.named_fields or len(pods) > LISTED_MAX:
+            return [replace(row, value=shortened(",".join(sorted(set(values)))), note="")]
+        return [
+            replace(
+                row,
+                id=f"{row.id}.{index}",
+                value=shortened(values[index]),
+                note=name_of(pod)[1],
+                object=f"pods/{key_of(pod)}",
+            )
+            for index, pod in enumerate(pods)
+        ]
+
+    def stack_pods(
+        self, references: Sequence[Reference], separate: Collection[str], failing: Collection[str] = ()
+    ) -> None:
+        """Give all Pods their cards. A path in `separate` gets its own, and a subject in `failing` leaves the healthy."""
         traits = _traits(references)
         owners: dict[str, dict[Hashable, list[Address]]] = defaultdict(lambda: defaultdict(list))
         for address, pod in self.objects.items():
@@ -109,9 +134,9 @@ class Cards:
                 continue
             owner, status = controller_of(pod), self._statuses.of("pods", pod)
             stacks = owners[f"{address[1]}/{owner['kind']}/{owner['name']}" if owner else address[1]]
-            images = _images(pod)
+            shared = status, _images(pod), frozenset(traits[address]), subject_of(address) in failing
             is_separate = path_of(address) in separate
-            key: Hashable = (status, images, frozenset(traits[address])) if owner and not is_separate else address
+            key: Hashable = shared if owner and not is_separate else address
             if key not in stacks and len(stacks) >= STACKS_MAX and not is_separate:
                 key = status
             stacks[key].append(address)

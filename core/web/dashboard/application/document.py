@@ -8,7 +8,9 @@ from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.ports import STARTING
 from core.analysis.references.table import TABLE
+from core.lib.kube.grouping import group_by
 from core.lib.language import tr, trn
+from core.web.dashboard.application.backends import add_backend_flows, requests_by_pod, served_rows
 from core.web.dashboard.application.card_marks import add_marks
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.drawing import Graph
@@ -18,7 +20,7 @@ from core.web.dashboard.application.model import Document
 from core.web.dashboard.application.objects import is_system, matching, objects_of, path_patterns
 from core.web.dashboard.application.registry import REGISTRY, add_registry
 from core.web.dashboard.application.request_path import request_document
-from core.web.dashboard.application.traffic import add_traffic
+from core.web.dashboard.application.traffic import add_traffic, flows_of
 from core.web.dashboard.feed.compact import COMPACT
 from core.web.dashboard.feed.custom import is_custom
 from core.web.dashboard.inspect.disclosure import disclosed_references
@@ -51,10 +53,13 @@ def document_of(view: ClusterView, query: Query) -> Document:
         own = [address for address in own if _is_in_feed(address)]
 
     cards = Cards(view, objects, query.opened)
-    cards.stack_pods(references, patterns)
+    served, failed = requests_by_pod(view)
+    cards.stack_pods(references, patterns, failing=failed - served)
     cards.fold_owners(references, subjects)
     cards.name_fields(query.focus)
     graph = _graph(cards, [*own, *subjects], references, query)
+    for card in graph.cards.values():
+        card.rows += served_rows(cards, card, served, failed)
 
     subject_ids = {cards.of(address).id for address in subjects}
     visible = _visible(graph, {cards.of(address).id for address in own} | subject_ids, query)
@@ -94,10 +99,21 @@ def _graph(cards: Cards, addresses: Sequence[Address], references: Sequence[Refe
             link if link.kind in RECORDED_VALUES else Link(replace(link.edge, message=""), link.kind) for link in links
         ]
     whole = Document([cards[each] for each in sorted(sources.union(*(link.ends for link in links)))])
-    add_traffic(whole, cards, is_recording=query.is_recording)
+    flows = [flow for flow in flows_of(view) if flow[0].requests]
+    add_backend_flows(cards, links, flows)
+    _share_colors(cards, links)
+    add_traffic(whole, cards, flows, is_recording=query.is_recording)
     links += map(Link, whole.edges)
     has_fields = not query.is_recording and EXPLANATIONS not in view.hidden
     return Graph({card.id: card for card in whole.cards}, links, cards, has_fields)
+
+
+def _share_colors(cards: Cards, links: Sequence[Link]) -> None:
+    """A Service or an autoscaler has the color of its workload, if it has only one."""
+    ends = [link.ends for link in links if link.kind in (Kind.SELECTOR, Kind.SCALE_TARGET)]
+    for source, own in group_by(ends, lambda pair: pair[0]).items():
+        if len(workloads := {cards[target].workload for _, target in own}) == 1:
+            cards[source].workload = workloads.pop()
 
 
 def _visible(graph: Graph, own: set[str], query: Query) -> set[str]:

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import chain, islice
 
 from core.analysis.references.model import Kind
 from core.lib.language import tr
@@ -38,7 +38,7 @@ class Graph:
         links = [link for link in self.links if link.edge.source in rows and link.edge.target in rows]
         edges: list[Edge] = []
         linked: dict[str, set[str]] = defaultdict(set)
-        for link in sorted(links, key=lambda link: SEVERITY.get(link.edge.state, 0)):
+        for link in sorted(links, key=lambda link: (SEVERITY.get(link.edge.state, 0), bool(link.edge.rate))):
             edge = replace(link.edge)
             if link.is_unmet or detailed.intersection(link.ends):
                 edge.source_row = self._attach(edge.source, rows[edge.source], link.left, link.kind) or edge.source_row
@@ -90,8 +90,11 @@ class Graph:
         if is_pod and kept:
             pod = self.source.objects[self.source.addresses[card_id]]
             shared = linked - {"spec.affinity.nodeAffinity"}  # a DaemonSet gives each Pod its own
-            kept = [row if row.id in shared or row.tone else self.source.for_all_pods(card_id, row) for row in kept]
-            kept = self.source.with_template_paths(pod, with_headings(pod, kept))
+            stacked = (
+                [row] if row.id in shared or row.tone else self.source.for_all_pods(card_id, row)
+                for row in with_headings(pod, kept)
+            )
+            kept = self.source.with_template_paths(pod, list(chain.from_iterable(stacked)))
         if len(rows) > most:
             kept.append(Row("more", tr("and {count} more", count=len(rows) - most)))
         kept_ids = {row.id for row in kept}

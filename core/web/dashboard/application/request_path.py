@@ -7,7 +7,7 @@ from core.analysis.readmodel import packets
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.packets import Sent
 from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
-from core.lib.kube.objects import key_of
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_finished, node_of
 from core.lib.language import retold, tr, trn
 from core.linux.network.chains import ways
@@ -16,12 +16,13 @@ from core.linux.network.policy import EGRESS
 from core.linux.network.rules import Table
 from core.linux.network.topology import Walk, WalkResult
 from core.models import ProxyMode, wire_of
+from core.web.dashboard.application.backends import requests_by_pod
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Card, Document, Edge, Group, Row
 from core.web.dashboard.application.status import pod_name
-from core.web.dashboard.application.traffic import requests_by_pod
 from core.web.dashboard.inspect.packet import words
 from core.web.dashboard.inspect.widgets.chains import SERVICES
+from core.web.dashboard.marks.pods import name_of, replica_of
 
 ENDPOINTS_MAX, COUNTED_MAX = 5, 10
 HOME, PATH = "home", "path"  # the group of the sender's node, and the id of the row that the request passes
@@ -37,7 +38,7 @@ def request_document(view: ClusterView, request: str) -> Document:
         return Document(notes=[str(error)])
     if view.is_past and not _has_current_rules(view, sent):
         return Document(notes=[tr("Past iptables rules are known only while kube-proxy keeps them up to date.")])
-    sender = _sender(sent)
+    sender = _sender(view, sent)
     home = Group(HOME, tr("Sent from {node}", node=shortened(sent.sender.node)))
     document = Document([sender], groups=[home], notes=list(words.notes(sent)))
     if not (sent.lookup or sent.walk.verdict == WalkResult.NO_NAME) or _add_lookup(document, view, sent):
@@ -56,9 +57,16 @@ def _has_current_rules(view: ClusterView, sent: Sent) -> bool:
     return bool(proxy and proxy.runs and proxy.mode == ProxyMode.IPTABLES and wire_of(proxy.node) not in view.cuts)
 
 
-def _sender(sent: Sent) -> Card:
+def _sender(view: ClusterView, sent: Sent) -> Card:
     end = sent.sender
-    return Card("sender", end.obj["kind"], shortened(key_of(end.obj).name), end.name, HOME, end.address)
+    card = Card("sender", end.obj["kind"], shortened(key_of(end.obj).name), end.name, HOME, end.address)
+    return _with_shape(card, view, end.obj) if card.kind == "Pod" else card
+
+
+def _with_shape(card: Card, view: ClusterView, pod: Obj) -> Card:
+    card.subject, card.pods = f"pod/{key_of(pod)}", [replica_of(view, pod)]
+    card.workload, card.suffix = name_of(pod)
+    return card
 
 
 def _add_lookup(document: Document, view: ClusterView, sent: Sent) -> bool:
@@ -70,7 +78,7 @@ def _add_lookup(document: Document, view: ClusterView, sent: Sent) -> bool:
         query = packets.dns_query(view, sent.sender)
     is_answered = query is None or query.verdict == WalkResult.ANSWERED
     answer = Row(PATH, "A", sent.receiver.address if is_answered else "?", tone="active")
-    server = Card("dns", "DNS", name, rows=[answer])
+    server = Card("dns", "DNS", name, rows=[answer], icon="Service")
     if query is None or is_answered:
         _add_path(document, ("sender", "lookup"), [server])
         document.notes.append(tr("Simulated: the DNS answer is computed from the Service."))
@@ -111,7 +119,7 @@ def _add_connection(document: Document, view: ClusterView, sent: Sent) -> None:
 
 def _request_counts(view: ClusterView, sent: Sent) -> Counter[str]:
     """Count each Pod's recent requests. Without any, count the last simulated ones, up to this one."""
-    if (counts := requests_by_pod(view)) or sent.number == 1 or view.hidden:
+    if (counts := requests_by_pod(view)[0]) or sent.number == 1 or view.hidden:
         return counts
     ends = sent.sender.name, sent.receiver.name, str(sent.port)
     walks = (packets.read(view, *ends, str(number)).walk for number in range(1, sent.number + 1)[-COUNTED_MAX:])
@@ -151,8 +159,8 @@ def _rules(sent: Sent, asked: str, reached: str) -> Card:
         is_redirected = reached != asked  # to a kube-proxy in userspace mode
         redirect = Row(reached, "kube-proxy →", reached, tone="active")
         rows.append(redirect if is_redirected else Row("none", tr("no endpoint for this port")))
-    name = shortened(key_of(sent.receiver.obj).name)
-    return Card("rules", tr("iptables rules"), name, sent.receiver.name, HOME, tr("written by kube-proxy"), rows=rows)
+    name, status = shortened(key_of(sent.receiver.obj).name), tr("written by kube-proxy")
+    return Card("rules", tr("iptables rules"), name, sent.receiver.name, HOME, status, rows=rows, icon="kube-proxy")
 
 
 def _policies(walk: Walk) -> Iterator[Card]:
@@ -169,5 +177,5 @@ def _endpoint(view: ClusterView, endpoint: str, receiver: str = "") -> Card:
     pods = (pod for pod in view.objects.all("pods") if not is_finished(pod) and not pod["spec"].get("hostNetwork"))
     if pod := next((each for each in pods if each.get("status", {}).get("podIP") == address), None):
         card.kind, card.name = tr("Pod on {node}", node=shortened(node_of(pod))), pod_name(pod)
-        card.subject = f"pod/{key_of(pod)}"
+        return _with_shape(card, view, pod)
     return card

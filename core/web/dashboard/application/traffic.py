@@ -1,6 +1,6 @@
 """Adds the recent requests to a document: who calls whom and how often, and what refuses the calls that fail."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain
 from math import floor
@@ -11,7 +11,7 @@ from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.references.calls import LOOKUP_REASONS, failure_references, pods_in
 from core.analysis.references.model import Reference, State
 from core.analysis.why.saturation import LONG_WAIT
-from core.journal.events import EdgeCount, Outcome, RequestsCounted
+from core.journal.events import EdgeCount, RequestsCounted
 from core.journal.traffic import LATE_MAX, WINDOW, edges_of, failed_percent, is_failing, is_troubled, sum_of_edges
 from core.journal.traffic_text import latency_text
 from core.lib.kube.failed_calls import Cause, FailedCall
@@ -27,8 +27,9 @@ from core.web.dashboard.marks.gauges import queue
 from core.web.dashboard.marks.model import severity
 
 RESOURCES = {"Service": "services", "Ingress": INGRESSES, "Gateway": GATEWAYS}
+ICONS: dict[str, str] = {Cause.FORBIDDEN: "apiserver", Cause.NO_RULE: "Ingress", Cause.DROPPED: "denied"}
 API_SERVICE = "service/default/kubernetes"
-CALLS_MAX, FAILURES_PER_CARD, COUNTS_LISTED = 100, 3, 5
+CALLS_MAX, FAILURES_PER_CARD = 100, 3
 REPORT_DELAY = 6  # real seconds by which the next count can be late before the requests count as stopped
 RETRIES_SHOWN = 0.05  # of the requests
 
@@ -36,18 +37,16 @@ Flow = tuple[EdgeCount, float]
 """Some requests, and their rate per second."""
 
 
-def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None:
+def add_traffic(document: Document, cards: Cards, flows: Sequence[Flow], *, is_recording: bool) -> None:
     """Add the calls of users and of the Pods in the document. An exercise that hides anything gets only the symptoms."""
-    view, traffic = cards.view, _Traffic(document, cards)
+    view, traffic = cards.view, _Traffic(document, cards, flows)
     traffic.add_flows()
     for call, reference in () if is_recording else failure_references(view):
         if not view.hidden or call.cause == Cause.NO_RULE:
             traffic.add_failure(call, reference)
     document.cards = list(traffic.shown.values())
     document.edges += traffic.edges.values()
-    counts = requests_by_pod(view)
     for card in document.cards:
-        card.rows += _count_rows(card, counts)
         if card.object.startswith("services/") and not is_recording and EXPLANATIONS not in view.hidden:
             card.request = traffic.request_to(card)
 
@@ -55,8 +54,8 @@ def add_traffic(document: Document, cards: Cards, *, is_recording: bool) -> None
 class _Traffic:
     """The cards by their id, and the edges of calls by their source, row and target."""
 
-    def __init__(self, document: Document, cards: Cards) -> None:
-        self.view, self.cards = cards.view, cards
+    def __init__(self, document: Document, cards: Cards, flows: Sequence[Flow]) -> None:
+        self.view, self.cards, self.flows = cards.view, cards, flows
         self.shown = {card.id: card for card in document.cards}
         self.edges: dict[tuple[str, str, str], Edge] = {}
 
@@ -64,7 +63,7 @@ class _Traffic:
         """Join each caller to its first stop, and give each Service its figures. A proxy's rules lead on from there."""
         between: dict[tuple[str, str], list[Flow]] = defaultdict(list)
         arriving: dict[str, list[Flow]] = defaultdict(list)
-        for count, rate in [flow for flow in flows_of(self.view) if flow[0].requests][:CALLS_MAX]:
+        for count, rate in self.flows[:CALLS_MAX]:
             if count.target.startswith("Service/") and (service := self._card_of(count.target)):
                 arriving[service.id].append((count, rate))
             source, target = self._caller(count.source), self._card_of(count.via or count.target)
@@ -102,6 +101,18 @@ class _Traffic:
         target_row = ".".join(map(str, reference.found[0].path)) if found else ""
         edge = Edge(source.id, target.id, row.id, target_row, reference.state, message=message)
         self.edges[source.id, row.id, target.id] = edge
+        dropped = [flow for flow in self.flows if call.policy and flow[0].policy == call.policy]
+        self._end_at_policy(edge, [flow for flow in dropped if self._caller(flow[0].source) is source])
+
+    def _end_at_policy(self, edge: Edge, dropped: Sequence[Flow]) -> None:
+        """The dropped requests flow to the policy. If none gets through, the line to their target stands still."""
+        set_flow(
+            edge,
+            [(count._replace(requests=count.failed), rate * count.failed / count.requests) for count, rate in dropped],
+        )
+        for target in filter(None, (self._card_of(count.target) for count, _ in dropped)):
+            if (direct := self.edges.get((edge.source, "", target.id))) and direct.failed == 1:
+                direct.rate = 0
 
     def request_to(self, service: Card) -> str:
         """Return the request that a Service's card offers: from a caller, and a failing one if there is any."""
@@ -163,29 +174,7 @@ def _failure_ends(call: FailedCall, reference: Reference) -> tuple[Row, Card]:
     value = shortened(reference.desired or reference.actual or unnamed)
     tone: Tone = "bad" if reference.is_problem else ""
     row = Row(f"call/{key}/{value}", key, value, note, tone, path=reference.source.path)
-    return row, Card(f"server/{server}", tr("Cluster"), server)
-
-
-def requests_by_pod(view: ClusterView) -> Counter[str]:
-    """Return the recent successful requests to each Pod, by its subject.
-
-    There are none if the journal has only some of the paths, or if they could point at the cause in an exercise.
-    """
-    recent = view.recent_traffic
-    counts: Counter[str] = Counter()
-    is_complete = sum(path.requests for path in recent.paths) >= sum(edge.requests for edge in recent.edges)
-    if is_complete and not view.hidden:
-        for path in recent.paths:
-            counts[f"pod/{path.pod}"] += path.requests * (path.outcome == Outcome.SUCCESS)
-    return counts
-
-
-def _count_rows(card: Card, counts: Counter[str]) -> Iterator[Row]:
-    own = [counts[subject] for subject in card.subjects if subject.startswith("pod/")]
-    if any(own):
-        summary = f"{len(own)} × {own[0]}" if min(own) == max(own) else f"{min(own)}–{max(own)}"
-        value = " · ".join(map(str, own)) if len(own) <= COUNTS_LISTED else summary
-        yield Row("traffic", tr("served:"), value, tr("recently"))  # an entry of steady load can exceed the window
+    return row, Card(f"server/{server}", tr("Cluster"), server, icon=ICONS.get(call.cause, "Service"))
 
 
 def call_edge(view: ClusterView, source: str, target: str, flow: Flow) -> Edge:
@@ -193,13 +182,18 @@ def call_edge(view: ClusterView, source: str, target: str, flow: Flow) -> Edge:
     count, rate = flow
     state = State.BROKEN if is_failing(count) else State.WAITING if is_troubled(count) else State.MET
     label = " · ".join([rate_text(rate), *call_problems(view, count)])
-    return Edge(
-        source, target, state=state, label=label, rate=_whole(rate), failed=count.failed / (count.requests or 1)
-    )
+    return set_flow(Edge(source, target, state=state, label=label, rate=0), [flow])
 
 
-def _whole(rate: float) -> int:
-    return max(round(rate), 1) if rate else 0
+def set_flow(edge: Edge, flows: Sequence[Flow]) -> Edge:
+    """Give a line the rate of some requests, which is at least 1, and the share of them that fail."""
+    if rate := sum(rate for _, rate in flows):
+        count = total_of(flows)[0]
+        edge.rate, edge.failed = (
+            max(round(rate), 1),
+            round(count.failed / count.requests, 3) if is_failing(count) else 0,
+        )
+    return edge
 
 
 def call_problems(view: ClusterView, count: EdgeCount) -> Iterator[str]:

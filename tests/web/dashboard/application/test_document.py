@@ -225,8 +225,9 @@ def test_a_label_keeps_its_key(world):
 
 def test_a_field_of_a_controlled_pod_leads_to_the_template(world):
     (card,) = pods_in(drawn(world, "pod/default/web-*#nodeName+readinessProbe"))
-    node, _, probe = card.rows
-    assert (node.object, node.path) == ("", ("spec", "nodeName"))
+    *nodes, _, probe = card.rows
+    assert [node.object.replace("pods/", "pod/") for node in nodes] == [pod.subject for pod in card.pods]
+    assert {node.path for node in nodes} == {("spec", "nodeName")}
     assert probe.object == "deployments.apps/default/web"
     assert probe.path == ("spec", "template", "spec", "containers", 0, "readinessProbe")
 

@@ -1,0 +1,91 @@
+"""Each Pod has its own shape and values, and requests flow as far as they get."""
+
+from dataclasses import replace
+
+import pytest
+
+from core.analysis.readmodel.secrecy import CAUSES
+from core.web.common import hooks
+from core.web.dashboard.application.document import Query, document_of
+from core.web.dashboard.matrices.model import Filters
+from core.web.dashboard.matrices.selection import matrix_of
+from core.web.dashboard.outlook import report_of
+from tests.support.traffic.clusters import add_client, blocked_database, kubectl, view_of
+from tests.support.world import World, played_once
+
+pytestmark = pytest.mark.django_db
+
+
+@played_once
+def two_backends():
+    world = World(members=1, workers=1)
+    kubectl(world, "create deployment web --image=nginx:1.27 --replicas=2")
+    kubectl(world, "expose deployment web --port=80")
+    world.run(15)
+    add_client(world, "client", "http://web")
+    world.run(20)
+    return world
+
+
+def web_pods(view):
+    return {pod["metadata"]["name"]: pod for pod in view.objects.all("pods") if "web" in pod["metadata"]["name"]}
+
+
+def requests_to(view, name):
+    return sum(path.requests for path in view.recent_traffic.paths if path.pod == f"default/{name}")
+
+
+def test_a_stack_has_a_shape_and_the_named_values_for_each_pod():
+    view = view_of(two_backends())
+    pods = web_pods(view)
+    (stack,) = document_of(view, Query(["pod/default/web-*#podIP+served"])).cards
+    assert [(row.note, row.value) for row in stack.rows] == [
+        *((name[-5:], pod["status"]["podIP"]) for name, pod in pods.items()),
+        *((name[-5:], str(requests_to(view, name))) for name in pods),
+    ]
+    assert [(pod.subject, pod.state) for pod in stack.pods] == [(f"pod/default/{name}", "ready") for name in pods]
+
+
+def test_the_pod_that_fails_requests_leaves_its_stack_and_counts_them():
+    world = two_backends()
+    broken, healthy = web_pods(view_of(world))
+    kubectl(world, f"exec {broken} -- rm /usr/share/nginx/html/index.html")
+    world.run(15)
+    view = view_of(world)
+    document = document_of(view, Query())
+    cards = {card.name: card for card in document.cards}
+    row = cards[broken].rows[-1]
+    assert (row.value, row.note, row.tone) == ("0", f"{requests_to(view, broken)} failed", "bad")
+    shares = {edge.target: edge.failed for edge in document.edges if edge.source == cards["web"].id and edge.rate}
+    assert shares == {cards[broken].id: 1, cards[healthy].id: 0}
+
+    exercise = document_of(replace(view, hidden={CAUSES: "hidden"}), Query())
+    assert sorted(card.count for card in exercise.cards) == [1, 1, 2]
+    assert [edge.target for edge in exercise.edges if edge.rate] == ["service/default/web"]
+
+
+def test_requests_pass_an_ingress_and_end_at_a_policy():
+    document = document_of(view_of(blocked_database()), Query())
+    names = {card.id: f"{card.kind} {card.name}" for card in document.cards}
+    reached = {names[edge.target]: edge.failed for edge in document.edges if edge.rate}
+    assert reached == {"Ingress site": 0, "Service web": 0, "Pod web": 0, "NetworkPolicy deny-all": 1}
+
+
+def test_an_incident_names_its_cards_unless_a_lab_withholds_it(monkeypatch):
+    world = two_backends()
+    for name in ("one", "two"):
+        kubectl(world, f"autoscale deployment web --name={name} --max=3")
+    world.run(130)
+    view = view_of(world)
+    marked = report_of(view, may_work=False)["marked"]
+    cards = document_of(view, Query()).cards
+    assert {card.name for card in cards if marked.keys() & card.subjects} >= {"one", "two"}
+    monkeypatch.setattr(hooks, "withheld_incidents", lambda _, found: found)
+    assert not report_of(view, may_work=False).get("marked")
+
+
+def test_a_workload_has_its_color_on_its_service_and_in_the_access_view():
+    view = view_of(two_backends())
+    assert [card.workload for card in document_of(view, Query()).cards if card.name == "web"] == ["web", "web"]
+    assert ("Deployment", "web") in [(row.icon, row.workload) for row in matrix_of(view, "connections", Filters()).rows]
+    assert {"Pod", "Deployment"} <= {column.icon for column in matrix_of(view, "permissions", Filters()).columns}
