@@ -51,4 +51,5 @@ export const IMPAIRED = Object.freeze({ 'delay': tr('delayed'), 'jitter': tr('ji
 export const UNDO_VERBS = Object.freeze({ 'stopped': 'restart', 'paused': 'resume', 'partition': 'heal', 'drop': 'relist', 'load': 'unload', 'exhaust': 'relieve', 'delay': 'clear', 'jitter': 'clear', 'loss': 'clear', 'one-way': 'clear', 'slow-disk': 'clear', 'dns-errors': 'clear', 'http-errors': 'clear', 'dns-random': 'clear', 'isolation': 'clear', 'corruption': 'clear', 'duplication': 'clear', 'bandwidth': 'clear', 'cpu-stress': 'clear', 'memory-stress': 'clear', 'pod-failure': 'clear', 'hold': 'clear', 'split': 'heal', 'no-prevote': 'prevote', 'nospace': 'reclaim' });
 export const REFUSALS = Object.freeze(['refused', 'closed']);
 export const COUNTING = Object.freeze({ 'refusalMillis': 1, 'recoveredSeconds': 30 });
+export const NODE_MONITOR = Object.freeze({ 'graceSeconds': 50.0 });
 export const BY_REVISION = Object.freeze(['bound', 'write', 'event']);

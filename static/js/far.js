@@ -1,8 +1,8 @@
 // The canvas below the picture, on which very many nodes are painted at once.
-import { farTiles, paintTiles } from './draw/far.js';
+import { TONES, farTiles, paintTiles } from './draw/far.js';
 
-const COLOURS = ['panel', 'line', 'ink', 'mute', 'ok', 'make', 'wait', 'bad', 'gone', 'done'];
-const TOKENS = { ok: 'mute', make: 'wait' }; // as in cards.css
+const COLOURS = ['panel', 'line', 'ink', 'mute', ...TONES];
+const TOKENS = { make: 'wait' }; // as in cards.css
 
 const EVERY = 150; // milliseconds from one painting to the next, at least: what waits is painted with the next second
 
@@ -37,7 +37,8 @@ export class Far {
   /** As the page has them now; a canvas knows no custom properties. */
   readColours() {
     return Object.fromEntries(COLOURS.map((name) => {
-      this.canvas.style.color = `var(--${TOKENS[name] ?? name})`;
+      this.canvas.className = name.startsWith('workload') ? name : '';
+      this.canvas.style.color = `var(--${TOKENS[name] ?? name}, var(--hue))`;
       return [name, getComputedStyle(this.canvas).color];
     }));
   }

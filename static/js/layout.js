@@ -19,6 +19,7 @@ const ROOMY = 420; // in a lower pane, the control plane and the strips take les
 const OPEN_HEIGHT = 240; // what open parts add to that
 const PART = { least: 330, around: 210 }; // the heights of an open workload, node or Pod, and of the cards around it
 const LOW = 340; // a lower pane leaves out the Services and volumes that a focus does not need
+const FLOWS = 26; // the height in which the requests spread from a Service to the nodes
 const PHONE = 480;
 const NEARLY = 60; // folding is worth it if no more than this is left to scroll
 const LINKS = [12, 36]; // the least and the most height of the links between the control plane and the nodes
@@ -55,7 +56,7 @@ export function layout(state, width, height, asked = WHOLE) {
   return {
     ...plan, level, open, layers, partSubjects, width, height: high, seen: seenOf(view, width, high),
     tour: [...parts, ...stops].map((rooms) => rooms.filter(Boolean)),
-    selected: view.selected, isPinned: view.isPinned, failingPods: state.failingPods,
+    selected: view.selected, isPinned: view.isPinned, isSecret: view.isSecret,
   };
 }
 
@@ -81,10 +82,11 @@ function layoutCards(state, width, height, view) {
   const contents = layers.objects ? stripsOf(state, view) : [];
   const below = layoutStrips(contents, { x: GAP, y: 0, w: wide, isRoomy }, view);
   const top = control.control.y + control.control.h + (open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS)));
-  const free = box(GAP, top, wide, rest - top - NODE_GAP - below.steadyHeight - BOTTOM);
+  const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;
+  const free = box(GAP, top, wide, rest - top - gap - below.steadyHeight - BOTTOM);
   const cards = layoutNodeCards(layers.objects ? state : { ...state, placed: new Map() }, free, { ...view, hasParts: layers.components });
   const area = { ...free, h: cards?.height ?? Math.max(free.h, leastHeight(state, wide, layers)) };
-  const y = top + area.h + NODE_GAP;
+  const y = top + area.h + gap;
   const strips = layoutStrips(contents, { x: GAP, y: y + reserved, w: wide, isRoomy }, view);
   const seen = seenOf(view, width, heightOf(strips.bottom, height));
   const { boxes, ...nodes } = cards ?? layoutNodes(state, area, { zoom: view.zoom, seen, layers });

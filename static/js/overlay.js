@@ -1,5 +1,4 @@
 // What moves: one canvas over the picture. It paints the dots and flows it is given, along the ways of the plan; nothing else.
-import { paintRequests } from './draw/requests.js';
 import { onOneWire } from './flows.js';
 import { beside, boxOf, touch } from './labels.js';
 import { along, pathData, route, tailOf } from './ways.js';
@@ -34,7 +33,7 @@ export class Overlay {
 
   readColours() {
     this.painted = null;
-    for (const tone of ['etcd', 'api', 'bad', 'watch', 'net', 'panel', 'ok', 'wait']) {
+    for (const tone of ['etcd', 'api', 'bad', 'watch', 'net', 'panel']) {
       this.canvas.style.color = `var(--dot-${tone})`;
       this.colours[tone] = plainColour(getComputedStyle(this.canvas).color); // a canvas knows no custom properties
     }
@@ -42,18 +41,16 @@ export class Overlay {
 
   /**
    * `dots` are hops with their progress, `flows` ways with what passed in a second (see director.js); `plan` is the picture's.
-   * `requests` are those between Pods (see traffic.js).
    */
-  paint(dots, flows, plan, requests = { dots: [], rates: [] }) {
+  paint(dots, flows, plan) {
     // A canvas that was touched is laid over the picture anew, which without a GPU takes half of a frame.
-    const painted = JSON.stringify([dots.map(({ from, to, kind, progress }) => [from, to, kind, progress]), flows, requests]);
-    if (painted === this.painted && (plan === this.plan || !(dots.length + flows.length + requests.dots.length + requests.rates.length))) return;
+    const painted = JSON.stringify([dots.map(({ from, to, kind, progress }) => [from, to, kind, progress]), flows]);
+    if (painted === this.painted && (plan === this.plan || !(dots.length + flows.length))) return;
     this.painted = painted;
     if (plan !== this.plan) this.ways.clear();
     this.plan = plan;
     this.context.clearRect(...this.seen);
     this.labels = []; // what those of this frame take
-    paintRequests(this, requests);
     for (const flow of plan.isWired ? flows : onOneWire(flows)) this.paintFlow(flow);
     for (const dot of dots.toSorted((a, b) => Boolean(a.lost) - Boolean(b.lost))) this.paintDot(dot);
   }

@@ -11,6 +11,7 @@ import { level } from './level.js';
 import { growth, scale, typeFor } from './layout/scale.js';
 import { WHOLE } from './layout.js';
 import { changed } from './model/regions.js';
+import { hidesOutlook } from './outlook.js';
 import { Overlay } from './overlay.js';
 import { openControlParts, openDetail } from './parts/open.js';
 import { leavesControlPlane } from './places.js';
@@ -81,7 +82,7 @@ export class Picture {
     this.postponed = ['health', 'top', 'story'].filter((name) => !regions || regions.has(name));
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before
     if (this.isShown) {
-      this.stage.draw(withTones(state), this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, problems: report()?.problems, level: level(), open: this.open, part: this.part });
+      this.stage.draw(withTones(state), this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, isSecret: hidesOutlook(state), problems: report()?.problems, level: level(), open: this.open, part: this.part });
       this.focus.keepStep(this.stage.plan.bestStep);
       this.cover();
       rove(this.stage.svg);
@@ -112,12 +113,12 @@ export class Picture {
   }
 
   /** Paint what moves. */
-  move(dots, flows, requests) {
+  move(dots, flows, isPlayback) {
     if (!this.stage.plan || !this.isShown) return;
     const isTold = this.view.layers.messages || level() !== 'internals'; // only Internals has layers
     const hasRates = isTold && !this.stage.plan.isControlFolded; // their labels would cover the open part
-    const hasDots = isTold && !(this.part && requests); // a playback has no requests, and keeps its dot
-    this.overlay.paint(hasDots ? dots : [], hasRates ? flows : [], this.stage.plan, isTold ? requests : undefined);
+    const hasDots = isTold && (!this.part || isPlayback);
+    this.overlay.paint(hasDots ? dots : [], hasRates ? flows : [], this.stage.plan);
   }
 
   /** Say so if the diagram does not show all that has happened. A demo has no notice, because it catches up by itself. */

@@ -46,7 +46,7 @@ export class Play {
 
   hear(batch) {
     this.director.hear(batch, performance.now(), this.still.matches || document.hidden);
-    this.traffic.hear(batch, performance.now(), this.director.clock.speed);
+    this.traffic.hear(batch);
     if (document.hidden) this.follow(performance.now()); // there are no frames
     else this.go();
   }
@@ -109,11 +109,9 @@ export class Play {
     this.guide?.narrate(this.state);
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture
-    const { speed } = this.director.clock; // 0 in a moment of the past
-    const requests = this.traffic.shown(wall, this.now(wall).time, speed, this.still.matches || !speed);
-    this.picture.move(led ?? flying, led ? [] : this.flows, led ? undefined : requests);
+    this.picture.move(led ?? flying, led ? [] : this.flows, Boolean(led));
     this.picture.room.toggleAttribute('data-running', !this.director.clock.paused && this.director.clock.speed > 0 && this.link.isLive());
     this.picture.showDelay(this.director);
-    if (!isDue || this.picture.postponed.length || this.director.isBusy || this.traffic.isBusy || this.guide?.isBusy) this.go();
+    if (!isDue || this.picture.postponed.length || this.director.isBusy || this.guide?.isBusy) this.go();
   }
 }

@@ -8,6 +8,7 @@ from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.journal.terms import TERMS
 from core.journal.traffic import RECOVERED, REFUSAL_MILLIS, REFUSALS
 from core.kubernetes.apiserver.processing.trace import Stage
+from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.kubernetes.etcd.raft import Role, Type
 from core.kubernetes.scheduler.queue import SubQueue
 from core.lib.impairments import IMPAIRMENTS
@@ -28,6 +29,7 @@ WORDS: dict[str, Iterable[str]] = {
     "UNDO_VERBS": {kind: verb.undo for kind, verb in UNDO.items()},
     "REFUSALS": REFUSALS,
     "COUNTING": {"refusalMillis": REFUSAL_MILLIS, "recoveredSeconds": RECOVERED},
+    "NODE_MONITOR": {"graceSeconds": GRACE},
     "BY_REVISION": [event.kind for event in DERIVED],
 }
 

@@ -1,7 +1,8 @@
-// The Pods of a crowded diagram. An element for each would take longer than a frame to draw, so a node has one path for each phase.
+// The Pods of a crowded diagram. An element for each would take longer than a frame to draw, so a node has one path for each color and state.
 // Only the Pod under the pointer gets an element, which you can click. Pure.
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
+import { colorClass, cross, hexagon } from '../marks/pod.js';
 
 const CROWD = 150; // Pods
 
@@ -10,18 +11,22 @@ export const isCrowd = (state) => state.tables.pods?.size >= CROWD;
 /** Whether the Pods of this plan are drawn here, and not as elements. */
 export const hasSquares = (state, plan) => isCrowd(state) && Boolean(plan.hasSquarePods);
 
-const OUTLINE = 2; // the stroke width of `.pods` in diagram.css
-
-/** The squares at `places`. `toneOf(key)` is a Pod's phase. As in tiles (far.js), a failed Pod has a bar. */
-export function drawSquares(pen, places, toneOf) {
+/** Draws `replicas[i]` at `circles[i]`. The Pods that look alike share a path. */
+export function drawShapes(pen, circles, replicas) {
   const paths = new Map();
-  for (const { key, x, y, w } of places) {
-    const [tone, side] = [toneOf(key), w - OUTLINE];
-    const add = (name, d) => paths.set(name, (paths.get(name) ?? '') + d);
-    add(tone, `M${Math.round(x) + OUTLINE / 2} ${Math.round(y) + OUTLINE / 2}h${side}v${side}h${-side}z`);
-    if (tone === 'bad') add('bar', `M${Math.round(x) + OUTLINE} ${Math.round(y) + w / 2}h${side - OUTLINE}`);
+  let crosses = '';
+  for (const [index, { x, y, r }] of circles.entries()) {
+    const { workload, is_old: isOld, state } = replicas[index];
+    const look = `${colorClass(workload)}${isOld ? ' is-old' : ''}/${state}`;
+    const center = { x: Math.round(x), y: Math.round(y), r };
+    paths.set(look, (paths.get(look) ?? '') + hexagon(center));
+    if (state === 'failed') crosses += cross({ ...center, r: 0.36 * r });
   }
-  for (const [name, d] of paths) pen.path(`pods-${name}`, d, `pods ${name}`);
+  for (const [look, d] of paths) {
+    const [classes, state] = look.split('/');
+    pen.path(look, d, `pods replica replica-shape ${classes}`, { 'data-pod-state': state });
+  }
+  if (crosses) pen.path(`crosses ${[...paths.keys()]}`, crosses, 'pods replica-cross'); // a new key keeps them on top
 }
 
 /** The Pod whose square is at a point of the diagram, with its place in the diagram's coordinates. Returns undefined if there is none. */

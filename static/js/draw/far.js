@@ -2,6 +2,8 @@
 // Without a GPU, a changed canvas is composited as a whole, so callers must not repaint an unchanged one.
 import { SIGNS } from '../cards/status.js';
 import { trn } from '../language.js';
+import { COLORS, colorClass } from '../marks/pod.js';
+import { nameOf } from '../model/replicas.js';
 import { beliefOf, podTone } from './nodes.js';
 import { width } from './letters.js';
 
@@ -12,7 +14,10 @@ export function farTiles(state, plan, now) {
   const { head, edge } = plan.squares;
   return plan.nodes.map(({ name, room: { x, y, w, h }, keys }) => {
     const belief = beliefOf(state, name, now);
-    const tones = keys.map((key) => podTone(state, key, belief));
+    const tones = keys.map((key) => {
+      const tone = podTone(state, key, belief);
+      return tone === 'ok' ? colorClass(nameOf(key, state.tables.pods.get(key))[0]) : tone;
+    });
     const said = head > edge ? tileWords(name, belief.tone === 'ok' ? keys.length : SIGNS[belief.tone], w) : { name: '', count: '' };
     return { x, y, w, h, tone: belief.isBroken ? 'bad' : belief.tone, tones, left: x + edge, top: y + head, ...said, nameAt: x + SIDE, countAt: x + w - SIDE, line: y + 13 };
   });
@@ -30,7 +35,7 @@ export function tileWords(name, pods, w) {
   return { name: names[0] ?? '', count: '' };
 }
 
-const TONES = ['ok', 'make', 'wait', 'bad', 'gone', 'done'];
+export const TONES = [...Array.from({ length: COLORS }, (_, index) => `workload-${index}`), 'make', 'wait', 'bad', 'gone', 'done'];
 const BIG = 5; // pixels from which a square shows its phase by its form too
 
 /** Paint `tiles` with a canvas' context; `squares` of the plan are all alike; `colours` by tone, and of panel, line, ink and mute. */
@@ -56,7 +61,7 @@ export function paintTiles(context, tiles, squares, colours) {
 
 /** All squares of one phase: filled when their pods are well or done, hollow while these are on their way, crossed when they fail. */
 function paintSquares(context, tiles, { size, step, per }, tone, colour) {
-  const isHollow = tone !== 'ok' && tone !== 'done' && tone !== 'bad';
+  const isHollow = ['make', 'wait', 'gone'].includes(tone);
   context.beginPath();
   const line = size * 0.22;
   for (const { tones, left, top } of tiles) {

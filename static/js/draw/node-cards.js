@@ -4,7 +4,12 @@ import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
 import { drawUsage } from '../nodes/usage.js';
-import { drawBox, faultAttributes } from '../cards/card.js';
+import { drawBox, drawIcon, faultAttributes } from '../cards/card.js';
+import { drawPowerButton } from '../cards/power.js';
+import { MARGIN, SIGN } from '../layout/node-head.js';
+import { drawTimer } from '../marks/timer.js';
+import { span } from '../words.js';
+import { width } from './letters.js';
 import { beliefOf, condition, partOn, partState, podCount } from './nodes.js';
 import { drawPodCard } from './pod-cards.js';
 
@@ -26,28 +31,38 @@ export function drawNodeCard(pen, state, plan, node, now) {
   const fault = faultAttributes(state, state.components.get(subject));
   pen.rect('room', x, y, w, h, CORNER.card, belief.isBroken ? 'room broken failing' : 'room', {
     'data-opens': subject,
+    'data-cordoned': belief.node?.cordoned,
   });
-  pen.button('open', subject, says, 'head', (/** @type {Pen} */ inside) => drawHead(inside, node), fault);
+  pen.button('open', subject, says, 'head', (/** @type {Pen} */ inside) => drawHead(inside, node, belief), fault);
+  drawPowerButton(pen, state, state.components.get(subject), { x: x + w - 17, y: y + node.head.middle, r: 10 });
   for (const part of belief.machine === 'absent' ? [] : node.parts) {
     drawPart(pen, name, part, belief.machine === STATES.RUNNING ? partState(state, part.kind, name) : belief.machine);
   }
   const { usage } = node;
-  if (usage)
-    pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) => drawUsage(inside, state, name, usage));
+  if (usage && belief.node)
+    pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) => drawUsage(inside, state, name, usage, plan.level === 'internals'));
   pen.group('pods', {}, (/** @type {Pen} */ inside) => {
-    for (const card of node.pods) drawPodCard(inside, plan, subject, card);
+    for (const card of node.pods) drawPodCard(inside, plan, subject, card, now);
   });
   if (!node.pods.length && plan.layers.objects)
     pen.text('empty', x + w / 2, (node.top + y + h) / 2 + 2, tr('no Pods'), 'small mute middle');
 }
 
-/**
- * @param {Pen} pen
- * @param {NodeBox} node
- */
-function drawHead(pen, { x, y, w, head }) {
+/** @type {(pen: Pen, node: NodeBox, belief: ReturnType<typeof beliefOf>) => void} */
+function drawHead(pen, { x, y, w, head }, { machine, isBroken, now }) {
+  const kind = machine === STATES.STOPPED ? 'node-off' : 'Node';
   pen.rect('area', x + 1, y + 1, w - 2, head.height - 2, CORNER.card - 1, 'area');
-  for (const label of head.labels) pen.text(label.key, x + label.x, y + label.y, label.text, label.style);
+  if (head.indent > MARGIN) drawIcon(pen, kind, { x: x + MARGIN, y: y + head.middle, size: 18 }, isBroken ? 'bad' : '');
+  pen.text('name', x + head.indent, y + head.middle + 4.5, head.title, 'strong');
+  for (const { key, text, style, icon, timer, expired = text, ...label } of head.labels) {
+    const [end, middle] = [x + label.x, y + label.y];
+    const left = timer ? timer.due - Math.max(now, timer.start) : 0;
+    pen.group(key, {}, (/** @type {Pen} */ inside) => {
+      inside.text('text', end, middle + 4.5, left > 0 ? text.replace('{time}', span(left)) : expired, `${style} end`);
+      if (icon) drawIcon(inside, icon, { x: end + 3, y: middle, size: 16 }, 'wait');
+      if (timer) drawTimer(inside, timer, { x: end + 11.5, y: middle, r: 6 }, now);
+    });
+  }
 }
 
 /**
@@ -57,7 +72,9 @@ function drawHead(pen, { x, y, w, head }) {
  * @param {string} status
  */
 function drawPart(pen, node, { kind, name, x, y, w, h }, status) {
-  const style = status === STATES.RUNNING ? 'mute' : 'tone-bad';
+  const [style, color] = status === STATES.RUNNING ? ['mute', 'plain'] : ['tone-bad', 'bad'];
+  const spare = w - width(name, 'small');
+  const indent = spare > SIGN + 4 ? SIGN : 0;
   pen.button(
     kind,
     `component/${kind}/${node}`,
@@ -65,7 +82,8 @@ function drawPart(pen, node, { kind, name, x, y, w, h }, status) {
     `part node-part ${kind} ${status}`,
     (/** @type {Pen} */ inside) => {
       drawBox(inside, { x, y, w, h }, status === STATES.RUNNING ? 'ok' : 'bad');
-      inside.text('name', x + w / 2, y + h / 2 + 4, name, `small middle ${style}`);
+      if (indent) drawIcon(inside, name, { x: x + (spare - indent) / 2, y: y + h / 2, size: 14 }, color);
+      inside.text('name', x + (w + indent) / 2, y + h / 2 + 4, name, `small middle ${style}`);
     },
   );
 }

@@ -1,135 +1,117 @@
 // @ts-check
-// The card of a Pod, or of a group of Pods.
+// A Pod on its node, or a group of Pods: the shape, the name, and any status other than Running.
+/** @import {Pen, Plan} from '../layout/types.js' */
 import { drawBox } from '../cards/card.js';
-import { GLYPHS, statusStyle } from '../cards/status.js';
+import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
-import { POD_MARGINS, shortNameWidth, statusWord } from '../layout/node-grid.js';
 import { LINE } from '../layout/node-head.js';
+import { statusWord, toneOf } from '../layout/pod-groups.js';
+import { SPACE, nameWidth } from '../layout/pod-places.js';
+import { drawPod } from '../marks/pod.js';
+import { drawTimer } from '../marks/timer.js';
+import { drawShapes } from './crowd.js';
 import { fit, width } from './letters.js';
 import { briefly } from './nodes.js';
 
-/** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {import('./node-cards.js').NodeBox['pods'][number]} Card */
 
 const BOLD = 'small strong';
-const SPACE = 6;
-const EDGE = 4;
 
 /**
- * @param {Pen} pen
- * @param {import('../layout/types.js').Plan} plan
- * @param {string} node The subject of the Pod's node.
- * @param {Card} card
+ * `node` is the subject of the Pod's node.
+ * @type {(pen: Pen, plan: Plan, node: string, card: Card, now: number) => void}
  */
-export function drawPodCard(pen, plan, node, card) {
-  const { key, keys } = card;
+export function drawPodCard(pen, plan, node, card, now) {
+  const { key, keys, name, word } = card;
   const flags = { unready: card.isUnready, down: card.isDown, system: card.isGroup && card.isSystem };
-  const classes = Object.entries(flags).flatMap(([name, isSet]) => (isSet ? [name] : []));
+  const classes = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? [flag] : []));
   const className = ['pod pod-card born', card.tone, ...classes].join(' ');
-  const symptom = keys.some((pod) => plan.failingPods?.has(`pod/${pod}`)) ? tr('requests fail') : '';
-  const failure = card.isHealthy ? (!card.isGroup && card.fault) || symptom : '';
   const paint = (/** @type {Pen} */ inside) => {
     drawBox(inside, card, toneOf(card));
-    drawContents(inside, card, failure);
+    if (word) inside.el('title', 'title', {}, `${name}: ${word}`);
+    if (card.isGroup) drawMembers(inside, card);
+    else drawShape(inside, card, plan.isSecret ? Infinity : now);
+    if (card.isTile) drawTileText(inside, card);
+    else drawRowText(inside, card);
   };
   if (!card.isGroup) {
-    const says = [tr('Pod {pod}', { pod: key }), card.word, ...new Set([failure, ...card.notes])]
-      .filter(Boolean)
-      .join(', ');
-    pen.button(key, `pod/${key}`, says, className, paint);
+    const says = new Set([tr('Pod {pod}', { pod: key }), word, card.status || word, ...card.notes]);
+    pen.button(key, `pod/${key}`, [...says].join(', '), className, paint);
     return;
   }
-  const contains = keys.map((pod) => `pod/${pod}`).join(' ');
-  const says = keys.length ? `${card.name}, ${statusWord(card)}, ${tr('select to show each Pod')}` : '';
+  const says = keys.length ? `${name}, ${statusWord(card)}, ${tr('select to show each Pod')}` : '';
   pen.button(key, null, says, className, paint, {
     'data-folds': node,
-    'data-contains': contains,
+    'data-contains': keys.map((pod) => `pod/${pod}`).join(' '),
     'aria-expanded': String(!keys.length),
   });
 }
 
 /**
- * @param {Pen} pen
- * @param {Card} card
- * @param {string} failure The note for a Pod with a fault or failing requests, although it looks healthy to Kubernetes.
+ * A ring shows the wait for the next restart. A triangle marks a Pod that fails although Kubernetes finds it healthy.
+ * @type {(pen: Pen, card: Card, now: number) => void}
  */
-function drawContents(pen, card, failure) {
-  const left = card.x + POD_MARGINS.left;
-  const room = card.w - POD_MARGINS.left - POD_MARGINS.right + 0.01;
-  const middle = card.y + (card.h - (card.isTall ? LINE : 0)) / 2;
-  const y = middle + 4;
-  const style = statusStyle(toneOf(card));
-  if (failure) pen.path('symbol', `M${card.x + 10} ${middle - 4.5}l5 8.5h-10z`, 'fill bad');
-  else drawSymbol(pen, card, card.x + 10, middle);
-  const word = statusWord(card);
-  const notes = card.isDown ? [] : card.notes.filter((note) => note !== word).slice(0, 1);
-  const words = failure ? [failure] : [[word, ...notes].join(' · '), word];
-  const free = card.isTall ? room : room - width(words[0], style) - 2 * SPACE;
-  if (!card.isGroup && width(card.name, BOLD) <= free) pen.text('name', left, y, card.name, BOLD);
-  else drawShortName(pen, card, left, y, room);
-  if (card.isTall) {
-    drawSecondLine(pen, card, y + LINE, word, failure);
-    return;
-  }
-  const status = fit([...words, ''], Math.max(0, room - shortNameWidth(card) - SPACE), style);
-  pen.text('word', left + room, y, status, `${failure ? 'small tone-bad' : style} end`);
+function drawShape(pen, { replicas, shapes: [shape], backoff, ...card }, now) {
+  const { x, y, r } = { ...shape, x: card.x + shape.x, y: card.y + shape.y };
+  const isWaiting = backoff && now < backoff.due;
+  drawPod(pen, 'shape', replicas[0], { x, y, r: isWaiting ? 0.72 * r : r });
+  if (isWaiting) drawTimer(pen, { ...backoff, tone: 'wait' }, { x, y, r }, now);
+  const side = 4 + r / 4;
+  if (card.failure) pen.path('alert', `M${x + 0.6 * r} ${y - r}l${side} ${1.7 * side}h${-2 * side}z`, 'pod-alert');
 }
 
-/** @param {{ tone: string, isUnready?: boolean }} card */
-export const toneOf = ({ tone, isUnready }) => (isUnready && tone === 'ok' ? 'wait' : tone);
-
-/**
- * The status and the notes. A long status also takes the space below the symbol.
- *
- * @param {Pen} pen
- * @param {Card} card
- * @param {number} y
- * @param {string} word
- * @param {string} failure
- */
-function drawSecondLine(pen, card, y, word, failure) {
-  const style = statusStyle(toneOf(card));
-  const right = card.x + card.w - EDGE;
-  const status = fit([word, briefly(word)], card.w - 2 * EDGE, style);
-  const left = Math.min(card.x + POD_MARGINS.left, right - width(status, style));
-  const after = left + width(status, style) + SPACE;
-  const notes = failure ? [failure] : card.notes.filter((note) => note !== word);
-  const note = fit([notes.join(' · '), notes[0] ?? '', ''], Math.max(0, right - after), 'small');
-  if (failure && !note) {
-    pen.text('word', left, y, fit([failure, status], right - left, 'small'), 'small tone-bad');
-    return;
-  }
-  pen.text('word', left, y, status, style);
-  pen.text('note', after, y, note, failure ? 'small tone-bad' : 'small mute');
+/** @type {(pen: Pen, card: Card) => void} */
+function drawMembers(pen, { keys, replicas, shapes, x, y }) {
+  const circles = shapes.map((shape) => ({ ...shape, x: x + shape.x, y: y + shape.y }));
+  if (keys.length) drawShapes(pen, circles, replicas);
+  else pen.path('arrow', `M${circles[0].x - 4} ${circles[0].y + 2}l4 -4l4 4`, 'glyph');
 }
 
 /**
- * If the room is too small, a Pod loses its generated suffix first. A group keeps its count.
- *
- * @param {Pen} pen
- * @param {Card} card
- * @param {number} x
- * @param {number} y
- * @param {number} room
+ * Returns the status and the first note in one line, as far as they fit.
+ * @type {(card: Card, room: number) => {text: string, style: string}}
  */
-function drawShortName(pen, card, x, y, room) {
-  const suffix = card.isGroup || shortNameWidth(card) <= room ? card.suffix : '';
-  const base = fit(card.base, room - shortNameWidth({ ...card, base: '', suffix }), BOLD);
+function statusLine(card, room) {
+  const { status, note } = card;
+  if (!status) return { text: fit([card.notes.join(' · '), note, ''], room, 'small'), style: 'small mute' };
+  const style = statusStyle(card.failure ? 'bad' : toneOf(card));
+  const texts = card.isDown ? [status, ''] : [note ? `${status} · ${note}` : status, status, briefly(status)];
+  return { text: fit(texts, room, style), style };
+}
+
+/**
+ * The text is above the shape, because the requests arrive from below.
+ * @type {(pen: Pen, card: Card) => void}
+ */
+function drawTileText(pen, card) {
+  const { x, y, w, lines } = card;
+  const parts = lines > 2 ? [{ ...card, note: '', notes: [] }, { ...card, status: '' }] : [card];
+  const below = parts.map((part) => statusLine(part, w)).filter(({ text }) => text);
+  const top = y + (lines - below.length) * LINE - 4;
+  drawName(pen, card, x + Math.max(0, w - nameWidth(card)) / 2, top, w);
+  for (const [index, { text, style }] of below.entries())
+    pen.text(`line-${index}`, x + w / 2, top + (index + 1) * LINE, text, `${style} middle`);
+}
+
+/**
+ * A long status on a second line also takes the space below the shape.
+ * @type {(pen: Pen, card: Card) => void}
+ */
+function drawRowText(pen, card) {
+  const { x, w, lines, indent } = card;
+  const y = card.y + card.baseline;
+  const start = lines > 1 ? indent : indent + nameWidth(card) + SPACE;
+  const { text, style } = statusLine(card, lines > 1 ? w : Math.max(0, w - start));
+  drawName(pen, card, x + indent, y, w - indent + 0.01);
+  pen.text('line-0', x + Math.min(start, w - width(text, style)), y + (lines - 1) * LINE, text, style);
+}
+
+/**
+ * If the room is too small, the workload's name is shortened, because the suffix tells the replicas apart.
+ * @type {(pen: Pen, card: Card, x: number, y: number, room: number) => void}
+ */
+function drawName(pen, card, x, y, room) {
+  const base = fit(card.base, room - nameWidth({ ...card, base: '' }), BOLD);
   pen.text('name', x, y, base, BOLD);
-  pen.text('suffix', x + width(base, BOLD) + 4, y, suffix, 'small mute');
-}
-
-/**
- * Each status has its own shape, so color is not the only sign. A healthy group has an arrow.
- *
- * @param {Pen} pen
- * @param {Card} card
- * @param {number} x
- * @param {number} y
- */
-function drawSymbol(pen, card, x, y) {
-  const glyph = GLYPHS[toneOf(card)];
-  if (glyph) pen.path('symbol', glyph(x, y, 3), 'glyph');
-  else if (!card.isGroup) pen.circle('symbol', x, y, 3.5, 'dot');
-  else pen.path('symbol', card.keys.length ? `M${x - 2} ${y - 4}l4 4l-4 4` : `M${x - 4} ${y + 2}l4 -4l4 4`, 'glyph');
+  pen.text('suffix', x + width(base, BOLD) + 4, y, card.suffix, 'small mute');
 }

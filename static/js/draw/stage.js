@@ -5,6 +5,7 @@ import { Far } from '../far.js';
 import { drawGroups } from '../folded/draw.js';
 import { WHOLE, layout } from '../layout.js';
 import { nodeNames } from '../model/objects.js';
+import { moveBoundPods } from '../nodes/arrivals.js';
 import { drawCompactNode } from '../nodes/compact.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
@@ -14,6 +15,7 @@ import { drawPointedPod, hasSquares, podAt } from './crowd.js';
 import { drawEtcd } from './etcd.js';
 import { drawNodeCard } from './node-cards.js';
 import { drawTile } from './nodes.js';
+import { drawRequests } from './requests.js';
 import { drawStrips } from './strips.js';
 import { drawEndpointLinks, drawWires } from './wires.js';
 
@@ -40,7 +42,7 @@ const drawFrame = (pen, state, plan) => plan.apiserver && !plan.isControlFolded 
 export const REGIONS = [
   ['control-plane', drawFrame, CONTROL_PLANE], ['wires', drawWires, ['nodes']], part('etcd', drawEtcd, drawEtcdCard),
   part('apiserver', drawApiserver), part('scheduler', drawScheduler), part('controllers', drawControllers),
-  ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS],
+  ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS], ['requests', drawRequests, STRIPS],
   ['folded', drawGroups, PLACED_BY], ['part', drawPartLinks, PLACED_BY],
 ];
 
@@ -88,6 +90,7 @@ export class Stage {
     for (const [name, draw, shown] of REGIONS) {
       if (!changes || shown.some((change) => changes.has(change))) this.scene.region(name, (pen) => draw(pen, state, this.plan, now));
     }
+    if (this.state?.floor === state.floor) moveBoundPods(this.svg, this.state, this.plan); // a snapshot has a new floor
     this.state = state;
     this.drawPointed();
   }

@@ -1,10 +1,12 @@
 // @ts-check
 // The strips below the nodes: Services, volumes, and the Pods that have no node yet.
-import { drawBox, drawCaption } from '../cards/card.js';
+import { drawBox, drawCaption, drawIcon } from '../cards/card.js';
 import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
-import { CARD_MARGIN } from '../layout/strips.js';
+import { CARD_MARGIN, ENTRY } from '../layout/strips.js';
+import { drawFlow } from '../marks/flow.js';
+import { colorClass } from '../marks/pod.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { fit, width } from './letters.js';
 
@@ -32,12 +34,13 @@ function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, 
     inside.text('label', head.x + 7, head.y + head.h / 2 + 4.5, label, 'strong');
   };
   const contains = { 'data-contains': isPod && subject }; // the scheduler itself is not here
-  pen.rect('room', x, y, w, h, CORNER.card, isPod ? 'room unscheduled' : 'room');
+  pen.rect('room', x, y, w, h, CORNER.card, isPod ? 'room unscheduled' : 'room strip');
   pen.button('open', subject, tr('all {total}', { total }), isPod ? 'caption' : 'head', drawLabel, contains);
   for (const card of cards) {
     const className = isPod ? `pod ${card.tone}` : 'strip-card';
     pen.button(card.subject, card.subject, card.says, className, (/** @type {Pen} */ inside) => drawCard(inside, card));
-    drawCalls(pen, card, cards);
+    if (card.hasEntry) drawEntry(pen, card);
+    else drawCalls(pen, card, cards);
   }
   if (!more) return;
   const style = `small strong middle ${more.unhealthy ? 'tone-wait' : 'mute'}`;
@@ -50,14 +53,32 @@ function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, 
  * @param {Card} card
  */
 function drawCard(pen, card) {
-  const { name, note, tone, load = '', errors = '', trafficTone = 'mute' } = card;
-  const [x, y, room] = [card.x + CARD_MARGIN, card.y + card.h / 2, card.w - 2 * CARD_MARGIN];
+  const { name, note, tone, load = '', errors = '', trafficTone = 'mute', flow, warning } = card;
+  const indent = CARD_MARGIN + (flow ? ENTRY.icon : 0);
+  const [x, y, room] = [card.x + indent, card.y + card.h / 2, card.w - indent - CARD_MARGIN];
   const font = 'small strong';
   const loadColor = trafficTone === 'wait' && !errors ? 'tone-wait' : 'mute';
   drawBox(pen, card, trafficTone === 'bad' ? 'bad' : tone);
-  drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [note], tone);
+  if (flow) drawIcon(pen, 'Service', { x: x - ENTRY.icon, y, size: 20 }, `hued ${colorClass(flow.workload)}`);
+  const status = warning && width(`${warning} ${errors}`, font) <= room ? warning : note;
+  drawCaption(pen, { x, y, room, font }, fit(name, room - (load ? width(load, 'small') + 5 : 0), font), [status], tone);
   if (load) pen.text('load', x + room, y - 2.5, load, `small end ${loadColor}`);
   if (errors) pen.text('errors', x + room, y + 12, errors, `${statusStyle(trafficTone)} end`);
+}
+
+/**
+ * Draws who sends the most requests to a Service, and their flow.
+ * @type {(pen: Pen, card: Card) => void}
+ */
+function drawEntry(pen, { flow, x, y, h }) {
+  if (!flow?.entry) return;
+  const [kind, , name] = flow.entry.source.split('/');
+  const label = name ? fit([name, kind, tr('Clients')], ENTRY.label - ENTRY.icon, 'strong') : tr('Users');
+  const [start, middle] = [x - ENTRY.flow, y + h / 2];
+  const left = start - width(label, 'strong');
+  drawIcon(pen, name ? kind : 'users', { x: left - ENTRY.icon, y: middle, size: 20 }, '');
+  pen.text('users', left, middle + 4.5, label, 'strong');
+  drawFlow(pen, { ...flow.entry, workload: flow.workload }, `M${start + 10} ${middle}H${x - 4}`);
 }
 
 /**

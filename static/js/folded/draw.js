@@ -3,6 +3,7 @@
 import { statusStyle } from '../cards/status.js';
 import { drawBox, faultAttributes } from '../cards/card.js';
 import { CORNER } from '../layout/rhythm.js';
+import { drawPod } from '../marks/pod.js';
 import { CHIP } from './rows.js';
 
 /** @typedef {import('../layout/types.js').Pen} Pen */
@@ -34,7 +35,8 @@ function drawChip(pen, state, chip) {
   const style = subject.startsWith('pod/') ? `pod pod-card ${tone}` : 'strip-card';
   const paint = (/** @type {Pen} */ inside) => {
     drawBox(inside, chip, tone);
-    inside.text('name', x + CHIP.margin, y + BASELINE, name, 'small strong');
+    if (chip.replica) drawPod(inside, 'shape', chip.replica, { x: x + 11, y: y + CHIP.h / 2, r: CHIP.shape / 2 });
+    inside.text('name', x + chip.start, y + BASELINE, name, 'small strong');
     inside.text('note', x + indent, y + BASELINE, note, statusStyle(tone));
   };
   pen.button(subject, subject, says, style, paint, {

@@ -2,13 +2,11 @@
 // What the folded cluster shows around an open part: groups of chips, each with a name and a status. Pure.
 import { PROCESSES, processStatus } from '../draw/control-plane.js';
 import { beliefOf, podCount } from '../draw/nodes.js';
-import { toneOf } from '../draw/pod-cards.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { stoppedComponent } from '../layout/node-cards.js';
-import { statusWord } from '../layout/node-grid.js';
 import { PARTS, statusOf } from '../layout/node-head.js';
-import { FOLD, foldPods, podCard } from '../layout/pod-groups.js';
+import { FOLD, foldPods, podCard, statusWord, toneOf } from '../layout/pod-groups.js';
 import { stripsOf } from '../layout/strips.js';
 import { quorum } from '../model/etcd.js';
 import { nodeNames } from '../model/objects.js';
@@ -22,6 +20,7 @@ import { worded } from '../words.js';
  * @property {string} tone
  * @property {string} [says] More words for a screen reader.
  * @property {string[]} [contains] The subjects that the chip stands for.
+ * @property {import('../marks/types.js').Replica} [replica]
  * @property {boolean} [isPinned]
  * @property {boolean} [isLinked] Whether the open part belongs to it.
  * @property {object} [target] The member or machine that the `x` key kills or restarts.
@@ -171,6 +170,7 @@ function podChips(state, nodes, isPinned) {
     name: `${card.base} ${card.suffix}`.trim(),
     note: statusWord(card),
     tone: toneOf(card),
+    replica: card.replicas[0],
     contains: card.keys.map((key) => `pod/${key}`),
     isPinned: card.isPinned,
   }));

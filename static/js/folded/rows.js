@@ -9,7 +9,7 @@ import { isUnhealthy } from './groups.js';
 /** @typedef {import('./groups.js').Chip} Chip */
 /** @typedef {ReturnType<typeof layoutRows>['boxes'][number]} GroupBox */
 
-export const CHIP = { h: 24, margin: 7, space: 5, gap: 3, longest: 190 };
+export const CHIP = { h: 24, margin: 7, space: 5, gap: 3, shape: 14, longest: 190 };
 const BETWEEN = 4; // two groups
 const BOLD = 'small strong';
 
@@ -61,12 +61,13 @@ function chosenChips({ kind, subject, label, chips }, { healthy, others }) {
  */
 function measureChip(chip, room) {
   const name = fit(chip.name, CHIP.longest, BOLD);
-  const indent = CHIP.margin + width(name, BOLD) + (name && chip.note ? CHIP.space : 0);
+  const start = CHIP.margin + (chip.replica ? CHIP.shape : 0);
+  const indent = start + width(name, BOLD) + (name && chip.note ? CHIP.space : 0);
   const note = fit(chip.note, room - indent - CHIP.margin, statusStyle(chip.tone));
   const steady = note.replace(/\d/g, '0'); // a changing figure does not move the next chip
   const w = Math.max(CHIP.h, Math.ceil(indent + width(steady, statusStyle(chip.tone)) + CHIP.margin));
   const shortened = [name !== chip.name && chip.name, note !== chip.note && chip.note];
-  return { ...chip, name, note, indent, w, says: [...shortened, chip.says].filter(Boolean).join(', ') };
+  return { ...chip, name, note, start, indent, w, says: [...shortened, chip.says].filter(Boolean).join(', ') };
 }
 
 /**

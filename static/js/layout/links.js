@@ -114,21 +114,28 @@ function nodeLink({ apiserver, control, area, nodes, isWired, trunk: x = centreO
   return polyline(...trunk, [gap, bus], [gap, node.y + 14], [node.x, node.y + 14]);
 }
 
-/** From a Service's card to the card of the Pod `key`, or only out of the strip without one. Returns null if a card is not drawn. */
-export function endpointLink({ services, nodes, mode, partBox }, service, key) {
+/** From a Service's card to the shape of the Pod `key`. Returns null if one of them is not drawn. */
+export function endpointLink({ services, nodes, area, mode, partBox }, service, key) {
   const card = services?.cards.find(({ subject }) => subject === `service/${service}`);
   if (!card || mode !== 'named' || partBox) return null;
-  const { x } = centreOf(card);
-  const lane = services.y - NODE_GAP / 2;
-  const start = [[x, card.y < services.y + GAP ? card.y : services.y], [x, lane]];
-  if (!key) return polyline(...start);
   const hasPod = ({ keys }) => keys.includes(key);
   const node = nodes.find(({ pods }) => pods.some(hasPod));
   if (!node) return null;
-  const pod = node.pods.find(hasPod);
-  const beside = pod.x - (node.pods[0].x - node.x) / 2;
-  const below = node.y + node.h + NODE_GAP / 2;
-  const gap = node.x + node.w + NODE_GAP / 2;
-  const detour = below < lane - 1 ? [[gap, lane], [gap, below]] : [];
-  return polyline(...start, ...detour, [beside, below], [beside, centreOf(pod).y], [pod.x, centreOf(pod).y]);
+  const [x, y] = [centreOf(card).x, card.y < services.y + GAP ? card.y : services.y];
+  const inside = pathInNode(node, node.pods.find(hasPod));
+  const bottom = area.y + area.h;
+  const [gap, below] = [node.x + node.w + NODE_GAP / 2, node.y + node.h + NODE_GAP / 2];
+  const points = below < bottom ? [[gap, below], [inside[0][0], below], ...inside] : inside;
+  const [[entry]] = points;
+  return [x, y, x, bottom + 2, entry, y - 2, ...polyline([entry, bottom], ...points)];
+}
+
+/** The points from a node's lower edge to a Pod. The path to a tile above another one runs along the node's side. */
+function pathInNode(node, pod) {
+  const { x } = centreOf(pod);
+  const [left, bottom] = [pod.x - node.side / 2, pod.y + pod.h];
+  if (!pod.isTile) return [[left, pod.y + pod.shapes[0].y], [pod.x, pod.y + pod.shapes[0].y]];
+  if (!node.pods.some((other) => other.y > pod.y && other.x < x + 4 && x - 4 < other.x + other.w)) return [[x, bottom]];
+  const side = x < centreOf(node).x ? node.x + node.side / 2 : node.x + node.w - node.side / 2;
+  return [[side, bottom + 1], [x, bottom + 1], [x, bottom - 2]];
 }

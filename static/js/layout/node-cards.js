@@ -3,6 +3,7 @@
 import { beliefOf, partState } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { nodeNames, unplaced } from '../model/objects.js';
+import { nodeTimer } from '../nodes/timers.js';
 import { worded } from '../words.js';
 import { STYLES, cardWidth, columnCounts, measureGrid, placeGrid } from './node-grid.js';
 import { PARTS } from './node-head.js';
@@ -11,7 +12,7 @@ import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 /** @typedef {import('./types.js').State} State */
 /** @typedef {import('./types.js').View} View */
 /** @typedef {ReturnType<typeof describeNode>} Node */
-/** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean }} Step */
+/** @typedef {{ style: keyof typeof STYLES, fold: number, shortensNames?: boolean, pitch?: number }} Step */
 
 /** A cluster within neither limit has squares instead of cards (nodes.js). */
 const LIMITS = [
@@ -25,18 +26,19 @@ const STEPS = [
   { style: 'large', fold: FOLD.system },
   { style: 'medium', fold: FOLD.system },
   { style: 'medium', fold: FOLD.machines },
-  { style: 'narrow', fold: FOLD.machines },
+  { style: 'compact', fold: FOLD.machines },
   { style: 'small', fold: FOLD.machines },
   { style: 'dense', fold: FOLD.machines },
-  { style: 'medium', fold: FOLD.replicas },
   { style: 'small', fold: FOLD.replicas },
   { style: 'dense', fold: FOLD.replicas },
   { style: 'dense', fold: FOLD.replicas, shortensNames: true },
   { style: 'small', fold: FOLD.healthy },
-  { style: 'dense', fold: FOLD.healthy },
+  { style: 'dense', fold: FOLD.healthy, pitch: 9 },
+  { style: 'dense', fold: FOLD.healthy, pitch: 0 },
   { style: 'small', fold: FOLD.failing },
-  { style: 'dense', fold: FOLD.failing, shortensNames: true },
-  { style: 'dense', fold: FOLD.pinned, shortensNames: true },
+  { style: 'dense', fold: FOLD.failing, shortensNames: true, pitch: 9 },
+  { style: 'dense', fold: FOLD.failing, shortensNames: true, pitch: 0 },
+  { style: 'dense', fold: FOLD.pinned, shortensNames: true, pitch: 0 },
 ];
 /** After the last step, an open part folds the cards into chips (folded/layout.js). */
 export const FOLDED_STEP = STEPS.length;
@@ -58,7 +60,7 @@ export function stoppedComponent(state, name) {
  * @param {string} name
  * @param {View} view
  */
-function describeNode(state, name, { isPinned = () => false }) {
+function describeNode(state, name, { isPinned = () => false, isSecret }) {
   const belief = beliefOf(state, name, 0);
   /** @type {string[]} */
   const keys = state.placed.get(name) ?? [];
@@ -70,7 +72,8 @@ function describeNode(state, name, { isPinned = () => false }) {
   );
   const isQuiet =
     belief.tone === 'ok' && !stopped.length && pods.every((pod) => pod.isSystem && pod.isHealthy && !pod.isPinned);
-  return { name, belief, stopped, pods, canFold: isControlPlane && isQuiet && !subjects.some(isPinned) };
+  const timer = isSecret ? null : nodeTimer(state, name, belief);
+  return { name, belief, stopped, timer, pods, canFold: isControlPlane && isQuiet && !subjects.some(isPinned) };
 }
 
 /**
@@ -101,14 +104,14 @@ function foldNodes(nodes, fold, expanded) {
  * @param {import('./types.js').Box} area
  * @param {View} view
  */
-function arrange(nodes, step, area, { level, hasParts = false, expanded = new Set() }) {
+function arrange(nodes, step, area, { level, isSecret, hasParts = false, expanded = new Set() }) {
   const { shown, foldable } = foldNodes(nodes, step.fold, expanded);
-  const hasUsage = level === 'internals' && step.style !== 'dense'; // so no Pod folds for it
-  const options = { style: STYLES[step.style], wide: area.w, hasParts, hasUsage };
+  const hasUsage = level === 'internals' || !isSecret;
+  const options = { style: { ...STYLES[step.style], pitch: step.pitch }, wide: area.w, hasParts, hasUsage };
   const names = shown.map(({ name }) => name);
   const needed = cardWidth(shown, options.style);
   const grids = columnCounts(names, area.w).flatMap((columns) =>
-    [true, false].map((isList) => measureGrid(shown, { columns, isList, ...options }, needed)),
+    (options.style.lines ? [true] : [true, false]).map((isList) => measureGrid(shown, { columns, isList, ...options }, needed)),
   );
   const readable = grids.filter(({ keepsNames }) => keepsNames || step.shortensNames);
   const fitting = readable.find(({ height }) => height <= area.h);
@@ -135,7 +138,7 @@ export function layoutNodeCards(state, area, view) {
   if (!LIMITS.some((limit) => names.length <= limit.nodes && pods <= limit.pods)) return null;
   const nodes = names.map((name) => describeNode(state, name, view));
   const fits = (/** @type {Step} */ step) =>
-    arrange(nodes, step, area, { level: view.level, hasParts: view.hasParts }).fits;
+    arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
   const { firstStep = 0, expanded } = view;
   const bestStep = STEPS.findIndex(fits);
   const index = firstStep > bestStep && firstStep < FOLDED_STEP && fits(STEPS[firstStep]) ? firstStep : bestStep;
@@ -163,7 +166,7 @@ export function layoutNodeCards(state, area, view) {
  * @param {boolean} hasParts
  */
 export function layoutOneCard(state, name, room, hasParts) {
-  const node = describeNode(state, name, { level: '' });
+  const node = describeNode(state, name, { level: '', isSecret: true });
   const options = { style: STYLES.small, columns: 1, wide: room.w, hasParts, isList: false };
   const grid = measureGrid([{ ...node, cards: node.pods }], options);
   return grid.keepsNames && grid.height <= room.h ? placeGrid(grid, room).boxes[0] : null;

@@ -1,39 +1,29 @@
 // @ts-check
 // Places nodes in columns, and the cards of their Pods inside them. Pure.
-import { widest, width } from '../draw/letters.js';
-import { tr } from '../language.js';
+import { widest } from '../draw/letters.js';
 import { LINE, layoutHead, layoutParts } from './node-head.js';
+import { LONGEST_NAME, SPACE, nameWidth, placeRows, placeTiles, tileWidth } from './pod-places.js';
 import { box } from './rhythm.js';
 
 /** @typedef {import('./pod-groups.js').PodCard} PodCard */
 /** @typedef {import('./types.js').Box} Box */
 /** @typedef {Parameters<typeof layoutHead>[0] & { cards: PodCard[] }} Node */
-/** @typedef {(typeof STYLES)[keyof typeof STYLES]} Style */
+/** @typedef {(typeof STYLES)[keyof typeof STYLES] & { pitch?: number }} Style */
 
 /**
- * The sizes inside a node. A `large` card has the Pod's whole name above its status, and a `narrow` one its
- * short name. `least` is a card's least width.
+ * The sizes inside a node. `r` is the radius of a Pod, `lines` the room for text above it, and `least` a card's least
+ * width. Without `lines`, the Pods are rows.
  */
 export const STYLES = {
-  large: { head: 34, row: 27, gap: 5, side: 8, least: 170 },
-  medium: { head: 30, row: 26, gap: 4, side: 8, least: 170 },
-  narrow: { head: 30, row: 24, gap: 4, side: 5, least: 120 },
-  small: { head: 26, row: 22, gap: 2, side: 5, least: 120 },
-  dense: { head: 23, row: 17, gap: 2, side: 5, least: 110 },
+  large: { head: 38, row: 26, gap: 6, side: 10, gauge: 32, least: 84, r: 26, lines: 3 },
+  medium: { head: 32, row: 22, gap: 5, side: 8, gauge: 32, least: 78, r: 21, lines: 2 },
+  compact: { head: 28, row: 20, gap: 4, side: 8, gauge: LINE, least: 74, r: 14, lines: 2 },
+  small: { head: 28, row: 22, gap: 2, side: 7, gauge: LINE, least: 110, r: 10, lines: 0 },
+  dense: { head: 24, row: 17, gap: 2, side: 5, gauge: 0, least: 100, r: 7, lines: 0 },
 };
 export const NODE_GAP = 8;
-export const POD_MARGINS = { left: 19, right: 6 };
 const NARROWEST = 128;
-const LONGEST_NAME = 230; // a longer one is truncated
 const SPARE_HEIGHT = 400; // a node is this high if the pane has room, so that new Pods move nothing
-const AROUND = POD_MARGINS.left + POD_MARGINS.right;
-
-/** @param {PodCard} card */
-export const shortNameWidth = ({ base, suffix }) =>
-  width(base, 'small strong') + (suffix ? width(suffix, 'small') + 4 : 0);
-
-/** @param {PodCard} card */
-export const statusWord = (card) => (card.isUnready ? tr('not ready') : card.word);
 
 /**
  * Returns the numbers of columns that fit and leave few places empty, the most first.
@@ -43,24 +33,10 @@ export const statusWord = (card) => (card.isUnready ? tr('not ready') : card.wor
  */
 export function columnCounts(names, wide) {
   const count = Math.max(1, names.length);
-  const least = Math.max(NARROWEST, Math.min(LONGEST_NAME, widest(names, 'strong')) + 20);
+  const least = Math.max(NARROWEST, Math.min(LONGEST_NAME, widest(names, 'strong')) + 44);
   const most = Math.max(1, Math.floor((wide + NODE_GAP) / (least + NODE_GAP)));
   const counts = Array.from({ length: count }, (_, i) => Math.ceil(count / (i + 1)));
   return [...new Set(counts)].filter((columns) => columns <= most);
-}
-
-/**
- * A status that does not fit beside the name gets a second line, unless it is normal or the node's head explains it.
- *
- * @param {PodCard} card
- * @param {Style} style
- * @param {number} w
- */
-function hasTwoLines(card, style, w) {
-  if (style === STYLES.large || style === STYLES.narrow) return !(card.isGroup && card.isSystem);
-  if ((card.isHealthy && !card.failsRequests) || card.isDown) return false;
-  const status = card.isHealthy ? tr('requests fail') : statusWord(card);
-  return AROUND + shortNameWidth(card) + 6 + width(status, 'small strong') > w;
 }
 
 /**
@@ -73,23 +49,16 @@ function fillNode(node, { style, w, per, parts, hasUsage }) {
   const { row, gap, side } = style;
   const head = layoutHead(node, w, style.head);
   const belowParts = head.height + Math.max(0, ...parts.map(({ y, h }) => y + h + gap));
-  const usage = hasUsage ? box(side + 2, belowParts, w - 2 * side - 4, LINE) : null;
-  const top = belowParts + (usage ? LINE + gap : 0);
-  const podWidth = (w - side) / per - side;
-  const bottoms = Array(per).fill(top);
-  const pods = node.cards.map((card) => {
-    const column = bottoms.indexOf(Math.min(...bottoms));
-    const isTall = hasTwoLines(card, style, podWidth);
-    const place = box(side + column * (podWidth + side), bottoms[column], podWidth, isTall ? row + LINE : row);
-    bottoms[column] += place.h + gap;
-    return { card, place, isTall };
-  });
-  const h = Math.max(top + row + gap, ...bottoms) - gap + side;
+  const usage = hasUsage && style.gauge ? box(side, belowParts, w - 2 * side, style.gauge) : null;
+  const top = belowParts + (usage ? usage.h + 2 : 0);
+  const pods = (style.lines ? placeTiles : placeRows)(node.cards, style, w - 2 * side, per);
+  const h = top + Math.max(row, ...pods.map((pod) => pod.y + pod.h)) + side;
   return {
     name: node.name,
     w,
     h,
     top,
+    side,
     head,
     usage,
     pods,
@@ -109,8 +78,8 @@ const shifted = (place, x, y) => ({ ...place, x: place.x + x, y: place.y + y });
 export function cardWidth(nodes, style) {
   const names = nodes
     .flatMap(({ cards }) => cards)
-    .map((card) => (style === STYLES.large ? width(card.name, 'small strong') : shortNameWidth(card)));
-  return Math.max(style.least, AROUND + Math.min(LONGEST_NAME, Math.max(0, ...names)));
+    .map((card) => (style.lines ? tileWidth(card) : 2 * style.r + SPACE + Math.min(LONGEST_NAME, nameWidth(card))));
+  return Math.max(style.least, ...names);
 }
 
 /**
@@ -159,7 +128,7 @@ export function placeGrid({ rows, heights, height }, area) {
     return row.map((node, column) => {
       const x = area.x + column * (node.w + NODE_GAP);
       const parts = node.parts.map((part) => shifted(part, x, y));
-      const pods = node.pods.map(({ card, place, isTall }) => ({ ...card, ...shifted(place, x, y), isTall }));
+      const pods = node.pods.map(({ card, ...place }) => ({ ...card, ...shifted(place, x + node.side, y + node.top) }));
       return { ...node, x, y, h, top: y + node.top, usage: node.usage && shifted(node.usage, x, y), parts, pods };
     });
   });

@@ -1,13 +1,15 @@
 // @ts-check
 // The top of a node's card: its name, what the API reports beside what is true, and its three components. Pure.
+import { statusStyle } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
-import { worded } from '../words.js';
+import { span, worded } from '../words.js';
 import { box, inLines } from './rhythm.js';
 
 /** @typedef {ReturnType<typeof import('../draw/nodes.js').beliefOf>} Belief */
-/** @typedef {{ key: string, text: string, style: string, x: number, y: number }} Label */
+/** @typedef {import('../nodes/timers.js').NodeTimer} Timer */
+/** @typedef {{ key: string, texts: string[], tone: string, icon?: string, timer?: Timer | null, expired?: string }} Status */
 
 export const PARTS = [
   ['kubelet', 'kubelet'],
@@ -15,9 +17,11 @@ export const PARTS = [
   ['kube-proxy', 'kube-proxy'],
 ];
 export const LINE = 15;
-const MARGIN = 8;
+export const MARGIN = 8;
+export const SIGN = 19; // the width of an icon or a ring, with its gap
+const BUTTON = 24;
+const ICON_FROM = 190; // a narrower node has no icon
 const SPACE = 7;
-const BOLD = 'small strong';
 
 /**
  * Returns what is wrong with a node's machine or network, in fewer and fewer words. The API does not know it.
@@ -38,6 +42,7 @@ export function machineProblem({ machine, cut, impairment }) {
  *
  * @param {Belief} belief
  * @param {string[]} stopped What is wrong with its components.
+ * @returns {Status[]}
  */
 export function statusOf(belief, stopped) {
   const { node } = belief;
@@ -46,49 +51,59 @@ export function statusOf(belief, stopped) {
   const word = node?.word ?? tr('not registered');
   const readyTone = truth.length ? 'mute' : 'ok';
   const tone = belief.tone === 'bad' ? 'bad' : readyTone;
-  const conditions = node?.cordoned ? [tr('cordoned')] : (node?.pressed.slice(0, 1) ?? []);
   return [
     { key: 'status', texts: truth.length && node ? [`API: ${word}`, word] : [word], tone: node ? tone : 'wait' },
     { key: 'truth', texts: truth, tone: belief.isBroken || !problem.length ? 'bad' : 'wait' },
-    { key: 'condition', texts: conditions, tone: 'wait' },
+    { key: 'cordon', texts: node?.cordoned ? [tr('cordoned')] : [], tone: 'wait', icon: 'cordoned' },
+    { key: 'pressure', texts: node?.pressed.slice(0, 1) ?? [], tone: 'wait', icon: 'incident' },
   ].filter(({ texts }) => texts.length);
 }
 
 /**
+ * Adds a node's timer to its labels. `expired` replaces the text when the time is up.
+ * @type {(labels: Status[], timer: Timer | null) => Status[]}
+ */
+function withTimer([status, ...rest], timer) {
+  const time = '{time}';
+  if (!timer?.tone) return [{ ...status, timer }, ...rest];
+  if (timer.evicts) {
+    const texts = [tr('eviction in {time}', { time }), time];
+    return [status, ...rest, { key: 'eviction', texts, tone: 'bad', timer, expired: '' }];
+  }
+  const texts = [tr('API: Ready for {time} more', { time }), `API: Ready, ${time}`, ...status.texts];
+  return [{ ...status, texts, tone: 'wait', timer, expired: status.texts[0] }, ...rest];
+}
+
+/**
  * Returns the labels of a node's head, relative to its corner, and its height. They are right-aligned beside the name,
- * and continue on further lines.
+ * and continue on further lines. `x` is the end of a label's text, which its icon or ring follows.
  *
- * @param {{ name: string, belief: Belief, stopped: string[] }} node
+ * @param {{ name: string, belief: Belief, stopped: string[], timer: Timer | null }} node
  * @param {number} w
  * @param {number} height Of the first line.
  */
-export function layoutHead({ name, belief, stopped }, w, height) {
-  const room = w - 2 * MARGIN;
-  const baseline = height / 2 + 5;
-  const title = fit(name, room, 'strong');
-  const start = MARGIN + width(title, 'strong') + 4;
-  /** @type {Label[]} */
-  const labels = [{ key: 'name', text: title, style: 'strong', x: MARGIN, y: baseline }];
-  const lines = [{ left: start, right: w - MARGIN }];
-  const zone = belief.node?.zone ? [{ key: 'zone', texts: [belief.node.zone], tone: '' }] : [];
-  const version = belief.node?.version ? [{ key: 'version', texts: [belief.node.version], tone: '' }] : [];
-  for (const { key, texts, tone } of [...statusOf(belief, stopped), ...zone, ...version]) {
-    const style = tone && tone !== 'mute' ? `${BOLD} tone-${tone}` : 'small mute';
-    const text = fit(texts, room, style);
-    const wide = width(text, style);
+export function layoutHead({ name, belief, stopped, timer }, w, height) {
+  const indent = MARGIN + (w < ICON_FROM ? 0 : SIGN + 4);
+  const title = fit(name, w - MARGIN - BUTTON - indent, 'strong');
+  const lines = [{ left: indent + width(title, 'strong') + 4, right: w - MARGIN - BUTTON }];
+  const longest = span(timer?.evicts ? 284 : 44); // so that nothing moves while the time runs
+  /** @type {Status[]} */
+  const facts = ['zone', 'version'].map((key) => ({ key, texts: [belief.node?.[key]], tone: 'mute' }));
+  const statuses = [...withTimer(statusOf(belief, stopped), timer), ...facts.filter(({ texts }) => texts[0])];
+  const labels = statuses.map((status) => {
+    const style = statusStyle(status.tone);
+    const sign = status.icon || status.timer ? SIGN : 0;
+    const texts = status.texts.map((each) => each.replace('{time}', longest));
+    const text = fit(texts, w - 2 * MARGIN - sign, style);
+    const wide = width(text, style) + sign;
     let index = lines.findIndex(({ left, right }) => wide <= right - left);
     if (index < 0) index = lines.push({ left: MARGIN, right: w - MARGIN }) - 1;
-    const line = lines[index];
-    const y = baseline + index * LINE;
-    if (index || !tone) {
-      labels.push({ key, text, style, x: line.left, y });
-      line.left += wide + 4;
-    } else {
-      labels.push({ key, text, style: `${style} end`, x: line.right, y });
-      line.right -= wide + SPACE;
-    }
-  }
-  return { labels, height: height + (lines.length - 1) * LINE };
+    const x = lines[index].right - sign;
+    lines[index].right -= wide + SPACE;
+    const y = height / 2 + index * LINE + (index ? 4 : 0);
+    return { ...status, text: status.texts[texts.indexOf(text)] ?? text, style, x, y };
+  });
+  return { title, indent, middle: height / 2, labels, height: Math.max(height, ...labels.map(({ y }) => y + 9)) };
 }
 
 /**

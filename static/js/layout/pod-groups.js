@@ -4,8 +4,8 @@ import { beliefOf, podStatus } from '../draw/nodes.js';
 import { tr, trn } from '../language.js';
 import { podFault } from '../model/links.js';
 import { staticPodName } from '../model/machines.js';
+import { nameOf, revisionOf } from '../model/replicas.js';
 import { namespaceOf } from '../model/subjects.js';
-import { podName, shortPodName } from '../words.js';
 
 /**
  * @typedef {object} PodCard
@@ -18,9 +18,12 @@ import { podName, shortPodName } from '../words.js';
  * @property {string} tone
  * @property {string} word
  * @property {string[]} notes The most important first.
- * @property {string} [fault] The words for an injected fault.
+ * @property {string} status What is written out: a failure, or any status other than Running.
+ * @property {string} note The first note that the status does not repeat.
+ * @property {import('../marks/types.js').Replica[]} replicas The shape for each key.
+ * @property {string} [failure] An injected fault or failing requests, of a Pod that Kubernetes finds healthy.
+ * @property {{start: number, due: number}} [backoff]
  * @property {boolean} isHealthy
- * @property {boolean} [failsRequests]
  * @property {boolean} [isDown] The API lists the Pod as running, but its machine is off.
  * @property {boolean} [isUnready]
  * @property {boolean} [isSystem]
@@ -30,6 +33,7 @@ import { podName, shortPodName } from '../words.js';
 
 /** How much is folded. Each degree includes those before it. */
 export const FOLD = { system: 0, machines: 1, replicas: 2, healthy: 3, failing: 4, pinned: 5 };
+const NO_NOTES = { notes: [], note: '' };
 
 /** @param {string} key */
 export const isSystemObject = (key) => namespaceOf(key) === 'kube-system';
@@ -37,20 +41,28 @@ export const isSystemObject = (key) => namespaceOf(key) === 'kube-system';
 /** @param {string} key */
 const podNameOf = (key) => key.slice(key.indexOf('/') + 1);
 
+/** @param {{ word: string, isUnready?: boolean }} card */
+export const statusWord = ({ word, isUnready }) => (isUnready ? tr('not ready') : word);
+
+/** @param {{ tone: string, isUnready?: boolean }} card */
+export const toneOf = ({ tone, isUnready }) => (isUnready && tone === 'ok' ? 'wait' : tone);
+
 /** @type {Record<string, import('../marks/types.js').PodState>} */
 const STATES = { ok: 'ready', make: 'starting', wait: 'starting', bad: 'failed', gone: 'ended', done: 'ended' };
 
 /**
- * Returns the shape of a Pod. core/web/dashboard/marks/pods.py does the same for the other views.
+ * Returns the shape of a Pod. On a node that is off, it has failed, whatever the API still reports.
  *
  * @param {import('./types.js').State} state
  * @param {string} key
  * @returns {import('../marks/types.js').Replica}
  */
-export function replicaOf(state, key) {
+export function replicaOf(state, key, belief = beliefOf(state, state.tables.pods.get(key).node, 0)) {
   const pod = state.tables.pods.get(key);
-  const { tone } = podStatus(state, key, pod, beliefOf(state, pod.node, 0));
-  return { workload: podName(podNameOf(key), pod.owner)[0], state: STATES[tone], title: podNameOf(key) };
+  const { tone } = podStatus(state, key, pod, belief);
+  const isUnready = tone === 'ok' && (/[uwx]/.test(pod.dots) || Number.isFinite(pod.warn_at));
+  const reported = isUnready ? 'unready' : STATES[tone];
+  return { workload: nameOf(key, pod)[0], state: tone === pod.tone ? reported : 'failed', ...revisionOf(state, key) };
 }
 
 /**
@@ -64,21 +76,26 @@ export function podCard(state, key, belief, isPinned) {
   const pod = state.tables.pods.get(key);
   const { tone, word, duty } = podStatus(state, key, pod, belief);
   const namespace = namespaceOf(key);
-  const [base, suffix = ''] = (staticPodName(key, pod) || shortPodName(key, pod.owner)).split(' ');
-  const isUnready =
-    tone === 'ok' && (/[uwx]/.test(pod.dots) || (belief.tone === 'bad' && Number.isFinite(pod.warn_at)));
+  const manifest = staticPodName(key, pod);
+  const [base, suffix] = manifest ? [manifest, ''] : nameOf(key, pod);
+  const replica = replicaOf(state, key, belief);
+  const isUnready = replica.state === 'unready';
   const isDown = tone === 'gone' && pod.tone === 'ok';
   const isBroken = state.tones ? state.tones[`pod/${key}`] === 'bad' : isDown;
   const fault = podFault(state, key);
+  const isHealthy = (tone === 'ok' && !isUnready && !isBroken) || tone === 'done';
+  const symptom = state.failingPods?.has(`pod/${key}`) ? tr('requests fail') : '';
+  const failure = isHealthy ? fault || symptom : '';
+  const status = failure || (isHealthy && tone === 'ok' ? '' : statusWord({ word, isUnready }));
   const notes = [
     word !== pod.word && `API: ${pod.word}`,
     fault,
-    isUnready && tr('not ready'),
     pod.restarts && trn('restarted {count}×', 'restarted {count}×', pod.restarts),
-    !isSystemObject(key) && staticPodName(key, pod) && tr('static Pod'),
+    !isSystemObject(key) && manifest && tr('static Pod'),
     pod.stand_in && tr('stand-in'),
-    duty[0] ?? (namespace !== 'default' && namespace),
-  ];
+    duty[0],
+    manifest ? tr('mirror Pod') : namespace !== 'default' && namespace,
+  ].filter((note) => note && note !== status);
   return {
     key,
     keys: [key],
@@ -88,14 +105,17 @@ export function podCard(state, key, belief, isPinned) {
     owner: `${namespace}/${pod.owner}/${base}`,
     tone: isBroken ? 'bad' : tone,
     word,
-    notes: notes.filter(Boolean),
-    failsRequests: Boolean(state.failingPods?.has(`pod/${key}`)),
-    isHealthy: (tone === 'ok' && !isUnready && !isBroken) || tone === 'done',
+    status,
+    notes,
+    note: notes[0] ?? '',
+    replicas: [replica],
+    failure,
+    backoff: belief.isBroken ? undefined : pod.backoff,
+    isHealthy,
     isDown,
     isUnready,
     isSystem: isSystemObject(key),
     isPinned: isPinned || Boolean(fault),
-    fault,
   };
 }
 
@@ -124,7 +144,7 @@ export function foldPods(pods, fold) {
   const groups = new Map();
   for (const pod of systemLast(pods)) {
     const kind = groupKind(pod, fold);
-    const key = kind ? `${kind} ${pod.word} ${pod.isUnready}` : pod.key;
+    const key = kind ? `${kind} ${pod.word} ${pod.status}` : pod.key;
     if (!groups.has(key)) groups.set(key, { key, kind, members: [] });
     groups.get(key).members.push(pod);
   }
@@ -143,8 +163,8 @@ function groupCard({ key, kind, members }) {
     ...first,
     key,
     keys: members.map((pod) => pod.key),
-    notes: first.isUnready ? [tr('not ready')] : [],
-    failsRequests: members.some((pod) => pod.failsRequests),
+    ...NO_NOTES,
+    replicas: members.flatMap((pod) => pod.replicas),
     isGroup: true,
   };
   if (kind !== 'system' && members.every(({ owner }) => owner === first.owner)) {
@@ -165,6 +185,6 @@ function groupCard({ key, kind, members }) {
  */
 export function unfoldPods(pods) {
   const name = tr('Show fewer');
-  const button = { key: 'fold', keys: [], name, base: name, suffix: '', owner: '', tone: '', word: '', notes: [] };
-  return [...systemLast(pods), { ...button, isHealthy: true, isSystem: true, isGroup: true }];
+  const button = { key: 'fold', keys: [], name, base: name, suffix: '', owner: '', tone: '', word: '', ...NO_NOTES };
+  return [...systemLast(pods), { ...button, status: '', replicas: [], isHealthy: true, isSystem: true, isGroup: true }];
 }

@@ -26,7 +26,7 @@ function roomyScale(state, width, height, least, size, view) {
   if (largest <= smallest || nodeNames(state).length > DRAWN_FOR.nodes) return smallest;
   const fits = (zoom) => {
     const plan = layout(state, Math.round(width / zoom), Math.round(height / zoom), view);
-    return ['large', 'medium'].includes(plan.podStyle) && plan.folding <= FOLD.machines && plan.height <= Math.round(height / zoom);
+    return ['large', 'medium', 'compact'].includes(plan.podStyle) && plan.folding <= FOLD.machines && plan.height <= Math.round(height / zoom);
   };
   return [largest, (largest + smallest) / 2].find(fits) ?? smallest;
 }

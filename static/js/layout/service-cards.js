@@ -2,9 +2,10 @@
 // What the card of a Service shows: its endpoints as the API lists them, and what its clients experience. Pure.
 import { called } from '../words.js';
 import { STATES } from '../events.gen.js';
-import { tr } from '../language.js';
+import { tr, trn } from '../language.js';
 import { componentState } from '../model/components.js';
 import { endpointCounts } from '../model/objects.js';
+import { nameOf } from '../model/replicas.js';
 import { edgeTone, latencyText, percentText, rateText } from '../model/service-traffic.js';
 import { namespaceOf } from '../model/subjects.js';
 import { CLIENTS } from '../model/traffic-summary.js';
@@ -71,17 +72,44 @@ const figuresText = ({ rate, failed, millis }) => ({
 const isSystemService = (key) => key === 'default/kubernetes' || isSystemObject(key);
 
 /**
+ * Returns the flows of one Service that gets requests: the selected or highlighted one, a failing one, or the first.
+ *
  * @param {State} state
- * @param {TrafficSummary} [traffic]
+ * @param {string[]} keys Each caller comes before the Services that it calls.
+ * @param {import('./types.js').View} view
+ */
+function flowOf({ tables }, keys, { traffic, selected, isPinned }) {
+  const busy = keys.filter((each) => traffic?.services.has(each));
+  const key =
+    busy.find((each) => selected === `service/${each}`) ??
+    busy.find((each) => isPinned?.(`service/${each}`)) ??
+    busy.find((each) => traffic?.services.get(each)?.failed) ??
+    busy[0];
+  if (!traffic || !key) return undefined;
+  const pods = traffic.pods
+    .filter(({ source, target }) => source === key && tables.pods.has(target))
+    .map((edge) => ({ ...edge, workload: nameOf(edge.target, tables.pods.get(edge.target))[0] }));
+  const calls = traffic.calls.filter(({ to }) => to === key).sort((a, b) => b.edge.rate - a.edge.rate);
+  const entry = calls[0].from === CLIENTS ? calls[0].edge : null;
+  return { key, pods, entry, workload: pods[0]?.workload };
+}
+
+/** @typedef {ReturnType<typeof flowOf>} ServiceFlow */
+
+/**
+ * @param {State} state
+ * @param {import('./types.js').View} view
  * @returns {import('./strips.js').Card[]}
  */
-export function serviceCards(state, traffic) {
+export function serviceCards(state, view) {
+  const { traffic } = view;
   const { services = new Map() } = state.tables;
   const endpoints = endpointCounts({ tables: state.tables });
   const dead = deadEndpoints(state);
   const calls = traffic?.calls ?? [];
   const others = [...services.keys()].sort((a, b) => Number(isSystemService(a)) - Number(isSystemService(b)));
   const keys = [...new Set([...inCallOrder(calls), ...others])].filter((key) => services.has(key));
+  const flow = flowOf(state, keys, view);
   return keys.map((key) => {
     const figures = traffic?.services.get(key);
     const callers = calls
@@ -92,6 +120,8 @@ export function serviceCards(state, traffic) {
       }));
     const { type } = services.get(key);
     const counts = { ...endpoints.get(key), dead: dead.get(key) };
+    const count = state.isDrill ? 0 : counts.dead;
+    const warning = count ? trn('still sends to {count} dead Pod', 'still sends to {count} dead Pods', count) : '';
     return {
       subject: `service/${key}`,
       name: called(key),
@@ -100,6 +130,7 @@ export function serviceCards(state, traffic) {
       ...(figures && figuresText(figures)),
       trafficTone: ['bad', 'wait'].find((tone) => callers.some((caller) => caller.tone === tone)),
       callers,
+      ...(key === flow?.key && { flow, warning }),
     };
   });
 }

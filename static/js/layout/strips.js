@@ -7,7 +7,7 @@ import { tr } from '../language.js';
 import { actingState } from '../model/components.js';
 import { storage, unplaced } from '../model/objects.js';
 import { workloadParts } from '../parts/names.js';
-import { called, shortPodName } from '../words.js';
+import { called, clamp, shortPodName } from '../words.js';
 import { box, inLines } from './rhythm.js';
 import { serviceCards } from './service-cards.js';
 
@@ -22,6 +22,8 @@ import { serviceCards } from './service-cards.js';
  * @property {string} [errors] The share of its requests that fail.
  * @property {string} [trafficTone]
  * @property {{ subject: string, tone: string }[]} [callers]
+ * @property {import('./service-cards.js').ServiceFlow} [flow] Only one Service has it.
+ * @property {string} [warning] Replaces the note where it fits.
  */
 /** @typedef {{ kind: string, subject: string, label: string, cards: Card[], isTransient?: boolean }} Strip */
 /** @typedef {import('./types.js').State} State */
@@ -29,12 +31,14 @@ import { serviceCards } from './service-cards.js';
 
 export const CARD_MARGIN = 8;
 const CARD = { low: 36, roomy: 46, gap: 5, widest: 260 };
+export const ENTRY = { label: 78, flow: 56, icon: 26 }; // the widths of the users, their flow, and their Service's icon
 const ARROW = 16; // before a Service that has callers
 const API_SERVICE = 'service/default/kubernetes';
 const INSET = 5;
 const LANE = 5; // below the cards, for arrows that pass a card
 const BETWEEN = 6; // two strips
 const LABEL_ABOVE = 480; // in a narrower diagram, a strip's label is above its cards
+const ENTRY_FROM = 560; // a narrower strip has no room for the users
 const MORE = 44; // the width of "+12"
 const MOST = 24; // cards in a strip; its panel lists the rest
 
@@ -76,7 +80,7 @@ export function layoutStrips(strips, { x, y, w, isRoomy }, { isPinned = () => fa
     bottom = Math.max(...boxes.map((one) => one.y + one.h));
     if (!strip.isTransient) steadyHeight = bottom - y;
   }
-  return { boxes, bottom, steadyHeight };
+  return { boxes: boxes.map((strip) => centered(strip, x + w / 2)), bottom, steadyHeight };
 }
 
 /**
@@ -84,14 +88,22 @@ export function layoutStrips(strips, { x, y, w, isRoomy }, { isPinned = () => fa
  *
  * @param {Card} card
  */
-function cardWidth({ name, note, load, errors = '' }) {
+function cardWidth({ name, note, load, errors = '', flow, warning }) {
   const first = width(name, 'small strong') + (load ? Math.max(84, width(load, 'small')) + 6 : 0);
-  const second = width(note, 'small strong') + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
-  return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN);
+  const second = width(warning || note, 'small strong') + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
+  return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN) + (flow ? ENTRY.icon : 0);
 }
 
-/** @param {Card} card */
-const indentOf = ({ callers }) => (callers?.length ? ARROW : 0);
+/**
+ * Moves the cards to the right, until the Service that has the flows is below the middle of the nodes.
+ * @type {(strip: StripBox, middle: number) => StripBox}
+ */
+function centered(strip, middle) {
+  const main = strip.cards.find(({ flow }) => flow);
+  if (!main || !strip.isOneLine || strip.more) return strip;
+  const shift = clamp(middle - main.x - main.w / 2, 0, strip.w - strip.natural);
+  return { ...strip, cards: strip.cards.map((card) => ({ ...card, x: card.x + shift })) };
+}
 
 /**
  * Places the cards that fit into one line. Pinned and failing cards are chosen first, and can take a second line. In a
@@ -104,8 +116,11 @@ const indentOf = ({ callers }) => (callers?.length ? ARROW : 0);
 function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, high }) {
   const label = width(strip.label, 'strong') + 20;
   const [left, top] = isLabelAbove ? [INSET, 28] : [label, INSET];
+  const hasEntry = (/** @type {Card} */ card) => Boolean(card.flow?.entry) && w > ENTRY_FROM;
+  const indentOf = (/** @type {Card} */ card) =>
+    hasEntry(card) ? ENTRY.label + ENTRY.flow : ARROW * Math.sign(card.callers?.length ?? 0);
   const rank = (/** @type {Card} */ card) =>
-    4 * Number(isPinned(card.subject)) +
+    4 * Number(isPinned(card.subject) || Boolean(card.flow)) +
     2 * Number(Boolean(card.errors || card.trafficTone)) +
     Number(card.tone !== 'mute');
   const ranked = cards.map((card, index) => ({ card, index, rank: rank(card) })).sort((a, b) => b.rank - a.rank);
@@ -139,7 +154,7 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
     isOneLine: lines === 1,
     natural: Math.max(label, left + end + INSET),
     head: box(x + 3, y + (isLabelAbove ? 2 : INSET), label - 6, isLabelAbove ? 24 : high),
-    cards: shown.map((card, i) => ({ ...card, ...at(i, indentOf(card), cardWidth(card)) })),
+    cards: shown.map((card, i) => ({ ...card, hasEntry: hasEntry(card), ...at(i, indentOf(card), cardWidth(card)) })),
     more: rest.length
       ? {
           count: rest.length,
@@ -158,13 +173,14 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
  * @param {import('./types.js').View} view
  * @returns {Strip[]}
  */
-export function stripsOf(state, { traffic, level, problems, hasFocus, hasSubjects, isPinned }) {
+export function stripsOf(state, view) {
+  const { level, problems, hasFocus, hasSubjects, isPinned } = view;
   const hidesApi = hasSubjects && !state.isDrill && !isPinned?.(API_SERVICE) && !isPinned?.('services/');
   const services = {
     kind: 'Service',
     subject: 'services/',
     label: tr('Services'),
-    cards: serviceCards(state, traffic)
+    cards: serviceCards(state, view)
       .filter(({ subject }) => !hidesApi || subject !== API_SERVICE)
       .map((card) => withProblem(card, problems, state.tones)),
   };

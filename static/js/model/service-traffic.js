@@ -4,7 +4,8 @@ import { decimal } from '../language.js';
 import { withDetails } from '../series.js';
 
 /** @typedef {[source: string, via: string, target: string, requests: number, failed: number, millis: number, retries: number, policy: string, refused?: number, tone?: string]} EdgeRow */
-/** @typedef {{ start: number, end: number, edges?: EdgeRow[], edge_details?: [refused: number, tone: string][] }} Entry */
+/** @typedef {[client: string, service: string, pod: string, outcome: string, requests: number]} PathRow */
+/** @typedef {{ start: number, end: number, paths?: PathRow[], edges?: EdgeRow[], edge_details?: [refused: number, tone: string][] }} Entry */
 /** @typedef {{ start: number, end: number, requests: number, failed: number, millis: number, accepted: number, tone: string }} Count */
 
 /**
@@ -36,6 +37,17 @@ export function edgeRates(entries, time) {
   return [...countsByEdge(entries)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, counts]) => edgeOf(key, counts, time));
+}
+
+/**
+ * The current figures from each Service to each of its Pods. Both ends are `namespace/name`.
+ * @type {(entries: Entry[], time: number) => Edge[]}
+ */
+export function podRates(entries, time) {
+  /** @type {(path: PathRow) => EdgeRow} */
+  const asEdge = ([, from, pod, outcome, count]) => [from, '', pod, count, outcome === 'success' ? 0 : count, 0, 0, ''];
+  const counted = entries.map(({ start, end, paths = [] }) => ({ start, end, edges: paths.map(asEdge) }));
+  return edgeRates(counted, time).filter(({ rate }) => rate > 0);
 }
 
 /**

@@ -1,10 +1,11 @@
 // @ts-check
 // What Overview and Components show of the recent requests. The figures are those of the traffic map. Pure.
-import { edgeRates, serviceRates } from './service-traffic.js';
+import { edgeRates, podRates, serviceRates } from './service-traffic.js';
 
 /**
  * @typedef {object} TrafficSummary
  * @property {ReturnType<typeof serviceRates>} services
+ * @property {ReturnType<typeof podRates>} pods
  * @property {{ from: string, to: string, edge: import('./service-traffic.js').Edge }[]} calls Between Services, or from CLIENTS.
  */
 
@@ -31,5 +32,5 @@ export function summarizeTraffic(entries, time, failures = {}) {
     const reported = failures[`service/${key}`];
     if (reported) Object.assign(figures, { failed: reported.percent / 100, millis: reported.millis });
   }
-  return { services, calls };
+  return { services, calls, pods: podRates(entries, time) };
 }

@@ -1,13 +1,14 @@
 // @ts-check
-// A node of a cluster that is too large for cards: its name, its status, and a square for each Pod.
-import { GLYPHS } from '../cards/status.js';
-import { drawSquares, hasSquares } from '../draw/crowd.js';
+// A node of a cluster that is too large for cards: its name, its status, and a shape for each Pod.
+import { drawShapes, hasSquares } from '../draw/crowd.js';
 import { fit } from '../draw/letters.js';
 import { beliefOf, condition, partOn, partState, podCount, podStatus, podTone } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { PARTS } from '../layout/node-head.js';
+import { replicaOf } from '../layout/pod-groups.js';
 import { CORNER } from '../layout/rhythm.js';
+import { drawPod } from '../marks/pod.js';
 
 /** @typedef {import('../layout/types.js').Pen} Pen */
 /** @typedef {import('../layout/types.js').Box} Box */
@@ -16,7 +17,9 @@ import { CORNER } from '../layout/rhythm.js';
 /** @typedef {{ name: string, room: Box & { side: number }, pods: (Box & { key: string })[] }} Node */
 
 const MARK = 17; // the width of a component's dot
-const SPECK = 14; // a smaller square has no room for a symbol
+
+/** @param {Box} place */
+const circleIn = ({ x, y, w }) => ({ x: x + w / 2, y: y + w / 2, r: w / 2 });
 
 /** @type {(pen: Pen, state: State, plan: import('../layout/types.js').Plan, node: Node, now: number) => void} */
 export function drawCompactNode(pen, state, plan, node, now) {
@@ -44,7 +47,8 @@ export function drawCompactNode(pen, state, plan, node, now) {
     );
   });
   if (marks) drawComponents(pen, state, node, belief);
-  if (hasSquares(state, plan)) drawSquares(pen, pods, (/** @type {string} */ key) => podTone(state, key, belief));
+  const replicas = hasSquares(state, plan) && pods.map(({ key }) => replicaOf(state, key, belief));
+  if (replicas) drawShapes(pen, pods.map(circleIn), replicas);
   else for (const place of pods) drawSquare(pen, state, place, belief);
 }
 
@@ -69,12 +73,10 @@ function drawSquare(pen, state, { key, x, y, w, h }, belief) {
   if (!pod) return;
   const { tone: ownTone, word } = podStatus(state, key, pod, belief);
   const tone = podTone(state, key, belief) === 'bad' ? 'bad' : ownTone;
-  const glyph = GLYPHS[tone];
   const paint = (/** @type {Pen} */ inside) => {
     inside.rect('card', x, y, w, h, CORNER.mark, 'card', { 'data-tone': tone });
-    if (w >= SPECK && glyph) inside.path('sign', glyph(x + w / 2, y + h / 2, w * 0.2), 'glyph');
-    else if (tone === 'bad') inside.path('sign', `M${x + 2} ${y + h / 2}h${w - 4}`, 'glyph');
+    drawPod(inside, 'shape', { ...replicaOf(state, key, belief), title: key }, circleIn({ x, y, w, h }));
   };
   const says = `${tr('Pod {pod}', { pod: key })}, ${word}`;
-  pen.button(`pod-${key}`, `pod/${key}`, says, `pod ${tone} born${w < SPECK ? ' speck' : ''}`, paint);
+  pen.button(`pod-${key}`, `pod/${key}`, says, `pod pod-card ${tone} born`, paint);
 }

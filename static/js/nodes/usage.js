@@ -1,66 +1,84 @@
 // @ts-check
-// The line below a node's components at Internals: its CPU and memory, and the Services that kube-proxy has rules for.
+// The gauge of a node's scarcest resource. Internals adds the Services that kube-proxy has rules for.
+/** @import {Box, Pen, State} from '../layout/types.js' */
+import { statusStyle } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { STATES } from '../events.gen.js';
-import { tr, trn } from '../language.js';
+import { decimal, tr, trn } from '../language.js';
+import { LINE } from '../layout/node-head.js';
+import { drawGauge } from '../marks/gauge.js';
 import { componentState } from '../model/components.js';
-
-/** @typedef {import('../layout/types.js').State} State */
+import { nameOf } from '../model/replicas.js';
+import { percentText } from '../model/service-traffic.js';
 
 const RESOURCES = [
-  ['cpu', 'CPU'],
-  ['mem', 'RAM'],
+  { field: 'cpu', unit: 'CPUs', size: 1000 },
+  { field: 'mem', unit: 'GiB', size: 2 ** 30 },
+  { field: 'pods', unit: 'Pods', size: 1 },
 ];
-const GAUGE = 64; // the least width for a resource
+const NOTABLE = 0.5; // below this share, neither the usage nor the number of Pods makes a resource the scarcest
+const FULL = 0.9;
+const SEGMENTS_MAX = 16; // with more Pods, each workload has one segment
 
 /**
- * Returns the shares that are requested and in use. The feed has no usage for the past, or during a drill.
- *
+ * The feed has no usage for the past, or during a drill.
  * @param {State} state
  * @param {string} name
  */
-function gaugesOf({ uses, tables, placed }, name) {
-  /** @type {Record<string, number>[]} */
-  const pods = (placed.get(name) ?? []).map((/** @type {string} */ key) => tables.pods.get(key));
-  return RESOURCES.map(([field, label], i) => {
-    const asked = pods.reduce((sum, pod) => sum + pod[field], 0) / tables.nodes?.get(name)?.[field] || 0;
-    const used = uses[name]?.[i];
-    const text = `${label} ${used === undefined ? '–' : `${Math.round(100 * used)}%`}`;
-    return { field, text, bars: { asked, used: used ?? 0 } };
+export function scarcest({ uses, tables, placed }, name) {
+  /** @type {string[]} */
+  const keys = placed.get(name) ?? [];
+  const gauges = RESOURCES.map(({ field, unit, size }, index) => {
+    const limit = tables.nodes.get(name)[field] / size;
+    const parts = new Map();
+    for (const key of keys) {
+      const pod = tables.pods.get(key);
+      const [workload] = nameOf(key, pod);
+      const id = keys.length > SEGMENTS_MAX ? workload : key;
+      const value = field === 'pods' ? Number(!pod.finished) : pod[field] / size;
+      if (value) parts.set(id, { workload, value: value + (parts.get(id)?.value ?? 0) });
+    }
+    const segments = [...parts.values()];
+    const sum = segments.reduce((total, { value }) => total + value, 0);
+    const usage = uses[name]?.[index];
+    const notable = [sum / limit, usage].filter((share) => share > NOTABLE);
+    const share = Math.max(field === 'pods' ? 0 : sum / limit || 0, ...notable);
+    return { unit, limit, segments, sum, share, used: usage === undefined ? null : usage * limit };
   });
+  return gauges.reduce((most, gauge) => (gauge.share > most.share ? gauge : most));
 }
 
-/**
- * @param {State} state
- * @param {string} name
- */
+/** @type {(state: State, name: string) => string[]} */
 function rulesText({ proxies, components }, name) {
   const count = proxies[name];
-  if (count === undefined) return [''];
+  if (count === undefined) return [];
   const brief = trn('{count} Service', '{count} Services', count);
   const isUserspace = components.get(`kube-proxy/${name}`)?.mode === 'userspace';
-  return [isUserspace ? trn('proxies {count} Service', 'proxies {count} Services', count) : brief, brief, ''];
+  return [isUserspace ? trn('proxies {count} Service', 'proxies {count} Services', count) : brief, brief];
 }
 
-/** @type {(pen: import('../layout/types.js').Pen, state: State, name: string, line: import('../layout/types.js').Box) => void} */
-export function drawUsage(pen, state, name, { x, y, w }) {
-  if (componentState(state, `node/${name}`) !== STATES.RUNNING) return;
-  const rules = fit(rulesText(state, name), Math.max(0, w - 2 * GAUGE), 'small');
-  const pitch = Math.min(Math.max(GAUGE, w / 3), (w - width(rules, 'small')) / 2);
-  pen.el(
-    'title',
-    'title',
-    {},
-    tr('The upper bar shows the requests, and the lower bar and the number show the usage.'),
-  );
-  pen.text('rules', x + w, y + 11, rules, 'small mute end');
-  for (const [i, { field, text, bars }] of gaugesOf(state, name).entries()) {
-    const left = x + i * pitch;
-    const track = pitch - GAUGE - 6;
-    pen.text(field, left, y + 11, fit([text, text.replace(' ', '')], pitch, 'small'), 'small mute');
-    for (const [row, [style, share]] of Object.entries(track < 12 ? {} : bars).entries()) {
-      pen.rect(`${field}-${style}-track`, left + GAUGE, y + 2 + 5 * row, track, 4, 2, 'track');
-      pen.rect(`${field}-${style}`, left + GAUGE, y + 2 + 5 * row, track * Math.min(1, share), 4, 2, `fill ${style}`);
-    }
-  }
+/**
+ * The text is below the bar if the box has two lines, and otherwise beside it.
+ * @type {(pen: Pen, state: State, name: string, box: Box, hasRules: boolean) => void}
+ */
+export function drawUsage(pen, state, name, { x, y, w, h }, hasRules) {
+  const isOn = componentState(state, `node/${name}`) === STATES.RUNNING;
+  const gauge = scarcest(state, name);
+  if (!gauge.limit) return;
+  const used = isOn ? gauge.used : null;
+  const [sum, limit] = [gauge.sum, gauge.limit].map((value) => decimal(Number(value.toFixed(2))));
+  const requested = tr('{sum} of {limit} {unit} requested', { sum, limit, unit: gauge.unit });
+  const usage = used === null ? [] : [tr('{percent} used', { percent: percentText(used / gauge.limit) })];
+  const style = statusStyle(gauge.share >= FULL ? 'wait' : 'mute');
+  const isTall = h > LINE;
+  const room = isTall ? w : w - 30;
+  const text = fit([requested, `${sum}/${limit} ${gauge.unit}`, ''].slice(isTall ? 0 : 1), room, style);
+  const left = Math.max(width(text, style), text ? 70 : 0) + 6;
+  const notes = [...(hasRules && isOn ? rulesText(state, name) : []), ...(isTall ? usage : []), ''];
+  const note = fit(notes, Math.max(0, room - left), 'small');
+  const bar = isTall ? { x, w } : { x: x + left, w: w - left - width(note && ` ${note}`, 'small') };
+  pen.el('title', 'title', {}, [requested, ...usage].join(', '));
+  drawGauge(pen, { ...gauge, used }, { ...bar, y: y + 1, h: (isTall ? 11 : 9) + (used === null ? 0 : 5) });
+  pen.text('requested', x, y + h - 4, text, style);
+  pen.text('note', x + w, y + h - 4, note, 'small mute end');
 }

@@ -1,11 +1,9 @@
 // Reads lab steps from standard input, and prints what is wrong with their pictures. See cluster_picture.py.
 import { readFileSync } from 'node:fs';
 import { beliefOf } from '../../../../static/js/draw/nodes.js';
-import { toneOf } from '../../../../static/js/draw/pod-cards.js';
 import { REGIONS } from '../../../../static/js/draw/stage.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
-import { statusWord } from '../../../../static/js/layout/node-grid.js';
-import { podCard } from '../../../../static/js/layout/pod-groups.js';
+import { podCard, statusWord, toneOf } from '../../../../static/js/layout/pod-groups.js';
 import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { drawnSubjects, matches, objectSubject } from '../../../../static/js/model/subjects.js';
