@@ -25,10 +25,14 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.answer import Mismatch
 from core.analysis.why.mismatches import path_text
+from core.analysis.why.node import seconds_to_eviction
 from core.journal.traffic import sum_of_edges
+from core.kubernetes.controllers.nodes.tainteviction import no_execute
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.manifests import configuration_of
-from core.lib.kube.objects import Key
+from core.lib.kube.objects import Key, key_of
+from core.lib.kube.pods import node_of
+from core.lib.kube.times import parse_timestamp
 from core.lib.language import marked, tr, trc, trn
 from core.lib.language.durations import span
 from core.models import Cluster
@@ -41,6 +45,7 @@ from core.web.dashboard.parts.subjects import overloaded_part
 from core.web.dashboard.time_links import seconds_on_clock
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
+NODE_CARDS_MAX = 24  # see static/js/layout/node-cards.js
 RESULTS = {
     Outcome.ENDS: marked("Confirmed: on a copy of the cluster, undoing this change ends the incident within {span}."),
     Outcome.ENDS_ANYWAY: marked(
@@ -79,10 +84,22 @@ def health_fields(view: ClusterView, problems: list[Problem], found: list[Incide
     optional = {
         "tones": tones_of(view, failing),
         "failing_pods": pods_with_failures(view, failing),
+        "evictions": dict(_evictions(view)) if failing else {},
         "failures": _failures(view, found),
         "faults": [each._asdict() for each in active_faults(view)],
     }
     return (fields if problems else {}) | {name: value for name, value in optional.items() if value}
+
+
+def _evictions(view: ClusterView) -> Iterator[tuple[str, dict[str, int]]]:
+    """Yield each tainted node's wait for its next eviction. A cluster that is too large for cards shows none."""
+    nodes = view.objects.all("nodes")
+    for node in nodes if len(nodes) <= NODE_CARDS_MAX else ():
+        name, taints = key_of(node).name, no_execute(node)
+        pods = [pod for pod in view.objects.all("pods") if node_of(pod) == name] if taints else []
+        if left := seconds_to_eviction(pods, taints, view.now):
+            start = parse_timestamp(taints[0].get("timeAdded") or node["metadata"]["creationTimestamp"])
+            yield name, {"start": round(start), "due": round(view.now + left)}
 
 
 def _failures(view: ClusterView, found: list[Incident]) -> dict[str, dict[str, float]]:

@@ -4,6 +4,7 @@ One function a resource, in the table COMPACT; of the others, only custom resour
 and parses in 23 µs; its compact form is 200 bytes. `warn_at` is explained in `core.analysis.incidents.deadlines`.
 """
 
+import re
 from collections.abc import Callable, Iterable
 from itertools import chain
 from typing import Any
@@ -22,12 +23,14 @@ from core.analysis.references.names import routes_of, used_by
 from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
 from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
+from core.kubernetes.controllers.workloads.history import HASH_LABEL
 from core.lib.kube.definitions import VERSION
+from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.holders import leader_of
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.nodes import pressures, word_of
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, is_true, labels_of
-from core.lib.kube.pods import held_by
+from core.lib.kube.pods import held_by, is_finished
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
 from core.lib.kube.storage import phase_of as volume_phase
@@ -38,12 +41,20 @@ from core.simulator.faults import ELECTING
 from core.web.dashboard.feed.custom import custom_object, custom_owner, is_custom, is_custom_kind
 
 Compact = dict[str, Any]
+BACK_OFF = re.compile(r"back-off ((?:\d{1,2}m)?\d{1,2}s) ", re.ASCII)
 
 
 def pod(obj: Obj) -> Compact:
     """`cpu` (thousandths of a core) and `mem` (bytes) are what it takes of its node now."""
     found, held = summary(obj), held_by(obj)
     status = obj.get("status", {})
+    owner = owner_of(obj)
+    optional = {
+        "stand_in": is_true(obj, UNKNOWN_IMAGE),
+        "finished": is_finished(obj),
+        "backoff": found.word.endswith("CrashLoopBackOff") and restart_wait(status),
+        "revision": owner.startswith("StatefulSet/") and labels_of(obj).get(HASH_LABEL),
+    }
     return {
         "node": obj.get("spec", {}).get("nodeName", ""),
         "queue": queue_of(obj),
@@ -54,12 +65,22 @@ def pod(obj: Obj) -> Compact:
         "restarts": found.restarts,
         "cpu": milli(held.get("cpu", 0)),
         "mem": whole(held.get("memory", 0)),
-        "owner": owner_of(obj),
+        "owner": owner,
         "created": int(created(obj)),
         "uses": used_by(obj),
         "warn_at": pod_deadline(obj, found),
-        **({"stand_in": True} if is_true(obj, UNKNOWN_IMAGE) else {}),
+        **{name: value for name, value in optional.items() if value},
     }
+
+
+def restart_wait(status: Obj) -> dict[str, float] | None:
+    """Return when a container's back-off starts and ends, as the Pod's status reports it."""
+    for container in chain(status.get("initContainerStatuses") or (), status.get("containerStatuses") or ()):
+        waiting = (container.get("state") or {}).get("waiting") or {}
+        ended = (container.get("lastState") or {}).get("terminated") or {}
+        if (delay := BACK_OFF.match(waiting.get("message", ""))) and (start := seconds(ended.get("finishedAt"))):
+            return {"start": start, "due": start + parse_duration(delay[1])}
+    return None
 
 
 def node(obj: Obj) -> Compact:
@@ -74,6 +95,7 @@ def node(obj: Obj) -> Compact:
     return {
         "word": word_of(obj),
         "since": seconds(ready.get("lastTransitionTime")),
+        "reported": seconds(ready.get("lastHeartbeatTime")),
         "cordoned": bool(obj.get("spec", {}).get("unschedulable")),
         "pressed": pressures(obj),
         "cpu": milli(room.get("cpu", "0")),
@@ -89,6 +111,7 @@ def workload(obj: Obj) -> Compact:
     """Deployments, StatefulSets, ReplicaSets, ReplicationControllers."""
     spec, status = obj.get("spec", {}), obj.get("status", {})
     want, ready, updated = spec.get("replicas", 1), status.get("readyReplicas", 0), status.get("updatedReplicas", 0)
+    revision = status.get("updateRevision") or annotations_of(obj).get(REVISION, "")[:10]
     return {
         "want": want,
         "have": status.get("replicas", 0),
@@ -96,6 +119,7 @@ def workload(obj: Obj) -> Compact:
         "updated": updated,
         "owner": owner_of(obj),
         "warn_at": workload_deadline(obj, is_lacking=lacks_pods(obj)),
+        **({"revision": revision} if revision else {}),
     }
 
 
@@ -194,7 +218,8 @@ def lease(obj: Obj) -> Compact | None:
     if meta.get("namespace") == NODE_LEASES:
         return {"renewed": seconds(obj.get("spec", {}).get("renewTime"))}
     kind = ELECTED.get(f"{meta.get('namespace')}/{meta['name']}")
-    return {"leader": leader_of(kind, obj)} if kind else None
+    acquired = obj.get("spec", {}).get("acquireTime")
+    return {"leader": leader_of(kind, obj), "acquired": seconds(acquired)} if kind else None
 
 
 def claim(obj: Obj) -> Compact:
