@@ -214,12 +214,14 @@ def configuration(obj: Obj) -> Compact | None:
 
 def lease(obj: Obj) -> Compact | None:
     """Those by which kubelets say that they live, and by which one of two processes leads; others are not drawn."""
-    meta = obj["metadata"]
+    meta, spec = obj["metadata"], obj.get("spec", {})
     if meta.get("namespace") == NODE_LEASES:
-        return {"renewed": seconds(obj.get("spec", {}).get("renewTime"))}
+        return {"renewed": seconds(spec.get("renewTime"))}
     kind = ELECTED.get(f"{meta.get('namespace')}/{meta['name']}")
-    acquired = obj.get("spec", {}).get("acquireTime")
-    return {"leader": leader_of(kind, obj), "acquired": seconds(acquired)} if kind else None
+    if not kind:
+        return None
+    times = {"acquired": seconds(spec.get("acquireTime")), "renewed": seconds(spec.get("renewTime"))}
+    return {"leader": leader_of(kind, obj), "duration": spec.get("leaseDurationSeconds"), **times}
 
 
 def claim(obj: Obj) -> Compact:
