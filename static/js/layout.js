@@ -3,6 +3,7 @@
 // The plan is higher than the pane if folding (node-cards.js, folded/layout.js) does not save enough, and the pane then scrolls.
 import { layoutFolded } from './folded/layout.js';
 import { nodeNames } from './model/objects.js';
+import { hasStuckPods } from './model/work.js';
 import { layoutOpenParts } from './parts/layout.js';
 import { subjectsOfPart } from './parts/links.js';
 import { CONTROL_PARTS } from './parts/names.js';
@@ -29,10 +30,10 @@ export const WHOLE = { x: 0.5, y: 0.5, zoom: 1, layers: { objects: true, compone
 
 const NO_CONTROL = { control: box(0, 0, 0, 0), etcd: null, apiserver: null, scheduler: null, controllers: null };
 
-function layoutControl({ members }, level, open, { w, height, isRoomy }) {
-  if (open.length) return layoutOpenParts(members, open, { x: GAP, w, height });
+function layoutControl(state, level, open, { w, height, isRoomy }) {
+  if (open.length) return layoutOpenParts(state.members, open, { x: GAP, w, height });
   if (level === 'internals') return NO_CONTROL;
-  return (level === 'components' ? layoutComponents : layoutControlPlane)(members, GAP, w, isRoomy);
+  return (level === 'components' ? layoutComponents : layoutControlPlane)(state.members, GAP, w, isRoomy, hasStuckPods(state));
 }
 
 /** The level, its layers and the open parts. Overview has no parts, so an open one shows Components. */
@@ -79,7 +80,8 @@ function layoutCards(state, width, height, view) {
   const isRoomy = rest >= ROOMY + (open.length ? OPEN_HEIGHT : 0);
   const wide = width - 2 * GAP;
   const control = layoutControl(state, level, open, { w: wide, height, isRoomy });
-  const contents = layers.objects ? stripsOf(state, view) : [];
+  const hasWaitingPods = control.scheduler && !open.includes('scheduler'); // they need no strip
+  const contents = layers.objects ? stripsOf(state, view).filter(({ kind }) => kind !== 'Pod' || !hasWaitingPods) : [];
   const below = layoutStrips(contents, { x: GAP, y: 0, w: wide, isRoomy }, view);
   const top = control.control.y + control.control.h + (open.length ? LINKS[0] : Math.round(clamp((rest - 320) / 6, ...LINKS)));
   const gap = isRoomy && view.traffic?.calls.length ? FLOWS : NODE_GAP;

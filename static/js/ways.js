@@ -1,14 +1,14 @@
 // The paths of wires and messages between two places (see places.js). Pure.
 //
 // A curve is [x0, y0] and then, for each cubic Bézier segment, its two control points and its end.
-import { messagePath } from './layout/links.js';
+import { memberOf, messagePath } from './layout/links.js';
 
 const NODE_DOOR = 66; // pixels below its top at which a node is reached
 
 /** The way from one place to another; null when one of them is not in the picture. */
 export function route(plan, from, to) {
   if (plan.apiserver === null) return null; // what controls is not shown
-  const members = [from, to].map((place) => plan.ring?.spots.find(({ name }) => name === place));
+  const members = [from, to].map((place) => plan.ring?.spots.find(({ name }) => name === place) ?? memberOf(plan, place));
   if (members.every(Boolean)) return ringRoute(...members);
   if (![from, to].every(isOnNode)) return messagePath(plan, from, to);
   const [a, b] = [from, to].map((place) => insideOf(plan, place));
@@ -39,7 +39,7 @@ function insideOf(plan, place) {
 }
 
 /** Between members: from rim to rim, bent a little to the right, so that there and back are two ways. */
-function ringRoute(a, b) {
+export function ringRoute(a, b) {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const length = Math.hypot(dx, dy) || 1;

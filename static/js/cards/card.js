@@ -4,6 +4,7 @@
 import { fit } from '../draw/letters.js';
 import { kindIcon } from '../icons.js';
 import { CORNER } from '../layout/rhythm.js';
+import { cross } from '../marks/pod.js';
 import { isHidden } from '../model/hidden.js';
 import { statusStyle } from './status.js';
 
@@ -26,11 +27,18 @@ export function drawIcon(pen, kind, { x, y, size }, color) {
 
 /**
  * Two lines around the height `y`, within `room` pixels. `notes` are alternatives, the longest first.
- * @type {(pen: Pen, place: {x: number, y: number, room: number, font?: string}, name: string, notes: string[], tone?: string) => void}
+ * @type {(pen: Pen, place: {x: number, y: number, room: number, font?: string, isEnd?: boolean}, name: string, notes: string[], tone?: string) => void}
  */
-export function drawCaption(pen, { x, y, room, font = 'strong' }, name, notes, tone = 'mute') {
-  pen.text('name', x, y - 2.5, fit(name, room, font), font);
-  pen.text('note', x, y + (font.includes('big') ? 14.5 : 12), fit(notes, room, statusStyle(tone)), statusStyle(tone));
+export function drawCaption(pen, { x, y, room, font = 'strong', isEnd }, name, notes, tone = 'mute') {
+  const [nameStyle, noteStyle] = [font, statusStyle(tone)].map((style) => (isEnd ? `${style} end` : style));
+  pen.text('name', x, y - 2.5, fit(name, room, font), nameStyle);
+  pen.text('note', x, y + (font.includes('big') ? 14.5 : 12), fit(notes, room, noteStyle), noteStyle);
+}
+
+/** @type {(pen: Pen, state: string, circle: import('../marks/types.js').Circle) => void} Two bars if paused, or else a cross. */
+export function drawHalted(pen, state, { x, y, r }) {
+  pen.circle('halted', x, y, r, 'halted');
+  pen.path('why', state === 'paused' ? `M${x - 3} ${y - 4}v8m6 0v-8` : cross({ x, y, r: 0.35 * r }), 'halted-sign');
 }
 
 /**

@@ -18,7 +18,7 @@ const LABELS = {
 /** Whether the user may inject faults on this page, at the time and the lab step that it shows. */
 function isOffered() {
   const { may = '', was, hiddenControls = '' } = globalThis.document?.body?.dataset ?? {};
-  return may.split(' ').includes('work') && was !== 'true' && !hiddenControls.split(' ').includes('health');
+  return may.split(' ').includes('work') && was !== 'true' && !hiddenControls.split(' ').includes('power');
 }
 
 /**
@@ -45,7 +45,7 @@ export function drawPowerButton(pen, state, row, { x, y, r }) {
  */
 export function bindPowerButtons(sender, svg, redraw) {
   const send = (/** @type {SVGElement | null} */ source) => {
-    if (!source || !isOffered()) return;
+    if (!source || document.body.dataset.was === 'true') return;
     Object.assign(sender.dataset, { verb: source.dataset.faultVerb, target: source.dataset.faultTarget });
     sender.click();
   };

@@ -1,23 +1,25 @@
 // The control plane at Overview and Components.
+import { POWER, drawPowerButton } from '../cards/power.js';
 import { statusStyle } from '../cards/status.js';
-import { ROLES, STATES } from '../events.gen.js';
+import { STATES } from '../events.gen.js';
 import { tr, trn } from '../language.js';
-import { ETCD_CAPTION, ETCD_LABEL } from '../layout/control-plane.js';
-import { CORNER } from '../layout/rhythm.js';
-import { actingState, cutFrom, failureOf, processes } from '../model/components.js';
-import { isLeaderStale, quorum } from '../model/etcd.js';
-import { impairmentOf } from '../model/links.js';
+import { QUEUE } from '../layout/control-plane.js';
+import { CORNER, box } from '../layout/rhythm.js';
+import { drawTimer } from '../marks/timer.js';
+import { actingState, failureOf, leaseTimer, processes } from '../model/components.js';
+import { isLeaderStale } from '../model/etcd.js';
+import { unplaced } from '../model/objects.js';
 import { TOGGLE, drawToggle } from '../parts/buttons.js';
-import { worded } from '../words.js';
-import { drawBox, drawCaption, drawIcon, faultAttributes } from '../cards/card.js';
+import { clamp, worded } from '../words.js';
+import { drawBox, drawCaption, drawHalted, drawIcon, faultAttributes } from '../cards/card.js';
 import { fit, width } from './letters.js';
-import { roleOf } from './member.js';
+import { drawPodRow, drawWaitingPods } from './waiting-pods.js';
 
 const TITLE = tr('Control plane');
 export const PROCESSES = [
   { kind: 'apiserver', place: 'apiserver', name: tr('API server'), purpose: tr('handles every request') },
   { kind: 'scheduler', place: 'scheduler', name: tr('Scheduler'), purpose: tr('assigns Pods to nodes') },
-  { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), purpose: tr('runs the controllers') },
+  { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), short: tr('Controllers'), purpose: tr('runs the controllers') },
 ];
 
 function stateOf(state, kind) {
@@ -52,7 +54,7 @@ export function drawControlPlane(pen, state, plan) {
   pen.button('open', 'apiserver/', tr('opens the API server'), 'head', (inside) => {
     const y = title.y + title.h / 2;
     inside.rect('area', title.x + 6, title.y + 6, title.w - 12, title.h - 12, CORNER.card, 'area');
-    drawIcon(inside, 'control-plane', { x: title.x + 14, y, size: 26 }, 'api');
+    drawIcon(inside, 'control-plane', { x: title.x + 14, y, size: 26 }, tone === 'bad' ? 'bad' : 'etcd');
     drawCaption(inside, { x: title.x + 50, y, room: title.w - 58, font: 'big strong' }, TITLE, notes, tone);
   }, { 'data-contains': 'scheduler/ controllers/' });
   drawFoldedNodes(pen, state, plan);
@@ -80,13 +82,13 @@ function drawFoldedNodes(pen, state, { machines, fold: { x, y, w, h } }) {
 }
 
 /** Components: the box with its title and the clients, and a card for each process but etcd. */
-export function drawProcesses(pen, state, plan) {
+export function drawProcesses(pen, state, plan, now) {
   const { control, title, client } = plan;
   pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
-  pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong');
+  pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong mute');
   pen.rect('client', client.x, client.y, client.w, client.h, client.h / 2, 'card');
   pen.text('client-word', client.x + client.w / 2, client.y + 12.5, tr('clients'), 'small mute middle');
-  for (const process of PROCESSES.filter(({ place }) => !plan.open.includes(place))) drawProcess(pen, state, process, plan[process.place]);
+  for (const process of PROCESSES.filter(({ place }) => !plan.open.includes(place))) drawProcess(pen, state, process, plan, now.time);
   drawFoldedNodes(pen, state, plan);
 }
 
@@ -97,6 +99,7 @@ export function processStatus(state, { kind, purpose }) {
   const blocked = writeProblem(state);
   if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
   if (!state.quorum || stateOf(state, 'apiserver') !== STATES.RUNNING) return { notes: [tr('cannot write'), tr('waiting')], tone: 'wait' };
+  if (leaseTimer(state, kind)?.tone) return { notes: [tr('standby waits for the Lease'), tr('no leader'), tr('waiting')], tone: 'wait' };
   const { length: total } = processes(state, kind);
   const { length: running } = processes(state, kind).filter((row) => row.state === STATES.RUNNING);
   if (total === 1) return { notes: [purpose, worded(up)], tone: 'mute' };
@@ -105,68 +108,40 @@ export function processStatus(state, { kind, purpose }) {
 
 const TWO_LINES = 36; // the least height of a card with its status below its name
 
-function drawProcess(pen, state, process, card) {
+/** A sign replaces the icon of a process that does not run. The timer around the icon is that of its Lease. */
+export function drawProcessIcon(pen, state, kind, { x, y }, time) {
+  if (stateOf(state, kind) !== STATES.RUNNING) return drawHalted(pen, stateOf(state, kind), { x, y, r: 11 });
+  const timer = leaseTimer(state, kind);
+  const size = timer ? 12 : 18;
+  if (timer) drawTimer(pen, timer, { x, y, r: 10.5 }, time);
+  return drawIcon(pen, kind, { x: x - size / 2, y, size }, 'etcd');
+}
+
+function drawProcess(pen, state, process, plan, time) {
   const { kind, place, name } = process;
-  const { x, y, h } = card;
-  const hasToggle = card.w >= (h >= TWO_LINES ? 176 : 250); // otherwise, the toolbar's menu opens it
-  const w = card.w - (hasToggle ? TOGGLE - 6 : 0);
+  const card = plan[place];
+  const waiting = kind === 'scheduler' ? unplaced(state) : [];
+  const hasQueue = waiting.length > 0 && card.h >= 2 * QUEUE;
+  const head = { ...card, h: hasQueue ? card.h - QUEUE - 2 : card.h };
+  const [x, y] = [card.x + 32, card.y + head.h / 2];
   const up = stateOf(state, kind);
   const { notes, tone } = processStatus(state, process);
-  const all = processes(state, kind);
-  const font = w < 230 && kind !== 'apiserver' ? 'small strong' : 'strong';
-  const style = statusStyle(tone);
+  const row = processes(state, kind).length === 1 && processes(state, kind)[0];
+  const [font, style] = [card.w < 230 && kind !== 'apiserver' ? 'small strong' : 'strong', statusStyle(tone)];
+  const needed = head.h < TWO_LINES ? 104 + width(name, font) : Math.max(132, 38 + width(name, font));
+  const buttons = clamp(Math.floor((card.w - needed) / TOGGLE), 0, row ? 2 : 1); // the panel and the toolbar have the rest
+  const room = card.w - 36 - buttons * TOGGLE;
+  const beside = Math.max(0, room - width(name, font) - 8);
+  const hasRow = waiting.length > 0 && !hasQueue;
   pen.button(place, `${place}/`, worded(up), `process ${up}`, (inside) => {
     drawBox(inside, card, tone);
-    if (h >= TWO_LINES) return drawCaption(inside, { x: x + 9, y: y + h / 2, room: w - 13, font }, name, notes, tone);
-    inside.text('name', x + 9, y + h / 2 + 4.5, name, font);
-    return inside.text('note', x + w - 8, y + h / 2 + 4.5, fit(notes, w - 21 - width(name, font), style), `${style} end`);
-  }, faultAttributes(state, all.length === 1 && all[0]));
-  if (hasToggle) drawToggle(pen, place, card, false);
-}
-
-/** etcd inside the control plane: its quorum, and its members. */
-export function drawEtcdCard(pen, state, plan) {
-  const { x, y, w, h } = plan.etcd;
-  const gauge = quorum(state);
-  const tone = gauge.tone === 'ok' ? 'mute' : gauge.tone;
-  const counts = gauge.fog ? [tr('hidden')] : [gauge.say.split(':')[0], `${gauge.together} / ${gauge.total}`];
-  const isSmall = plan.level === 'overview';
-  pen.rect('room', x, y, w, h, CORNER.card, `room etcd-card${gauge.tone === 'bad' ? ' broken failing' : ''}`);
-  pen.button('open', 'etcd/', `${tr('quorum and failure tolerance')}: ${gauge.say}`, 'head', (inside) => {
-    const [left, right, middle] = isSmall ? [30, ETCD_LABEL, y + 21] : [10, ETCD_CAPTION, y + h / 2];
-    inside.rect('area', x + 2, middle - 19, right - 4, 38, CORNER.chip, 'area');
-    if (isSmall) drawIcon(inside, 'etcd', { x: x + 8, y: middle, size: 16 }, 'etcd');
-    drawCaption(inside, { x: x + left, y: middle, room: right - left - 2 }, 'etcd', counts, tone);
-  });
-  for (const spot of gauge.fog ? [] : plan.members) drawMember(pen, state, state.members.find(({ name }) => name === spot.name), spot, isSmall);
-  if (!isSmall && plan.members.every(({ cell }) => cell.x + cell.w + TOGGLE <= x + w)) drawToggle(pen, 'etcd', plan.etcd, false);
-}
-
-/** A member's role, or what is wrong with it: {words, tone}. Overview does not mention that a member is a follower. */
-function memberStatus(state, member, isBrief) {
-  const role = roleOf(member);
-  if (member.state !== STATES.RUNNING) return { words: [worded(role)], tone: 'bad' };
-  if (role === ROLES.LEADER && member.name !== state.leader) return { words: [tr('stale leader'), tr('stale')], tone: 'wait' };
-  const peers = state.members.filter(({ name }) => name !== member.name);
-  if (peers.length && peers.every(({ name }) => cutFrom(state, member.name).includes(name))) return { words: [tr('cut off')], tone: 'wait' };
-  const impairment = impairmentOf(state, member.name);
-  if (impairment && role === ROLES.FOLLOWER) return { words: [impairment, tr('impaired')], tone: 'wait' };
-  if (impairment && role === ROLES.LEADER) return { words: [worded(role)], tone: 'wait' };
-  if (role === ROLES.FOLLOWER) return { words: [isBrief ? '' : worded(role)], tone: 'mute' };
-  return { words: [worded(role), ...(role === ROLES.PRE_CANDIDATE ? [worded(ROLES.CANDIDATE)] : [])], tone: role === ROLES.LEADER ? 'etcd' : 'wait' };
-}
-
-function drawMember(pen, state, member, { x, y, r, cell }, isSmall) {
-  const role = roleOf(member);
-  const isUp = member.state === STATES.RUNNING;
-  const { words, tone } = memberStatus(state, member, isSmall);
-  const style = statusStyle(tone);
-  pen.button(member.name, `member/${member.name}`, tr('etcd member, {role}', { role: worded(role) }), `member ${isUp ? role : 'down'} ${member.state}`, (inside) => {
-    inside.rect('area', cell.x, cell.y, cell.w, cell.h - 1, CORNER.chip, 'area');
-    if (isSmall) inside.circle('disc', x, y, r, 'disc');
-    else inside.rect('disc', x - 28, y - r, 56, 2 * r, r, 'disc');
-    const [left, align] = isSmall ? [x + r + 5, ''] : [x, ' middle'];
-    inside.text('name', left, y + (isSmall && words[0] ? -2 : 4.5), member.name, `small strong${isSmall ? '' : ' sign'}${align}`);
-    inside.text('role', left, isSmall ? y + 11.5 : y + r + 13.5, fit(words, isSmall ? cell.x + cell.w + 3 - left : cell.w - 2, style), style + align);
-  }, faultAttributes(state, member));
+    drawProcessIcon(inside, state, kind, { x: x - 15, y }, time);
+    if (head.h >= TWO_LINES && !hasRow) return drawCaption(inside, { x, y, room, font }, [name, process.short ?? name], notes, tone);
+    inside.text('name', x, y + 4.5, name, font);
+    return inside.text('note', x + room - 2, y + 4.5, hasRow ? '' : fit([...notes, ''], beside, style), `${style} end`);
+  }, faultAttributes(state, row));
+  if (buttons) drawToggle(pen, place, head, false);
+  if (buttons > 1) drawPowerButton(pen, state, row, { x: card.x + card.w - TOGGLE - POWER / 2, y, r: 10 });
+  if (hasRow) drawPodRow(pen, state, waiting, box(x + room - beside, y - 12, beside, 24));
+  if (hasQueue) drawWaitingPods(pen, state, plan, box(card.x + 3, card.y + head.h, card.w - 8, QUEUE - 2));
 }

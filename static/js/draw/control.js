@@ -5,13 +5,15 @@ import { actingState, componentState, failureOf, leaderOf, processes } from '../
 import { isLeaderStale } from '../model/etcd.js';
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
-import { CLOUD, queues } from '../model/work.js';
+import { CLOUD, queues, refusal } from '../model/work.js';
 import { CORNER, MARGIN, box } from '../layout/rhythm.js';
+import { drawGauge } from '../marks/gauge.js';
 import { PART_NAMES, TOGGLE } from '../parts/buttons.js';
 import { drawLoops } from '../parts/controllers.js';
 import { podName, span, who, worded } from '../words.js';
-import { writeProblem } from './control-plane.js';
+import { drawProcessIcon, writeProblem } from './control-plane.js';
 import { fit, width } from './letters.js';
+import { drawPodRow } from './waiting-pods.js';
 
 const LABELS = { ...PART_NAMES, controllers: tr('Controllers') };
 const TURNS = { leads: tr('leader'), waits: tr('waiting') }; // of processes that stand in for one another
@@ -19,14 +21,22 @@ const LIT = 2; // hops a stage or a loop stays lit after it worked
 const CHIP = 56; // how wide a chip is
 const FOOT = 44; // what one line for all loops takes
 
+/** The box of an open part, with its icon and its name. Returns where the name ends. */
+function drawHead(pen, state, { kind, place, up, says }, { x, y, w, h }, time) {
+  const end = x + 38 + width(LABELS[place], 'strong');
+  pen.rect('room', x, y, w, h, CORNER.card, up === STATES.RUNNING ? 'room' : 'room broken failing');
+  pen.button('open', `${place}/`, says, 'head', (inside) => {
+    inside.rect('area', x + 6, y + 8, end - x - 2, 26, CORNER.chip, 'area');
+    drawProcessIcon(inside, state, kind, { x: x + 21, y: y + 21 }, time);
+    inside.text('label', x + 38, y + 26, LABELS[place], 'strong');
+  });
+  return end + 6;
+}
+
 export function drawApiserver(pen, state, plan, now) {
   const room = plan.apiserver;
   const up = actingState(state, 'apiserver');
-  pen.rect('room', room.x, room.y, room.w, room.h, CORNER.card, up === STATES.RUNNING ? 'room' : 'room broken failing');
-  pen.button('open', 'apiserver/', worded(up), 'head', (inside) => {
-    inside.rect('area', room.x + 10, room.y + 8, width(LABELS.apiserver, 'strong') + 16, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.apiserver, 'strong');
-  });
+  const after = drawHead(pen, state, { kind: 'apiserver', place: 'apiserver', up, says: worded(up) }, room, now.time);
   const rate = requestRate(state, now.time, state.speed > 1 ? 30 : 10);
   const stuck = up === STATES.RUNNING && (!state.quorum || !state.leader);
   const leaderless = isLeaderStale(state) ? writeProblem(state) : [tr('no leader: writes wait for the election'), tr('no leader: writes wait')];
@@ -36,7 +46,6 @@ export function drawApiserver(pen, state, plan, now) {
         : state.paused ? [tr('clock paused: still serving requests'), tr('clock paused')]
           : rate ? tr('{rate} requests/s', { rate: decimal(rate, rate >= 10 ? 0 : 1) }) : ''; // none may also mean: none was heard of yet
   const chip = room.x + room.w - TOGGLE;
-  const after = room.x + 30 + width(LABELS.apiserver, 'strong');
   const hasCount = !stuck && drawCount(pen, state, 'apiserver', 'apiserver/', after, room.y + 13);
   pen.text('rate', chip - 9, room.y + 26, fit(line, chip - 9 - after - (hasCount ? COUNT + 6 : 0), 'small'), up === STATES.RUNNING && !stuck ? 'small mute end' : 'small end tone-bad');
   const refused = lastRefused(state, now.time);
@@ -93,14 +102,11 @@ function drawRequest(pen, state, entry, { apiserver: room, stages }, i, now) {
 export function drawControllers(pen, state, plan, now) {
   const room = plan.controllers;
   const up = actingState(state, 'controller-manager');
-  const [left, right] = [room.x + MARGIN + width(LABELS.controllers, 'strong') + 10, room.x + room.w - TOGGLE - 6];
-  const status = up === STATES.RUNNING ? '' : fit([worded(up), up === STATES.PAUSED ? '‖' : '✕'], right - left - CHIP - 8);
-  pen.rect('room', room.x, room.y, room.w, room.h, CORNER.card, up === STATES.RUNNING ? 'room' : 'room broken failing');
-  pen.button('open', 'controllers/', tr('controller manager, {state}', { state: worded(up) }), 'head', (inside) => {
-    inside.rect('area', room.x + 10, room.y + 8, room.w - 98, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.controllers, 'strong');
-    if (status) inside.text('state', right, room.y + 26, status, 'mute end tone-bad');
-  });
+  const says = tr('controller manager, {state}', { state: worded(up) });
+  const left = drawHead(pen, state, { kind: 'controller-manager', place: 'controllers', up, says }, room, now.time);
+  const right = room.x + room.w - TOGGLE - 6;
+  const status = up === STATES.RUNNING ? '' : fit([worded(up), ''], Math.max(0, right - left - CHIP - 8));
+  if (status) pen.text('state', right, room.y + 26, status, 'mute end tone-bad');
   drawCloud(pen, state, room, right - (status ? width(status) + 8 : 0), now);
   drawReplicas(pen, state, 'controller-manager', 'controllers/', { x: left, y: room.y + 13, w: right - CHIP - left });
   drawLoops(pen, state, box(room.x + 10, room.y + 36, room.w - 20, room.h - 38 - FOOT), plan, (loop) => now.hops - loop.lit < LIT);
@@ -114,7 +120,7 @@ function drawCount(pen, state, kind, subject, x, y) {
   const all = processes(state, kind);
   const count = { running: all.filter((row) => row.state === STATES.RUNNING).length, total: all.length };
   if (count.total < 2 || !count.running) return false;
-  pen.button('replicas', subject, tr('{running} of {total} running', count), 'replica waits', (inside) => {
+  pen.button('replicas', subject, tr('{running} of {total} running', count), 'instance waits', (inside) => {
     inside.rect('chip', x, y, COUNT, 19, 9.5, 'chip');
     inside.text('number', x + COUNT / 2, y + 13.5, `${count.running}/${count.total}`, `small middle${count.running < count.total ? ' tone-bad' : ''}`);
   });
@@ -135,7 +141,7 @@ function drawReplicas(pen, state, kind, subject, { x, y, w }) {
   const leader = leaderOf(state, kind);
   all.forEach((row, i) => {
     const how = row.state !== STATES.RUNNING ? row.state : row.name === leader ? 'leads' : 'waits';
-    pen.button(`replica-${row.name}`, subject, `${row.name}, ${TURNS[how] ?? worded(how)}`, `replica ${how}`, (inside) => {
+    pen.button(`replica-${row.name}`, subject, `${row.name}, ${TURNS[how] ?? worded(how)}`, `instance ${how}`, (inside) => {
       inside.rect('chip', x + i * REPLICA, y, 21, 19, 9.5, 'chip');
       inside.text('number', x + i * REPLICA + 10.5, y + 13.5, row.state === STATES.RUNNING ? String(i + 1) : '✕', `small middle${row.state === STATES.RUNNING ? '' : ' tone-bad'}`);
     });
@@ -174,13 +180,9 @@ export function drawScheduler(pen, state, plan, now) {
   const running = actingState(state, 'scheduler');
   const up = running === STATES.RUNNING && failureOf(state, 'scheduler') ? 'failed' : running;
   const waiting = unplaced(state);
-  pen.rect('room', room.x, room.y, room.w, room.h, CORNER.card, up === STATES.RUNNING ? 'room' : 'room broken failing');
-  pen.button('open', 'scheduler/', tr('{state}, {count} unscheduled', { state: worded(up), count: waiting.length }), 'head', (inside) => {
-    inside.rect('area', room.x + 10, room.y + 8, room.w - 40, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.scheduler, 'strong');
-  });
-  const after = MARGIN + width(LABELS.scheduler, 'strong') + 10;
-  drawReplicas(pen, state, 'scheduler', 'scheduler/', { x: room.x + after, y: room.y + 13, w: room.w - after - TOGGLE - 4 });
+  const says = tr('{state}, {count} unscheduled', { state: worded(up), count: waiting.length });
+  const left = drawHead(pen, state, { kind: 'scheduler', place: 'scheduler', up, says }, room, now.time);
+  drawReplicas(pen, state, 'scheduler', 'scheduler/', { x: left, y: room.y + 13, w: room.x + room.w - left - TOGGLE - 4 });
   // What is stopped has no queues: they were in its memory.
   const isUp = up === STATES.RUNNING;
   const down = waiting.length ? [tr('{state}, not scheduling', { state: worded(up) }), worded(up)] : worded(up);
@@ -188,7 +190,7 @@ export function drawScheduler(pen, state, plan, now) {
   const lines = isUp && waiting.length ? queues(state, now.time).map(([queue, pods]) => [QUEUE_WORDS[queue] ?? queue, pods]) : [[idle, waiting]];
   const fits = Math.max(1, Math.floor((room.h - 48) / LINE));
   const told = lines.length <= fits ? lines : [[trn('{count} queue', '{count} queues', lines.length), lines.flatMap(([, pods]) => pods)]];
-  told.forEach(([words, pods], i) => drawQueue(pen, room, i, words, pods, isUp));
+  told.forEach(([words, pods], i) => pen.group(`queue-${i}`, {}, (inside) => drawQueue(inside, state, room, i, words, pods, isUp)));
   const top = room.y + 44 + told.length * LINE;
   const space = room.y + room.h - top;
   if (space < 24) return;
@@ -212,38 +214,21 @@ function drawOutcome(pen, { decision }, room, y) {
 }
 
 const LINE = 18; // pixels of a queue
-const SQUARE = 15; // and of a pod in it
 const QUEUE_WORDS = {
   [QUEUES.ACTIVE]: trc('a queue', 'active'), [QUEUES.BACKOFF]: trc('a queue', 'back-off'), [QUEUES.UNSCHEDULABLE]: trc('a queue', 'unschedulable'),
   [QUEUES.GATED]: trc('a queue', 'gated'), [QUEUES.IN_FLIGHT]: trc('a queue', 'in flight'), '': tr('another scheduler'),
 };
 
-/** The `i`th of the scheduler's queues in a line: its name, its first pods, how many they are. */
-function drawQueue(pen, room, i, words, pods, isUp) {
+/** The `i`th of the scheduler's queues in a line: its name and its Pods. */
+function drawQueue(pen, state, room, i, words, pods, isUp) {
   const y = room.y + 50 + i * LINE;
-  const count = pods.length ? String(pods.length) : '';
-  const right = room.x + room.w - MARGIN;
-  const end = right - width(count, 'strong') - 6;
-  const said = fit(words, end - room.x - MARGIN, 'small');
-  const left = room.x + MARGIN + width(said, 'small') + 8;
-  pen.text(`queue-${i}`, room.x + MARGIN, y, said, isUp ? 'small mute' : 'small tone-bad');
-  if (count) pen.text(`count-${i}`, right, y, count, 'strong end tone-wait');
-  pods.slice(0, Math.max(0, Math.floor((end - left) / SQUARE))).forEach((key, k) => {
-    pen.button(`pod-${key}`, `pod/${key}`, tr('Pod {pod}, waiting for a node: {queue}', { pod: key, queue: said }), 'pod wait queued', (inside) => inside.rect('card', left + k * SQUARE, y - 10, 12, 12, 3, 'card', { 'data-tone': 'wait' }));
-  });
+  const said = fit(words, room.w - 2 * MARGIN - (pods.length ? width(`+${pods.length}`, 'strong') + 4 : 0), 'small');
+  const left = MARGIN + width(said, 'small') + 4;
+  pen.text('name', room.x + MARGIN, y, said, isUp ? 'small mute' : 'small tone-bad');
+  drawPodRow(pen, state, pods, box(room.x + left, y - 13, room.w - left - MARGIN, LINE));
 }
 
 const SCORE = 44; // pixels of a score, with the winner's sign
-
-// filter plugin → why it says no, in the little room there is
-const REFUSALS = {
-  TaintToleration: trc('against a node', 'tainted'), NodeUnschedulable: tr('cordoned'), NodeResourcesFit: trc('against a node', 'resources'),
-  NodeAffinity: trc('against a node', 'affinity'), NodeName: trc('against a node', 'nodeName'), NodePorts: trc('against a node', 'port in use'),
-  PodTopologySpread: trc('against a node', 'spread'), InterPodAffinity: trc('against a node', 'Pod affinity'),
-  VolumeBinding: trc('against a node', 'volume'), VolumeRestrictions: trc('against a node', 'volume in use'),
-  NodeVolumeLimits: trc('against a node', 'volumes'), VolumeZone: trc('against a node', 'volume'),
-};
-const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? tr('does not fit');
 
 /** What is to be said of a decision beside its scores, in fewer and fewer words. */
 function outcome({ equals = 0, victims = [], promised }) {
@@ -271,13 +256,12 @@ function drawDecision(pen, state, room, top) {
     const won = node === decision.winner;
     const said = score === null ? (why ? fit([refusal(why), '✕'], room.w - 2 * MARGIN - names - 8, 'mono small') : fit([tr('only fit ◂'), '◂'], room.w - 2 * MARGIN - names - 8, 'mono small')) : `${Math.round(score)}${won ? ' ◂' : ''}`;
     const end = room.x + room.w - MARGIN - width(said, 'mono small') - 8;
-    pen.text(`node-${i}`, room.x + MARGIN, y, fit(node, Math.min(names, end - room.x - MARGIN), 'small strong'), `small${won ? ' tone-sch strong' : score === null ? ' mute' : ''}`);
-    pen.text(`score-${i}`, room.x + room.w - MARGIN, y, said, `mono small end${won ? ' tone-sch strong' : ' mute'}`);
+    pen.text(`node-${i}`, room.x + MARGIN, y, fit(node, Math.min(names, end - room.x - MARGIN), 'small strong'), `small${won ? ' strong' : score === null ? ' mute' : ''}`);
+    pen.text(`score-${i}`, room.x + room.w - MARGIN, y, said, `mono small end${won ? ' strong' : ' mute'}`);
     const x = room.x + MARGIN + names + 8;
     const w = score === null ? 0 : room.x + room.w - MARGIN - SCORE - x;
     if (w < 8) return;
-    pen.rect(`bar-${i}`, x, y - 8, w, 6, 3, 'track');
-    pen.rect(`fill-${i}`, x, y - 8, Math.max(2, (w * score) / best), 6, 3, won ? 'fill sch' : 'fill pale');
+    pen.group(`bar-${i}`, {}, (inside) => drawGauge(inside, { limit: best, segments: [{ value: score, workload: won ? base : '' }] }, box(x, y - 9, w, 8)));
   });
   if (!rows.length) pen.text('message', room.x + MARGIN, top + 56, fit(decision.winner ? [tr('bound to {node}', { node: decision.winner }), `→ ${decision.winner}`] : [...clauses(decision.message ?? ''), tr('no node')], room.w - 2 * MARGIN, 'small'), 'small mute');
 }

@@ -1,12 +1,16 @@
 // The room of etcd: the ring of its members, the quorum gauge, and what there is to say of the last election.
+import { drawCaption, drawIcon } from '../cards/card.js';
 import { ROLES, STATES } from '../events.gen.js';
 import { decimal, tr } from '../language.js';
+import { CORNER, box } from '../layout/rhythm.js';
+import { drawGauge } from '../marks/gauge.js';
+import { cross } from '../marks/pod.js';
 import { cutFrom } from '../model/components.js';
 import { candidateOf, quorum, waitedUntil } from '../model/etcd.js';
 import { impairmentOf, isBlocked, wireClass } from '../model/links.js';
-import { drawReplayButton } from '../parts/buttons.js';
+import { drawReplayButton, drawToggle } from '../parts/buttons.js';
 import { heldVotes } from '../parts/held-votes.js';
-import { along, pathData, route } from '../ways.js';
+import { along, pathData, ringRoute, route } from '../ways.js';
 import { drawLanes } from './lanes.js';
 import { fit, width } from './letters.js';
 import { drawMember } from './member.js';
@@ -20,33 +24,51 @@ export function drawEtcd(pen, state, plan, now = { time: state.now }) {
   pen.rect('room', room.x, room.y, room.w, room.h, 10, gauge.tone === 'bad' ? 'room broken failing' : 'room');
   pen.button('open', 'etcd/', tr('quorum and failure tolerance'), 'head', (inside) => {
     inside.rect('area', room.x + 10, room.y + 8, room.w - 40, 26, 8, 'area');
-    inside.text('label', room.x + 18, room.y + 26, 'etcd', 'strong');
-    if (!gauge.fog) drawGauge(inside, room, gauge);
+    drawIcon(inside, 'etcd', { x: room.x + 12, y: room.y + 21, size: 18 }, 'etcd');
+    inside.text('label', room.x + 36, room.y + 26, 'etcd', 'strong');
+    if (!gauge.fog) drawVerdict(inside, room, gauge);
   });
   if (gauge.fog) {
     pen.text('hidden', room.x + room.w / 2, room.y + room.h / 2 + 10, fit([gauge.say, tr('hidden')], room.w - 20), 'mute middle');
     return;
   }
   if (ry) pen.el('ring', 'ellipse', { cx: centre.x, cy: centre.y, rx, ry, class: 'ring' });
-  drawWires(pen, state, plan);
+  pen.group('links', {}, (inside) => drawWires(inside, state, plan.ring.spots));
   drawHeldVotes(pen, state, plan);
   drawLanes(pen, state, plan.ring, moment);
   const canReplay = state.election?.term > 1 && state.election.member === state.leader && state.quorum;
   drawNote(pen, state, { ...note, w: note.w - (canReplay ? drawReplayButton(pen, note) : 0) });
-  for (const member of state.members) drawMember(pen, state, member, plan.ring, moment);
+  for (const spot of plan.ring.spots) drawMember(pen, state, spot, plan.ring, moment);
 }
 
-function drawGauge(pen, room, gauge) {
-  const right = room.x + room.w - 36;
-  const step = 21;
-  for (let i = 0; i < gauge.total; i += 1) {
-    const x = right - (gauge.total - i) * step + 4;
-    pen.rect(`gauge-${i}`, x, room.y + 17, step - 4, 9, 3, `gauge ${i < gauge.together ? gauge.tone : 'none'}`);
-  }
-  const needed = right - (gauge.total - gauge.needed) * step + 2;
-  pen.path('needed', `M${needed} ${room.y + 13}v17`, 'needed');
-  const end = right - gauge.total * step - 6;
-  const say = fit([gauge.say, gauge.say.split(';')[0], gauge.say.split(':')[0]], end - room.x - 30 - width('etcd', 'strong'));
+/** The closed card: the quorum and the ring. */
+export function drawEtcdCard(pen, state, plan, now) {
+  const { x, y, w, h } = plan.etcd;
+  const gauge = quorum(state);
+  const counts = gauge.fog ? [tr('hidden')] : [gauge.say.split(':')[0], `${gauge.together} / ${gauge.total}`];
+  pen.rect('room', x, y, w, h, CORNER.card, `room etcd-card${gauge.tone === 'bad' ? ' broken failing' : ''}`);
+  pen.button('open', 'etcd/', `${tr('quorum and failure tolerance')}: ${gauge.say}`, 'head', (inside) => {
+    inside.rect('area', x + 2, y + 2, 122, 31, CORNER.chip, 'area');
+    drawIcon(inside, 'etcd', { x: x + 7, y: y + 17, size: 18 }, gauge.tone === 'bad' ? 'bad' : 'etcd');
+    drawCaption(inside, { x: x + 30, y: y + 18, room: 94 }, 'etcd', counts, gauge.tone);
+    if (!gauge.fog) drawQuorum(inside, gauge, box(x + 64, y + 7, 56, 9));
+  });
+  if (plan.level !== 'overview') drawToggle(pen, 'etcd', box(x, y, w, 30), false);
+  if (gauge.fog) return;
+  const ring = { spots: plan.members, centre: { x: x + w / 2, y: y + h / 2 } };
+  pen.group('links', {}, (inside) => drawWires(inside, state, ring.spots));
+  for (const spot of ring.spots) drawMember(pen, state, spot, ring, waitedUntil(state, now.time));
+}
+
+/** A segment for each member that counts, and a bound at the majority. */
+function drawQuorum(pen, { total, together, needed, tone }, place) {
+  drawGauge(pen, { limit: total, segments: Array(together).fill({ value: 1 }), bounds: [{ at: needed }], tone }, place);
+}
+
+function drawVerdict(pen, room, gauge) {
+  const end = room.x + room.w - 44 - 16 * gauge.total;
+  drawQuorum(pen, gauge, box(end + 8, room.y + 16, 16 * gauge.total, 11));
+  const say = fit([gauge.say, gauge.say.split(';')[0], gauge.say.split(':')[0]], end - room.x - 44 - width('etcd', 'strong'));
   pen.text('quorum', end, room.y + 26, say, `mute end tone-${gauge.tone}`);
 }
 
@@ -86,8 +108,10 @@ function waitedLeast({ waits: [winner, next] }) {
   return next ? [tr('{member} timed out after {least} s; other timeouts were {next} s or more', { member: winner[0], least: decimal(winner[1], 1), next: decimal(next[1], 1) })] : [];
 }
 
+const crossAt = ([x, y]) => cross({ x, y, r: 4 });
+
 /** Quiet lines from the leader to its followers; a cut wire is broken and says so. */
-function drawWires(pen, state, plan) {
+function drawWires(pen, state, spots) {
   const members = state.members;
   for (let i = 0; i < members.length; i += 1) {
     for (let k = i + 1; k < members.length; k += 1) {
@@ -97,9 +121,9 @@ function drawWires(pen, state, plan) {
       const kind = isCut ? 'cut' : wireClass(state, a, b, follows ? 'raft' : '');
       if (!kind) continue;
       const from = b === state.leader && kind === 'raft' ? b : a; // a faulty link keeps its curve when the leader changes
-      const curve = route(plan, from, from === a ? b : a);
+      const curve = from === a ? ringRoute(spots[i], spots[k]) : ringRoute(spots[k], spots[i]);
       pen.path(`wire-${a}-${b}`, pathData(curve), `wire ${kind}`);
-      if (isCut) pen.text(`cut-${a}-${b}`, (curve[2] + curve[4]) / 2, (curve[3] + curve[5]) / 2 + 4, '✕', 'sign middle tone-bad');
+      if (isCut) pen.path(`cut-${a}-${b}`, crossAt(along(curve, 0.5)), 'ballot cross');
       else if (kind.includes('one-way')) drawBlockedEnds(pen, state, curve, from, from === a ? b : a);
     }
   }
@@ -108,8 +132,7 @@ function drawWires(pen, state, plan) {
 /** A one-way cut has its cross near the member that receives nothing. */
 function drawBlockedEnds(pen, state, curve, from, to) {
   for (const [sender, receiver, t] of [[from, to, 0.78], [to, from, 0.22]]) {
-    const [x, y] = along(curve, t);
-    if (isBlocked(state, sender, receiver)) pen.text(`blocked-${sender}-${receiver}`, x, y + 4, '✕', 'sign middle tone-bad');
+    if (isBlocked(state, sender, receiver)) pen.path(`blocked-${sender}-${receiver}`, crossAt(along(curve, t)), 'ballot cross');
   }
 }
 

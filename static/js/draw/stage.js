@@ -9,10 +9,10 @@ import { moveBoundPods } from '../nodes/arrivals.js';
 import { drawCompactNode } from '../nodes/compact.js';
 import { drawToggle } from '../parts/buttons.js';
 import { drawPartLinks } from '../parts/links.js';
-import { drawControlPlane, drawEtcdCard, drawProcesses } from './control-plane.js';
+import { drawControlPlane, drawProcesses } from './control-plane.js';
 import { drawApiserver, drawControllers, drawScheduler } from './control.js';
 import { drawPointedPod, hasSquares, podAt } from './crowd.js';
-import { drawEtcd } from './etcd.js';
+import { drawEtcd, drawEtcdCard } from './etcd.js';
 import { drawNodeCard } from './node-cards.js';
 import { drawTile } from './nodes.js';
 import { drawRequests } from './requests.js';
@@ -29,14 +29,14 @@ const PLACED_BY = ['etcd', ...STRIPS];
 function part(name, drawOpen, drawClosed = () => {}) {
   const draw = (pen, state, plan, now) => {
     if (!plan[name]) return;
-    if (!plan.open.includes(name)) return plan.isControlFolded || drawClosed(pen, state, plan);
+    if (!plan.open.includes(name)) return plan.isControlFolded || drawClosed(pen, state, plan, now);
     drawOpen(pen, state, plan, now);
     drawToggle(pen, name, plan[name], true);
   };
   return [name, draw, [name]];
 }
 
-const drawFrame = (pen, state, plan) => plan.apiserver && !plan.isControlFolded && (plan.level === 'overview' ? drawControlPlane : drawProcesses)(pen, state, plan);
+const drawFrame = (pen, state, plan, now) => plan.apiserver && !plan.isControlFolded && (plan.level === 'overview' ? drawControlPlane : drawProcesses)(pen, state, plan, now);
 
 /** The regions from back to front: [name, draw(pen, state, plan, now), the changes that it shows (see model/regions.js)]. */
 export const REGIONS = [

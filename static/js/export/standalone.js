@@ -49,7 +49,7 @@ function childrenMarkup(parent, inherited, icons) {
 /** Adds the URL of each icon that the element uses to `icons`. */
 function elementMarkup(element, inherited, icons) {
   const style = getComputedStyle(element);
-  if (element.localName === 'title' || (style.display === 'none' && element.getBBox && element.localName !== 'defs')) return '';
+  if (element.matches('title, .power') || (style.display === 'none' && element.getBBox && element.localName !== 'defs')) return '';
   const values = presentation(style);
   const { href, ...attributes } = { ...ownAttributes(element), ...geometry(element, style), ...differences(values, { ...inherited, ...NOT_INHERITED }) };
   if (element.localName === 'use' && href) {

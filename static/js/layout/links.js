@@ -16,15 +16,10 @@ export const reversed = (curve) => curve.map((_, i) => curve[curve.length - 2 - 
 export function messagePath(plan, from, to) {
   if (from === 'apiserver') return linkTo(plan, to);
   const back = to === 'apiserver' && linkTo(plan, from);
-  if (back) return reversed(back);
-  const [a, b] = [from, to].map((place) => memberOf(plan, place));
-  return a && b ? arc(a, b) : null;
+  return back ? reversed(back) : null;
 }
 
-const memberOf = (plan, place) => (plan.level !== 'overview' ? plan.members?.find(({ name }) => name === place) : undefined);
-
-/** From one member over the others to another. */
-const arc = (a, b) => [a.x, a.y - a.r, a.x, a.y - a.r - 12, b.x, b.y - b.r - 12, b.x, b.y - b.r];
+export const memberOf = (plan, place) => (plan.level !== 'overview' ? plan.members?.find(({ name }) => name === place) : undefined);
 
 /** The link from the API server to a place, or null. At Overview, the control plane stands for the API server. */
 export function linkTo(plan, place) {

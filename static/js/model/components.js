@@ -1,5 +1,6 @@
 // The processes and machines, what is broken of them, and which control loops fail. Pure.
 import { COMPONENT, STATES } from '../events.gen.js';
+import { isHidden } from './hidden.js';
 
 export const part = 'components';
 
@@ -37,8 +38,10 @@ export function actingState(state, kind) {
   return (all.find((row) => row.state === STATES.RUNNING) ?? all[0])?.state ?? 'absent';
 }
 
+const leaseOf = (state, kind) => state.tables['leases.coordination.k8s.io']?.get(`kube-system/kube-${kind}`) ?? {};
+
 /** Which process of a kind holds the Lease, and so works. */
-export const leaderOf = (state, kind) => state.tables['leases.coordination.k8s.io']?.get(`kube-system/kube-${kind}`)?.leader ?? '';
+export const leaderOf = (state, kind) => leaseOf(state, kind).leader ?? '';
 
 /** The wires that are cut, each as the two ends that somebody cut apart. */
 export const cuts = (state) => state.faults.filter((fault) => fault.kind === 'partition');
@@ -54,4 +57,12 @@ export function failureOf(state, component, node = '', loop = '') {
   return state.failures.find((row) => (row.loop
     ? row.component === component && row.node === node && (!loop || row.loop === loop)
     : row.component === (node ? 'nodes' : 'control-plane')));
+}
+
+/** The leader Lease as a timer, while a standby waits for it. It has a tone if its holder has stopped renewing it. */
+export function leaseTimer(state, kind) {
+  const { leader, renewed, duration } = leaseOf(state, kind);
+  const hasStandby = processes(state, kind).some((row) => row.name !== leader && row.state === STATES.RUNNING);
+  if (!hasStandby || !renewed || !duration || isHidden(state)) return null;
+  return { start: renewed, due: renewed + duration, tone: componentState(state, leader) === STATES.RUNNING ? '' : 'wait' };
 }

@@ -7,7 +7,7 @@ const SHOWN_IN = {
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
   loops: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], runtime: ['nodes'], proxies: ['nodes'],
-  story: ['story'], programme: ['health'], isDrill: ['health', 'services'],
+  story: ['story'], programme: ['health'], isDrill: ['health', 'etcd', 'services'],
 };
 
 const TABLES = {

@@ -1,5 +1,7 @@
 // What the components did last: control loops, the scheduler, container runtimes. Pure.
-import { QUEUES, RECONCILE, RUNTIME, SCHEDULE, SCHEDULE_BACKOFF } from '../events.gen.js';
+import { QUEUES, RECONCILE, RUNTIME, SCHEDULE, SCHEDULE_BACKOFF, STATES } from '../events.gen.js';
+import { tr, trc } from '../language.js';
+import { actingState } from './components.js';
 import { unplaced } from './objects.js';
 
 export const begin = ({ loops }) => ({
@@ -29,4 +31,31 @@ export function queues(state, now) {
   const queueOf = (key) => (state.rests.get(key) > now ? QUEUES.BACKOFF : state.tables.pods.get(key).queue);
   const waiting = unplaced(state).map((key) => [queueOf(key), key]);
   return [...Object.values(QUEUES), ''].map((name) => [name, waiting.filter(([queue]) => queue === name).map(([, key]) => key)]).filter(([, pods]) => pods.length);
+}
+
+/** Whether a Pod waits for more than its turn. */
+export function hasStuckPods(state) {
+  const isQueued = (key) => [QUEUES.ACTIVE, QUEUES.IN_FLIGHT].includes(state.tables.pods.get(key).queue);
+  return unplaced(state).some((key) => !isQueued(key) || !state.quorum || actingState(state, 'scheduler') !== STATES.RUNNING);
+}
+
+// filter plugin → why it says no, in the little room there is
+const REFUSALS = {
+  TaintToleration: trc('against a node', 'tainted'), NodeUnschedulable: tr('cordoned'), NodeResourcesFit: trc('against a node', 'resources'),
+  NodeAffinity: trc('against a node', 'affinity'), NodeName: trc('against a node', 'nodeName'), NodePorts: trc('against a node', 'port in use'),
+  PodTopologySpread: trc('against a node', 'spread'), InterPodAffinity: trc('against a node', 'Pod affinity'),
+  VolumeBinding: trc('against a node', 'volume'), VolumeRestrictions: trc('against a node', 'volume in use'),
+  NodeVolumeLimits: trc('against a node', 'volumes'), VolumeZone: trc('against a node', 'volume'),
+};
+export const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? tr('does not fit');
+
+const RESOURCES = [{ field: 'cpu', unit: 'CPU', scale: 1000 }, { field: 'mem', unit: 'Gi', scale: 2 ** 30 }];
+
+/** The resource of which a Pod requests more than any schedulable worker has free: {request, free, unit, scale}, if there is one. */
+export function shortageOf(state, key) {
+  const { tables: { pods, nodes }, placed, members } = state;
+  const usable = [...(nodes ?? [])].filter(([name, { word, cordoned }]) => word === 'Ready' && !cordoned && !members.some(({ machine }) => machine === name));
+  const freeOf = (field) => usable.map(([name, node]) => (placed.get(name) ?? []).reduce((left, pod) => left - pods.get(pod)[field], node[field]));
+  const rows = RESOURCES.map((row) => ({ ...row, request: pods.get(key)[row.field], free: Math.max(0, ...freeOf(row.field)) }));
+  return rows.find(({ request, free }) => usable.length && request > free);
 }

@@ -1,11 +1,10 @@
 // @ts-check
 // The control plane with open parts: etcd, and beside or below it the API server above its two clients. Pure.
-import { etcdWidth, frameAround, membersHeight, membersIn } from '../layout/control-plane.js';
+import { ETCD_WIDTH, QUEUE, frameAround, membersHeight, membersIn } from '../layout/control-plane.js';
 import { box } from '../layout/rhythm.js';
 import { layoutRing, ringHeight } from '../layout/ring.js';
 import { layoutStages } from '../layout/stages.js';
 import { clamp } from '../words.js';
-import { TOGGLE } from './buttons.js';
 
 const TOP = 4;
 const HEAD = 26;
@@ -14,6 +13,7 @@ const LEAST = 160; // the height of the parts above a folded cluster
 const INSET = 8;
 const LINK = 14; // between two parts
 const CLOSED = 44; // the height of a closed part
+const SCHEDULER = 30 + QUEUE; // and of the closed scheduler
 const WIDTHS = { ring: 384, open: 426, closed: 290 };
 const BELOW = 230; // the height that the nodes and the strips keep while the parts grow
 
@@ -26,12 +26,12 @@ export function layoutOpenParts(members, open, { x, w, height, limit }) {
   const usual = clamp(Math.min(height - BELOW, 0.36 * height), 204, 380);
   const inner = box(x + INSET, TOP + HEAD, w - 2 * INSET, limit ? Math.max(LEAST, limit - TOP - HEAD - FOOT) : usual);
   const hasRing = open.includes('etcd');
-  const leastLeft = hasRing ? WIDTHS.ring : etcdWidth(members) + TOGGLE;
+  const leastLeft = hasRing ? WIDTHS.ring : ETCD_WIDTH;
   const leastRight = open.some((name) => name !== 'etcd') ? WIDTHS.open : WIDTHS.closed;
   const spare = inner.w - leastLeft - LINK - leastRight;
   const isBeside = spare >= 0;
   const wide = isBeside ? Math.round(leastLeft + (hasRing ? 0.6 * spare : 0)) : inner.w;
-  const high = hasRing ? ringHeight(members, wide, inner.h) : membersHeight(members, wide) + 16;
+  const high = hasRing ? ringHeight(members, wide, inner.h) : membersHeight(members) + (isBeside ? 34 : 0);
   const etcd = box(inner.x, inner.y, wide, high);
   const rest = isBeside
     ? box(inner.x + wide + LINK, inner.y, inner.w - wide - LINK, Math.max(high, inner.h))
@@ -59,15 +59,15 @@ export function layoutOpenParts(members, open, { x, w, height, limit }) {
 function layoutProcesses(open, { x, y, w, h }, isCentered) {
   const [hasStages, hasQueues, hasLoops] = ['apiserver', 'scheduler', 'controllers'].map((name) => open.includes(name));
   const isLowerOpen = hasQueues || hasLoops;
-  const stages = isLowerOpen ? Math.max(102, Math.round(0.36 * h)) : h - LINK - CLOSED;
+  const stages = isLowerOpen ? Math.max(102, Math.round(0.36 * h)) : h - LINK - SCHEDULER;
   const upper = hasStages ? stages : CLOSED;
-  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : CLOSED;
+  const lower = isLowerOpen ? Math.max(116, h - upper - LINK) : SCHEDULER;
   const top = y + (isCentered ? Math.max(0, h - upper - LINK - lower) / 2 : 0);
   const low = top + upper + LINK;
   const left = Math.round((w - LINK) * (hasLoops ? 0.4 : 0.5));
   return {
     apiserver: box(x, top, w, upper),
-    scheduler: box(x, low, left, hasQueues ? lower : CLOSED),
+    scheduler: box(x, low, left, hasQueues ? lower : SCHEDULER),
     controllers: box(x + left + LINK, low, w - left - LINK, hasLoops ? lower : CLOSED),
   };
 }

@@ -195,7 +195,7 @@ def test_standby_takes_over_from_a_killed_scheduler(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     inspector = page.locator("#inspector")
     action(inspector, "Start a standby").click()
-    leader = page.locator("#picture .replica.leads")
+    leader = page.locator("#picture .instance.leads")
     expect(leader).to_have_count(1)
     expect(inspector).to_contain_text("only the leader is active")
     inspector.get_by_role("button", name="Kill scheduler", exact=True).click()

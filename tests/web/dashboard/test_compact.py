@@ -7,7 +7,9 @@ import pytest
 from core.analysis.readmodel.pod_states import dots_of, tone_of
 from core.lib.kube.definitions import VERSION
 from core.lib.kube.podsummary import summary
+from core.simulator.faults import act
 from core.web.dashboard.feed.compact import columns, compact
+from tests.support.world import World
 
 
 def pod(phase: str = "Running", *states: dict[str, Any], **meta: Any) -> dict[str, Any]:
@@ -96,3 +98,19 @@ def test_pod_names_its_claims_and_configuration_and_marks_the_optional_ones() ->
 def test_a_node_has_a_version_only_after_an_upgrade(kubelet: str, shown: str | None) -> None:
     node = {"metadata": {"name": "worker-1"}, "status": {"nodeInfo": {"kubeletVersion": kubelet}}}
     assert compact("nodes", node).get("version") == shown
+
+
+@pytest.mark.django_db
+def test_a_standby_takes_over_when_the_timer_of_the_lease_ends() -> None:
+    world, leases = World(), "leases.coordination.k8s.io"
+
+    def lease() -> Any:
+        return compact(leases, world.get(leases, "kube-system", "kube-scheduler"))
+
+    for verb in ("replicate", "kill"):
+        act(world.cluster, verb, "scheduler", now=world.now)
+        world.run(5)
+    world.run(lease()["renewed"] + lease()["duration"] - world.now - 0.5)
+    assert lease()["leader"] == "scheduler"
+    world.run(1)
+    assert lease()["leader"] == "scheduler-2"

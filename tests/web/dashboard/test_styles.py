@@ -117,6 +117,18 @@ def test_no_two_meanings_have_colours_that_look_alike(scheme: str) -> None:
     assert [pair for pair in combinations(known, 2) if dist(known[pair[0]], known[pair[1]]) < APART] == []
 
 
+@pytest.mark.parametrize("scheme", SCHEMES)
+def test_workload_colours_are_legible_and_differ_from_the_others_in_the_diagram(scheme: str) -> None:
+    rules = re.findall(r"\.(workload-\d) { --hue: light-dark\((#\w+), (#\w+)\)", (STYLES / "marks.css").read_text())
+    workloads = {name: linear(both[SCHEMES[scheme]]) for name, *both in rules}
+    known = colours(scheme) | workloads
+    drawn = set(re.findall(r"var\(--(\w+)\)", (STYLES / "diagram.css").read_text())) & {*table()["who"], "wait", "bad"}
+    pairs = combinations([*workloads, *drawn], 2)
+    assert len(workloads) == 6
+    assert [name for name in workloads if contrast(known[name], known["raise"]) < CONTRAST] == []
+    assert [pair for pair in pairs if dist(oklab(known[pair[0]]), oklab(known[pair[1]])) < APART] == []
+
+
 def test_the_legend_has_a_word_for_every_colour() -> None:
     legend = render_to_string("dashboard/legend.html")
     assert re.findall(r'<li class="(\w+)">\w[^<]+</li>', legend) == MEANINGS

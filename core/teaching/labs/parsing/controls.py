@@ -5,7 +5,7 @@ import re
 from core.teaching.labs.parsing.fields import Fields
 
 FIELD = "controls"
-CONTROLS = ("clock", "health", "find", "levels", "timeline", "panes", "terminal")
+CONTROLS = ("clock", "health", "find", "levels", "timeline", "panes", "terminal", "power")
 MENTIONS = {
     # group → how a lesson names one of its controls, in English or German
     "clock": r"[\d¼]×|\b(the speed|clock|Geschwindigkeit|Tempo|Uhr)\b|\*(Step|Schritt|Pause)\*",
@@ -16,6 +16,7 @@ MENTIONS = {
     "panes": r"(?<!\*)\*(Deployment|Service|Job|CronJob|ConfigMap|Pod with a volume|StatefulSet)\*|\bexample manifest",
     "terminal": r"\b(new|New|second|another|neuen|zweiten) (terminal|tab|Tab)\b"
     r"|\b([Uu]pload (\w+ )?files?|hochladen)\b|\*Upload",
+    "power": r"\*(Kill|Restart|Beenden|Neu starten)\*|\b([Kk]ill|power button|Ein-/Aus-Taste)",
 }
 
 

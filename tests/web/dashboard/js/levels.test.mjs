@@ -70,6 +70,7 @@ for (const level of LEVELS) {
         else has(`component/kubelet/${name}`, 'kubelet');
       }
       for (const [key, { node: name, word }] of state.tables.pods) {
+        if (level === 'components' && state.placed.get('')?.indexOf(key) > 0) continue; // see control-plane.test.mjs
         if (folded.includes(key)) continue; // see folding.test.mjs
         has(`pod/${key}`, key.slice(-5));
         if (name !== 'worker-2' && word !== 'Running') has(`pod/${key}`, word);

@@ -151,6 +151,10 @@ def test_pointing_at_a_node_offers_its_action_and_dims_nothing(recorded: Recorde
         with page.expect_request("**/do/fault") as sent:
             page.keyboard.press("x")
         assert "verb=kill&target=etcd-1" in str(sent.value.post_data)
+        expect(page.locator("#send-fault")).not_to_have_attribute("aria-busy", "true")
+        with page.expect_request("**/do/fault") as sent:
+            page.get_by_role("button", name="Kill etcd-2").press("Enter")
+        assert "verb=kill&target=etcd-2" in str(sent.value.post_data)
 
 
 @pytest.mark.parametrize(
