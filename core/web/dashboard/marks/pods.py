@@ -62,3 +62,11 @@ def revisions_of(view: ClusterView, pod: Obj) -> tuple[int, int]:
     numbers = {key_of(each).name: each.get("revision", 0) for each in history if controller_of(each) == owner}
     own = next((number for revision, number in numbers.items() if revision.endswith(digest or "")), 0)
     return own, max(numbers.values(), default=0)
+
+
+def color_class(workload: str) -> str:
+    """Return the CSS class of a workload's color, as `colorClass` in static/js/marks/pod.js does."""
+    digest = 0
+    for letter in workload:
+        digest = (digest * 706 + ord(letter)) % 65521
+    return f"workload-{digest % 6}"

@@ -14,6 +14,7 @@ from core.models import ChaosExperiment, Cluster, ClusterObject
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status
+from core.web.dashboard.marks.pods import color_class, name_of
 from core.web.dashboard.views.miniature import Miniature, miniature
 
 
@@ -37,7 +38,7 @@ def card_of(cluster: Cluster) -> Card:
     """As it is now."""
     status, tones = status_shown(cluster), defaultdict(list)
     for pod in pods_of(cluster):
-        tones[pod["spec"].get("nodeName", "")].append(tone_of(summary(pod).word))
+        tones[pod["spec"].get("nodeName", "")].append(f"{tone_of(summary(pod).word)} {color_class(name_of(pod)[0])}")
     return Card(
         cluster=cluster,
         status=status,
@@ -45,7 +46,7 @@ def card_of(cluster: Cluster) -> Card:
         ready=sum(node["ready"] for node in status["nodes"]),
         pods=sum(map(len, tones.values())),
         pods_by_node={node: len(found) for node, found in tones.items()},
-        running=sum(found.count("ok") for found in tones.values()),
+        running=sum(tone.startswith("ok ") for found in tones.values() for tone in found),
         asleep=None if cluster.asleep is None else WallClock().wall() - cluster.asleep,
         waits=str(ChaosExperiment.running(cluster.pk) or "") if cluster.asleep else "",
     )

@@ -23,7 +23,7 @@ SIGNS = {
 
 
 class Dot(NamedTuple):
-    """A pod, in the colour of its phase."""
+    """A Pod. `tone` has the CSS classes of its status and its workload."""
 
     x: int
     y: int
