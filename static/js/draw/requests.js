@@ -10,6 +10,7 @@ import { pathData } from '../ways.js';
  * @type {(pen: Pen, state: State, plan: Plan) => void}
  */
 export function drawRequests(pen, state, plan) {
+  if (plan.layers.messages === false) return;
   /** @type {import('../layout/strips.js').Card[]} */
   const cards = plan.services?.cards ?? [];
   const flows = new Map();

@@ -29,9 +29,11 @@ const STEPS = [
   { style: 'compact', fold: FOLD.machines },
   { style: 'small', fold: FOLD.machines },
   { style: 'dense', fold: FOLD.machines },
+  { style: 'small', fold: FOLD.replicas, pitch: 22 },
   { style: 'small', fold: FOLD.replicas },
   { style: 'dense', fold: FOLD.replicas },
   { style: 'dense', fold: FOLD.replicas, shortensNames: true },
+  { style: 'small', fold: FOLD.healthy, pitch: 22 },
   { style: 'small', fold: FOLD.healthy },
   { style: 'dense', fold: FOLD.healthy, pitch: 9 },
   { style: 'dense', fold: FOLD.healthy, pitch: 0 },
@@ -42,7 +44,7 @@ const STEPS = [
 ];
 /** After the last step, an open part folds the cards into chips (folded/layout.js). */
 export const FOLDED_STEP = STEPS.length;
-const SCROLLING_STEP = STEPS.findIndex(({ style, fold }) => style === 'small' && fold === FOLD.replicas);
+const SCROLLING_STEP = STEPS.findLastIndex(({ style, fold }) => style === 'small' && fold === FOLD.replicas);
 
 /**
  * Returns the first component of a node that does not run, in fewer and fewer words.

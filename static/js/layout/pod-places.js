@@ -7,7 +7,7 @@ import { LINE } from './node-head.js';
 import { box, inLines } from './rhythm.js';
 
 export const SPACE = 6;
-export const PITCH = 14; // from one shape of a group to the next
+const PITCH = 14; // from one shape of a group to the next
 export const LONGEST_NAME = 230; // a longer one is truncated
 const BOLD = 'small strong';
 

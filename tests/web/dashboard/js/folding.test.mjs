@@ -6,6 +6,8 @@ import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { setReport, withTones } from '../../../../static/js/incidents/report.js';
 import { summarizeTraffic } from '../../../../static/js/model/traffic-summary.js';
+import { endpointLink } from '../../../../static/js/layout/links.js';
+import { along } from '../../../../static/js/ways.js';
 import { drawAll, look } from './looking.mjs';
 import { columns, pod, snapshot } from './pictures.mjs';
 
@@ -107,4 +109,47 @@ test('a Pod whose requests fail is marked, except in a drill', () => {
   const marked = (isDrill) =>
     wordsOf(isDrill).flatMap(({ text, subject }) => (text === 'requests fail' ? [subject] : []));
   assert.deepEqual([marked(false), marked(true)], [[`pod/${key}`], []]);
+});
+
+const textsOf = (state, view) => drawAll(state, PANE, { ...VIEW, ...view }).parts[0].words.map(({ text }) => text);
+
+test('each of 1,000 Pods of 40 workloads has a shape inside its card', () => {
+  const cards = cardsOf(planOf(cluster({ pods: 1000, apps: 40 })));
+  const inside = cards.flatMap(({ shapes, w, h }) => shapes.filter(({ x, y, r }) => x + r <= w && y + r <= h));
+  assert.equal(inside.length, 1000);
+});
+
+test('a node shows its CPUs at Overview, unless a question is open', () => {
+  const state = cluster();
+  for (const row of state.tables.pods.values()) row.cpu = 500;
+  const count = (isSecret) => textsOf(state, { level: 'overview', isSecret }).filter((text) => /^1.5.+4 CPUs/.test(text)).length;
+  assert.deepEqual([false, true].map(count), [3, 0]);
+});
+
+test('a mirror Pod says that it is one', () => {
+  const pods = { 'kube-system/kube-apiserver-worker-1': pod('worker-1', { owner: 'Node/worker-1' }) };
+  assert.ok(textsOf(fromSnapshot(snapshot({ pods }), 0), { isPinned: () => true }).includes('mirror Pod'));
+});
+
+test('the flows are those of the selected Service, a failing one, or the entry point', () => {
+  const shown = (failed, selected) => {
+    const edges = [
+      ['', '', 'Service/default/app1', 40, 0, 20, 0, ''],
+      ['Service/default/app1', '', 'Service/default/app0', 30, failed, 12, 0, ''],
+    ];
+    const traffic = summarizeTraffic([{ start: 0, end: 1, edges }], 1);
+    return planOf(cluster(), { traffic, selected }).services.cards.find(({ flow }) => flow).name;
+  };
+  assert.deepEqual([shown(0), shown(5), shown(5, 'service/default/app1')], ['app1', 'app0', 'app1']);
+});
+
+test('the path from a Service to a Pod crosses no text', () => {
+  for (const options of [{}, { pods: 21 }, { pods: 48 }, { nodes: 8, pods: 30 }]) {
+    const state = cluster(options);
+    const { plan, parts } = drawAll(state, [926, 520], VIEW);
+    const curves = [...state.tables.pods.keys()].map((key) => endpointLink(plan, 'default/app0', key));
+    const points = curves.flatMap((curve) => range(100).map((i) => along(curve, i / 100)));
+    const isCrossed = ({ left, right, top, bottom }) => points.some(([x, y]) => x > left && x < right && y > top && y < bottom);
+    assert.deepEqual(parts.flatMap(({ words }) => words).filter(isCrossed), []);
+  }
 });

@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { summary } from '../../../../static/js/draw/control-plane.js';
-import { drawSquares, hasSquares, podAt } from '../../../../static/js/draw/crowd.js';
+import { drawShapes, hasSquares, podAt } from '../../../../static/js/draw/crowd.js';
 import { SMALLEST } from '../../../../static/js/draw/letters.js';
 import { isEmpty } from '../../../../static/js/first-command.js';
 import { onOneWire } from '../../../../static/js/flows.js';
 import { tr } from '../../../../static/js/language.js';
 import { WHOLE } from '../../../../static/js/layout.js';
+import { replicaOf } from '../../../../static/js/layout/pod-groups.js';
 import { initialLevel, levelFor } from '../../../../static/js/level.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { along, route } from '../../../../static/js/ways.js';
@@ -144,8 +145,9 @@ test('a crowd has one square for each Pod, and the pointer finds the Pod of a sq
     assert.ok(hasSquares(state, plan));
     const places = plan.nodes.flatMap(({ pods }) => pods);
     const paths = {};
-    drawSquares({ path: (key, d, name) => { paths[name] = d.split('M').length - 1; } }, places, (key) => state.tables.pods.get(key).tone);
-    assert.deepEqual(paths, { 'pods ok': 125, 'pods bad': 125, 'pods bar': 125, 'pods make': 125, 'pods gone': 125 });
+    const pen = { path: (key, d, name, more) => { paths[more?.['data-pod-state'] ?? 'cross'] = d.split('M').length - 1; } };
+    drawShapes(pen, places.map((place) => ({ ...place, r: 4 })), places.map(({ key }) => replicaOf(state, key)));
+    assert.deepEqual(paths, { ready: 125, failed: 125, cross: 125, starting: 125, ended: 125 });
     for (const { key, x, y, w } of places) assert.equal(podAt(plan, { x: (x + w / 2) / plan.detail, y: (y + w / 2) / plan.detail }).key, key);
     assert.equal(podAt(plan, plan.nodes[0]), undefined);
   }

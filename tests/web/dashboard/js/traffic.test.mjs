@@ -1,6 +1,7 @@
 // Requests in the diagram and the timeline come from counted entries, and from nothing else.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { podRates } from '../../../../static/js/model/service-traffic.js';
 import { successRate } from '../../../../static/js/plots.js';
 import { added, outages, plotted, steps } from '../../../../static/js/series.js';
 import { Traffic } from '../../../../static/js/traffic.js';
@@ -9,26 +10,18 @@ const entry = (s, requests, outcome = 'success') => ({
   s, start: s - 0.5, end: s, counts: [[s, 'default/web', outcome, 2, requests]], paths: [['default/client', 'default/web', 'default/web-1', outcome, requests]],
 });
 
-test('each of a few requests is one dot, also if its entry is heard twice', () => {
+const flows = ({ entries }, time) => podRates(entries, time).map(({ source, target, rate, failed }) => [source, target, rate, failed]);
+
+test('requests are a rate per virtual second, which counts no entry twice and goes when they stop', () => {
   const traffic = new Traffic();
-  traffic.hear({ traffic: [entry(1, 2)] }, 0, 1);
-  traffic.hear({ traffic: [entry(1, 2)] }, 0, 1);
-  assert.deepEqual([100, 600, 1500].map((wall) => traffic.shown(wall, 1, 1, false).dots.length), [1, 2, 0]);
-  assert.equal(traffic.isBusy, false);
+  for (const s of [1, 2, 3, 3]) traffic.hear({ traffic: [entry(s, 100)] });
+  assert.deepEqual([flows(traffic, 3), flows(traffic, 19)], [[['default/web', 'default/web-1', 100, 0]], []]);
 });
 
-test('many requests are a rate per virtual second, which goes when they stop', () => {
-  const traffic = new Traffic();
-  for (const s of [1, 2, 3]) traffic.hear({ traffic: [entry(s, 100)] }, s * 1000, 1);
-  assert.deepEqual(traffic.shown(3000, 3, 1, false), { dots: [], rates: [{ client: 'default/client', service: 'default/web', pod: 'default/web-1', outcome: 'success', rate: 100 }] });
-  assert.deepEqual(traffic.shown(3000, 19, 1, false).rates, []);
-});
-
-test('with reduced motion, and in the past, few requests are a rate too', () => {
+test('a snapshot has the rate and the failures of a few requests', () => {
   const traffic = new Traffic();
   traffic.begin({ at: [0, 9], traffic: [entry(1, 1), entry(5, 1), entry(9, 1, 'timeout')] });
-  const { dots, rates } = traffic.shown(0, 10, 0, true);
-  assert.deepEqual([dots, rates.map(({ outcome, rate }) => `${outcome} ${rate}`)], [[], ['success 0.125', 'timeout 0.125']]);
+  assert.deepEqual(flows(traffic, 10), [['default/web', 'default/web-1', 0.25, 0.5]]);
 });
 
 test('the timeline says how many requests failed and for how long', () => {

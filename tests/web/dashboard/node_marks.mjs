@@ -1,0 +1,24 @@
+// Reads a snapshot and a report from standard input, and prints the marks of the Cluster view. See test_node_marks.py.
+import { readFileSync } from 'node:fs';
+import { setReport, withTones } from '../../../static/js/incidents/report.js';
+import { WHOLE, layout } from '../../../static/js/layout.js';
+import { colorClass } from '../../../static/js/marks/pod.js';
+import { fromSnapshot } from '../../../static/js/model/state.js';
+import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
+import { scarcest } from '../../../static/js/nodes/usage.js';
+
+const { snapshot, report, isSecret } = JSON.parse(readFileSync(0, 'utf8'));
+setReport(report);
+const state = withTones(fromSnapshot(snapshot, 0));
+const traffic = summarizeTraffic(snapshot.traffic, snapshot.now);
+const { nodes, services } = layout(state, 1366, 900, { ...WHOLE, level: 'components', traffic, isSecret });
+const byName = (list, valueOf) => Object.fromEntries(list.map((each) => [each.name, valueOf(each)]));
+const cards = nodes.flatMap(({ pods }) => pods);
+const shown = {
+  pods: byName(cards, ({ replicas: [replica], suffix }) => [replica.workload, suffix, replica.state, Boolean(replica.is_old), colorClass(replica.workload)]),
+  backoffs: byName(cards, ({ backoff }) => backoff?.due),
+  timers: byName(nodes, ({ head }) => head.labels.find(({ timer }) => timer)?.timer.due),
+  gauges: byName(nodes, ({ name }) => scarcest(state, name)),
+  service: services.cards.find(({ flow }) => flow),
+};
+process.stdout.write(JSON.stringify(shown));

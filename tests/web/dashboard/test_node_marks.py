@@ -1,0 +1,80 @@
+"""The marks that the browser derives for the Cluster view agree with the server, and with what the cluster then does."""
+
+import subprocess
+from pathlib import Path
+
+import orjson
+import pytest
+
+from core.lib.kube.objects import is_deleting, is_true, key_of
+from core.lib.kube.pods import held_by, node_of
+from core.lib.kube.podsummary import summary
+from core.lib.kube.quantities import milli
+from core.web.dashboard.marks.pods import color_class, name_of, replica_of
+from core.web.dashboard.outlook import report_of
+from tests.support.analysis.why.outlook import get
+from tests.support.web.dashboard.demo import moment_of
+from tests.support.web.dashboard.scenes import clusters
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+def shown(world, *, is_secret=False):
+    report = report_of(moment_of(world), may_work=True)
+    given = {"snapshot": get(world, "snapshot.json").json(), "report": report, "isSecret": is_secret}
+    script = Path(__file__).with_name("node_marks.mjs")
+    return orjson.loads(subprocess.check_output(["node", script], input=orjson.dumps(given), timeout=120))
+
+
+def pods_on(world, node):
+    return [pod for pod in moment_of(world).objects.all("pods") if node_of(pod) == node]
+
+
+def assert_happens_at(world, due, has_happened):
+    world.run(due - 1 - world.now)
+    assert not has_happened()
+    world.run(3)
+    assert has_happened()
+
+
+@pytest.mark.parametrize("create", [clusters.lost_node, clusters.bad_rollout, clusters.failing_pods])
+def test_pods_have_the_names_shapes_and_colors_of_the_other_views(create):
+    world = create()
+    view, expected = moment_of(world), {}
+    for pod in view.objects.all("pods"):
+        replica = replica_of(view, pod)
+        expected[key_of(pod).name] = [*name_of(pod), replica.state, replica.is_old, color_class(replica.workload)]
+    assert shown(world)["pods"] == expected
+
+
+def test_a_lost_node_has_its_requests_and_its_failing_flows():
+    world = clusters.lost_node()
+    marks, pods = shown(world), pods_on(world, "worker-2")
+    gauge, flows = marks["gauges"]["worker-2"], marks["service"]["flow"]["pods"]
+    dead = {str(key_of(pod)) for pod in pods if name_of(pod)[0] == "web"}
+    assert (gauge["unit"], gauge["limit"]) == ("CPUs", 4)
+    assert round(1000 * gauge["sum"]) == sum(milli(held_by(pod)["cpu"]) for pod in pods)
+    assert {flow["target"] for flow in flows if flow["failed"] == 1} == dead
+    assert sum(flow["rate"] for flow in flows) == pytest.approx(40, rel=0.1)
+    assert marks["service"]["warning"].startswith(f"still sends to {len(dead)} dead Pod")
+
+
+def test_the_timers_of_a_node_end_when_the_controllers_act():
+    world = clusters.lost_node()
+    due = shown(world)["timers"]["worker-2"]
+    assert_happens_at(world, due, lambda: not is_true(world.get("nodes", "", "worker-2"), "Ready"))
+    due = shown(world)["timers"]["worker-2"]
+    assert_happens_at(world, due, lambda: any(map(is_deleting, pods_on(world, "worker-2"))))
+
+
+def test_no_timer_runs_during_a_question_or_without_a_controller():
+    world = clusters.lost_node()
+    assert shown(world, is_secret=True)["timers"] == {}
+    assert shown(clusters.after(world, 1, "kill controller-manager"))["timers"] == {}
+
+
+def test_the_back_off_ends_with_a_restart():
+    world = clusters.failing_pods()
+    before = summary(world.get("pods", "default", "crashing")).restarts
+    due = shown(world)["backoffs"]["crashing"]
+    assert_happens_at(world, due, lambda: summary(world.get("pods", "default", "crashing")).restarts > before)
