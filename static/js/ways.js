@@ -52,7 +52,7 @@ export function ringRoute(a, b) {
 }
 
 /** The `d` attribute of a curve. */
-export const pathData = ([x, y, ...rest]) => `M${x} ${y}C${rest.join(' ')}`;
+export const pathData = (curve) => `M${curve[0]} ${curve[1]}C${curve.slice(2).join(' ')}`;
 
 /** The point after the part `t` of a curve. Each segment takes a share of `t` by its length. */
 export function along(curve, t) {

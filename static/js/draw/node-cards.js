@@ -40,7 +40,9 @@ export function drawNodeCard(pen, state, plan, node, now) {
   }
   const { usage } = node;
   if (usage && belief.node)
-    pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) => drawUsage(inside, state, name, usage, plan.level === 'internals'));
+    pen.group('usage', { 'data-opens': subject }, (/** @type {Pen} */ inside) =>
+      drawUsage(inside, state, name, usage, plan.level === 'internals'),
+    );
   pen.group('pods', {}, (/** @type {Pen} */ inside) => {
     for (const card of node.pods) drawPodCard(inside, plan, subject, card, now);
   });

@@ -85,7 +85,13 @@ function statusLine(card, room) {
  */
 function drawTileText(pen, card) {
   const { x, y, w, lines } = card;
-  const parts = lines > 2 ? [{ ...card, note: '', notes: [] }, { ...card, status: '' }] : [card];
+  const parts =
+    lines > 2
+      ? [
+          { ...card, note: '', notes: [] },
+          { ...card, status: '' },
+        ]
+      : [card];
   const below = parts.map((part) => statusLine(part, w)).filter(({ text }) => text);
   const top = y + (lines - below.length) * LINE - 4;
   drawName(pen, card, x + Math.max(0, w - nameWidth(card)) / 2, top, w);

@@ -110,7 +110,8 @@ function nodeLink({ apiserver, control, area, nodes, isWired, trunk: x = centreO
 }
 
 /** From a Service's card to the shape of the Pod `key`. Returns null if one of them is not drawn. */
-export function endpointLink({ services, nodes, area, mode, partBox }, service, key) {
+export function endpointLink(plan, service, key) {
+  const { services, nodes, area, mode, partBox } = plan;
   const card = services?.cards.find(({ subject }) => subject === `service/${service}`);
   if (!card || mode !== 'named' || partBox) return null;
   const hasPod = ({ keys }) => keys.includes(key);

@@ -113,7 +113,9 @@ function arrange(nodes, step, area, { level, isSecret, hasParts = false, expande
   const names = shown.map(({ name }) => name);
   const needed = cardWidth(shown, options.style);
   const grids = columnCounts(names, area.w).flatMap((columns) =>
-    (options.style.lines ? [true] : [true, false]).map((isList) => measureGrid(shown, { columns, isList, ...options }, needed)),
+    (options.style.lines ? [true] : [true, false]).map((isList) =>
+      measureGrid(shown, { columns, isList, ...options }, needed),
+    ),
   );
   const readable = grids.filter(({ keepsNames }) => keepsNames || step.shortensNames);
   const fitting = readable.find(({ height }) => height <= area.h);
@@ -139,8 +141,7 @@ export function layoutNodeCards(state, area, view) {
   const pods = state.tables.pods.size - unplaced(state).length;
   if (!LIMITS.some((limit) => names.length <= limit.nodes && pods <= limit.pods)) return null;
   const nodes = names.map((name) => describeNode(state, name, view));
-  const fits = (/** @type {Step} */ step) =>
-    arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
+  const fits = (/** @type {Step} */ step) => arrange(nodes, step, area, { ...view, expanded: undefined }).fits;
   const { firstStep = 0, expanded } = view;
   const bestStep = STEPS.findIndex(fits);
   const index = firstStep > bestStep && firstStep < FOLDED_STEP && fits(STEPS[firstStep]) ? firstStep : bestStep;

@@ -1,5 +1,5 @@
 // @ts-check
-// The gauge of a node's scarcest resource. Internals adds the Services that kube-proxy has rules for.
+// The gauge of a node's scarcest resource. Internals adds both usages, and the Services that kube-proxy has rules for.
 /** @import {Box, Pen, State} from '../layout/types.js' */
 import { statusStyle } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
@@ -48,20 +48,25 @@ export function scarcest({ uses, tables, placed }, name) {
   return gauges.reduce((most, gauge) => (gauge.share > most.share ? gauge : most));
 }
 
-/** @type {(state: State, name: string) => string[]} */
-function rulesText({ proxies, components }, name) {
+/**
+ * Returns what Internals adds, in fewer and fewer words.
+ * @type {(state: State, name: string) => string[]}
+ */
+function details({ uses, proxies, components }, name) {
   const count = proxies[name];
-  if (count === undefined) return [];
+  const usage = uses[name] ? ['CPU', 'RAM'].map((label, i) => `${label} ${Math.round(100 * uses[name][i])}%`) : [];
+  if (count === undefined) return [usage.join(', ')];
   const brief = trn('{count} Service', '{count} Services', count);
   const isUserspace = components.get(`kube-proxy/${name}`)?.mode === 'userspace';
-  return [isUserspace ? trn('proxies {count} Service', 'proxies {count} Services', count) : brief, brief];
+  const rules = isUserspace ? trn('proxies {count} Service', 'proxies {count} Services', count) : brief;
+  return [[...usage, rules].join(', '), rules, brief];
 }
 
 /**
  * The text is below the bar if the box has two lines, and otherwise beside it.
- * @type {(pen: Pen, state: State, name: string, box: Box, hasRules: boolean) => void}
+ * @type {(pen: Pen, state: State, name: string, box: Box, hasDetails: boolean) => void}
  */
-export function drawUsage(pen, state, name, { x, y, w, h }, hasRules) {
+export function drawUsage(pen, state, name, { x, y, w, h }, hasDetails) {
   const isOn = componentState(state, `node/${name}`) === STATES.RUNNING;
   const gauge = scarcest(state, name);
   if (!gauge.limit) return;
@@ -72,9 +77,9 @@ export function drawUsage(pen, state, name, { x, y, w, h }, hasRules) {
   const style = statusStyle(gauge.share >= FULL ? 'wait' : 'mute');
   const isTall = h > LINE;
   const room = isTall ? w : w - 30;
-  const text = fit([requested, `${sum}/${limit} ${gauge.unit}`, ''].slice(isTall ? 0 : 1), room, style);
+  const text = fit([requested, `${sum}/${limit} ${gauge.unit}`, ''].slice(isTall && !hasDetails ? 0 : 1), room, style);
   const left = Math.max(width(text, style), text ? 70 : 0) + 6;
-  const notes = [...(hasRules && isOn ? rulesText(state, name) : []), ...(isTall ? usage : []), ''];
+  const notes = [...(hasDetails && isOn ? details(state, name) : []), ...(isTall ? usage : []), ''];
   const note = fit(notes, Math.max(0, room - left), 'small');
   const bar = isTall ? { x, w } : { x: x + left, w: w - left - width(note && ` ${note}`, 'small') };
   pen.el('title', 'title', {}, [requested, ...usage].join(', '));

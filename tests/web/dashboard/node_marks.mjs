@@ -15,7 +15,13 @@ const { nodes, services } = layout(state, 1366, 900, { ...WHOLE, level: 'compone
 const byName = (list, valueOf) => Object.fromEntries(list.map((each) => [each.name, valueOf(each)]));
 const cards = nodes.flatMap(({ pods }) => pods);
 const shown = {
-  pods: byName(cards, ({ replicas: [replica], suffix }) => [replica.workload, suffix, replica.state, Boolean(replica.is_old), colorClass(replica.workload)]),
+  pods: byName(cards, ({ replicas: [replica], suffix }) => [
+    replica.workload,
+    suffix,
+    replica.state,
+    Boolean(replica.is_old),
+    colorClass(replica.workload),
+  ]),
   backoffs: byName(cards, ({ backoff }) => backoff?.due),
   timers: byName(nodes, ({ head }) => head.labels.find(({ timer }) => timer)?.timer.due),
   gauges: byName(nodes, ({ name }) => scarcest(state, name)),

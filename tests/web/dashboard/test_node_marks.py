@@ -16,7 +16,7 @@ from tests.support.analysis.why.outlook import get
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scenes import clusters
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 
 def shown(world, *, is_secret=False):

@@ -7,6 +7,7 @@ import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { setReport, withTones } from '../../../../static/js/incidents/report.js';
 import { summarizeTraffic } from '../../../../static/js/model/traffic-summary.js';
 import { endpointLink } from '../../../../static/js/layout/links.js';
+import { moveBoundPods } from '../../../../static/js/nodes/arrivals.js';
 import { along } from '../../../../static/js/ways.js';
 import { drawAll, look } from './looking.mjs';
 import { columns, pod, snapshot } from './pictures.mjs';
@@ -122,7 +123,8 @@ test('each of 1,000 Pods of 40 workloads has a shape inside its card', () => {
 test('a node shows its CPUs at Overview, unless a question is open', () => {
   const state = cluster();
   for (const row of state.tables.pods.values()) row.cpu = 500;
-  const count = (isSecret) => textsOf(state, { level: 'overview', isSecret }).filter((text) => /^1.5.+4 CPUs/.test(text)).length;
+  const count = (isSecret) =>
+    textsOf(state, { level: 'overview', isSecret }).filter((text) => /^1.5.+4 CPUs/.test(text)).length;
   assert.deepEqual([false, true].map(count), [3, 0]);
 });
 
@@ -149,7 +151,20 @@ test('the path from a Service to a Pod crosses no text', () => {
     const { plan, parts } = drawAll(state, [926, 520], VIEW);
     const curves = [...state.tables.pods.keys()].map((key) => endpointLink(plan, 'default/app0', key));
     const points = curves.flatMap((curve) => range(100).map((i) => along(curve, i / 100)));
-    const isCrossed = ({ left, right, top, bottom }) => points.some(([x, y]) => x > left && x < right && y > top && y < bottom);
+    const isCrossed = ({ left, right, top, bottom }) =>
+      points.some(([x, y]) => x > left && x < right && y > top && y < bottom);
     assert.deepEqual(parts.flatMap(({ words }) => words).filter(isCrossed), []);
   }
+});
+
+test('only a Pod that waited moves to its node, and not with reduced motion', () => {
+  const on = (node) => fromSnapshot(snapshot({ pods: { 'default/db-0': pod(node) } }), 0);
+  const moves = (from, matches) => {
+    const animations = [];
+    Object.assign(globalThis, { matchMedia: () => ({ matches }), CSS: { escape: String } });
+    const svg = { querySelector: () => ({ animate: (frames) => animations.push(frames) }) };
+    moveBoundPods(svg, on(from), planOf(on('worker-1')));
+    return animations.length;
+  };
+  assert.deepEqual([moves('', false), moves('', true), moves('worker-2', false)], [1, 0, 0]);
 });

@@ -33,7 +33,7 @@ const textOn = (words, subject) => words.filter((word) => word.subject === subje
 for (const level of LEVELS) {
   test(`${level}: a static Pod shows the duty and the real state of its component`, () => {
     const words = wordsOf(kubeadm({ stopped: ['apiserver', 'etcd-2'] }), level);
-    assert.match(textOn(words, 'pod/kube-system/etcd-control-plane-1'), /Running.*etcd-0 · leader/);
+    assert.match(textOn(words, 'pod/kube-system/etcd-control-plane-1'), /etcd etcd-0 · leader/);
     assert.match(textOn(words, 'pod/kube-system/kube-scheduler-control-plane-2'), /leader/);
     assert.match(textOn(words, 'pod/kube-system/kube-scheduler-control-plane-3'), /standby/);
     for (const name of ['kube-apiserver-control-plane-1', 'etcd-control-plane-3']) assert.match(textOn(words, `pod/kube-system/${name}`), /stopped/);

@@ -95,7 +95,7 @@ test('Internals shows the usage of a node, and the Services that it has rules fo
     [1500, 908],
   ]) {
     const texts = drawAll(state, size).parts[0].words.map(({ text }) => text);
-    for (const text of ['CPU 42%', 'RAM 100%', '7 Services']) assert.ok(texts.includes(text), `${text} in ${size}`);
+    assert.ok(texts.includes('CPU 42%, RAM 100%, 7 Services'), `in ${size}`);
     assert.deepEqual(look(state, size), []);
   }
 });
