@@ -293,15 +293,16 @@ class ClusterView:
         return group_by(found, lambda obj: (controller_of(obj) or {}).get("uid", ""))
 
     @cached_property
-    def unhealthy_pods(self) -> Collection[str]:
-        """The UIDs of the Pods for which an Event reports a failed probe."""
-        events = self.objects.all("events")
-        return {each.get("involvedObject", {}).get("uid") for each in events if each.get("reason") == "Unhealthy"}
+    def probe_failures(self) -> Mapping[str, list[Obj]]:
+        """The Events that report a failed probe, by the UID of their Pod."""
+        events = (each for each in self.objects.all("events") if each.get("reason") == "Unhealthy")
+        return group_by(events, lambda each: each.get("involvedObject", {}).get("uid", ""))
 
     @cached_property
-    def newest_usage(self) -> Mapping[str, UsageSampled]:
-        """The usage sample that applies now, by node."""
-        return {entry.event.node: entry.event for entry in self.usage(self.now, "")}
+    def newest_usage(self) -> Callable[[str], UsageSampled | None]:
+        """Returns the newest usage sample of a node."""
+        journal = self.journal
+        return cache(lambda node: next((past.event for past in journal(UsageSampled, most=1, node=node)), None))
 
     @cached_property
     def newest_failures(self) -> list[Past[FailuresCounted]]:

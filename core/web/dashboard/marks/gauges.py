@@ -30,7 +30,7 @@ def requests(resource: str, view: ClusterView, node: Obj) -> Iterator[Gauge]:
             held[name_of(pod)[0]] += counts(held_by(pod)).get(resource, 0)
     if limit := counts(node.get("status", {}).get("allocatable")).get(resource):
         text, used = tr("{percent} % requested", percent=100 * held.total() // limit), None
-        if (sample := view.newest_usage.get(name)) and sample.cpu:
+        if (sample := view.newest_usage(name)) and sample.cpu:
             used = sample.cpu if resource == "cpu" else sample.memory * MIB
             text += ", " + tr("{percent} % in use", percent=100 * used // limit)
         segments = [Segment(value, workload) for workload, value in sorted(held.items()) if value]
@@ -111,7 +111,7 @@ def _space(used: int, limit: int) -> Gauge:
 
 
 def _servers(view: ClusterView, pod: Obj) -> list[Server]:
-    sample, key = view.newest_usage.get(node_of(pod)), str(key_of(pod))
+    sample, key = node_of(pod) and view.newest_usage(node_of(pod)), str(key_of(pod))
     return [Server(row, sample) for row in sample.pods if row.pod == key] if sample else []
 
 

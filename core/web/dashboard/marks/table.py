@@ -9,11 +9,13 @@ from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.why.availability import unavailability_of
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
 from core.lib.kube.objects import Obj, is_true, key_of
-from core.lib.kube.pods import BEST_EFFORT, qos_class
+from core.lib.kube.pods import containers_of, is_ready
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.storage import CLAIMS
 from core.web.dashboard.marks import gauges, slots, ticks, timers
 from core.web.dashboard.marks.model import Mark
+
+RECENT = 60  # seconds
 
 
 class Use(NamedTuple):
@@ -32,12 +34,13 @@ class Use(NamedTuple):
 
 
 def failed_a_probe(view: ClusterView, pod: Obj) -> bool:
-    """Return whether an Event reports that a probe of the Pod has failed."""
-    return pod["metadata"]["uid"] in view.unhealthy_pods
+    """Return whether an Event reports a failed probe. For a ready Pod, only a recent one counts."""
+    events = view.probe_failures.get(pod["metadata"]["uid"], ())
+    return any(not is_ready(pod) or (view.age(each.get("lastTimestamp")) or 0) < RECENT for each in events)
 
 
-def _has_resources(view: ClusterView, pod: Obj) -> bool:
-    return qos_class(pod["spec"]) != BEST_EFFORT
+def _has_limits(view: ClusterView, pod: Obj) -> bool:
+    return any((each.get("resources") or {}).get("limits") for each in (pod["spec"], *containers_of(pod["spec"])))
 
 
 def _is_silent(view: ClusterView, node: Obj) -> bool:
@@ -59,10 +62,8 @@ TABLE = (
     Use("nodes", gauges.node_disk, "ephemeral-storage", lambda view, node: is_true(node, "DiskPressure"), is_live=True),
     Use("nodes", timers.heartbeat, "conditions", _is_silent, is_live=True),
     Use("pods", gauges.queue, "queue", lambda view, pod: False, is_live=True),
-    Use("pods", partial(gauges.usage, "cpu"), "resources.requests.cpu limits.cpu", _has_resources, is_live=True),
-    Use(
-        "pods", partial(gauges.usage, "memory"), "resources.requests.memory limits.memory", _has_resources, is_live=True
-    ),
+    Use("pods", partial(gauges.usage, "cpu"), "resources.requests.cpu limits.cpu", _has_limits, is_live=True),
+    Use("pods", partial(gauges.usage, "memory"), "resources.requests.memory limits.memory", _has_limits, is_live=True),
     Use("pods", partial(ticks.probe, "startup"), "startupProbe", failed_a_probe),
     Use("pods", partial(ticks.probe, "readiness"), "readinessProbe", failed_a_probe, is_live=True),
     Use("pods", partial(ticks.probe, "liveness"), "livenessProbe", failed_a_probe, is_live=True),

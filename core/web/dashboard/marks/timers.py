@@ -48,7 +48,7 @@ def eviction(view: ClusterView, pod: Obj) -> Iterator[Timer]:
 
 def back_off(view: ClusterView, pod: Obj) -> Iterator[Timer]:
     """Yield the kubelet's wait before it restarts a container, or pulls its image again."""
-    if replica_of(view, pod).state != "failed" or not (sync := sync_context_of(view, pod)):
+    if is_true(pod, "Ready") or replica_of(view, pod).state != "failed" or not (sync := sync_context_of(view, pod)):
         return
     for wait in waits_of(sync):
         if wait.until and wait.reason == "CrashLoopBackOff" and (record := sync.container(wait.container).record):
