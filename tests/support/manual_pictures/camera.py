@@ -73,7 +73,7 @@ def replay(page: Page, feed: Feed, recording: Recording) -> Iterator[int]:
         caption = recording.captions.get(milliseconds)
         if caption:
             page.evaluate(SHOW_CAPTION, [str(html(caption.text)), caption.highlight])
-        if caption or (recording.captions and page.locator("#late").is_visible()):
+        if caption or (recording.captions and page.locator("#late:not([hidden])").count()):
             catch_up(page)  # so that the diagram agrees with the caption
         page.clock.run_for(STEP // 2)
         if caption and caption.shows not in (drawn := page.locator("#picture").text_content() or ""):

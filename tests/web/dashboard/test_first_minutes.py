@@ -66,9 +66,9 @@ def pending(hand: Hand, machine: Machine) -> None:
 
 
 def past(hand: Hand, machine: Machine) -> None:
-    box = hand.page.locator("#timeline").bounding_box()
+    box = hand.page.locator("#timeline .plot-track").bounding_box()
     assert box
-    hand.page.mouse.click(box["x"] + 130, box["y"] + 45)
+    hand.page.mouse.click(box["x"] + 34, box["y"] + 10)
     hand.clicks += 1
     expect(hand.page.locator("#timebar")).to_contain_text("PAST STATE")
 

@@ -56,7 +56,7 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     expect(separator).to_have_attribute("aria-valuenow", str(round(width_of(side))))
 
     separator.press("Enter")
-    way_back = page.locator("#pane-bar").get_by_role("button", name="Inspector")
+    way_back = page.locator("#pane-bar").get_by_role("button", name="Event log")
     expect(way_back).to_be_focused()
     page.get_by_role("button", name="Terminal", exact=True).click()
     page.reload()
@@ -71,6 +71,8 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     expect_panes(page, "terminal")
     page.locator("#menu > summary").click()
     page.get_by_role("button", name="Restore the default layout").click()
+    expect_panes(page, "diagram")
+    way_back.click()
     expect_panes(page, "diagram", "inspector")
     assert width_of(side) == pytest.approx(default, abs=2)
 

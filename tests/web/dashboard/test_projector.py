@@ -195,8 +195,10 @@ def test_second_click_of_a_double_click_skips_nothing(live_scenes: list[Response
 @pytest.mark.parametrize("viewport", ["laptop", "desktop"])
 def test_past_state_and_panels_can_be_read(failed_node: Responses, browser: Browser, viewport: str) -> None:
     with presented(browser, failed_node, f"{CLUSTER}?big=yes&level=overview", viewport) as (page, _):
-        expect(page.locator("#timeline .marks")).to_contain_text("worker-1 killed")
         problems = problems_of(page, viewport)
+        page.locator("#timeline-toggle").click()
+        expect(page.locator("#timeline .marks")).to_contain_text("worker-1 killed")
+        problems += problems_of(page, viewport)
         for subject in PANELS:
             page.evaluate("(subject) => { location.hash = subject; }", subject)
             expect(page.locator("#inspector h2")).to_contain_text(subject.rpartition("/")[2])

@@ -52,5 +52,5 @@ def wait_for_the_demos_plot(page: Page) -> None:
 
 def keep_event_log_open(page: Page) -> None:
     """An incident of an earlier test on the same cluster can open its pane in place of the event log."""
-    tab = page.get_by_role("button", name="Event log", pressed=False)
+    tab = page.locator("#incidents").get_by_role("button", name="Event log", pressed=False)
     page.add_locator_handler(tab, lambda: tab.dispatch_event("click"))

@@ -103,6 +103,7 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
     page.clock.run_for(3500)
     expect(page.locator("#caption .say")).to_have_text("Two Pods run.")
     assert settled(page) == 2
+    expect(page.locator("#stage[data-running]")).to_have_count(0)
 
 
 def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, folder: Path) -> None:

@@ -39,6 +39,7 @@ def test_a_report_opens_the_workload_once_and_gives_all_views_its_figures():
             report["failures"]["service/default/storefront"]["percent"] = percent
             feed.send({"t": "report", "report": report})
 
+        page.locator("#timeline-toggle").click()
         send(7)
         expect(page.locator(".part-summary p").first).to_have_text("7 % of requests fail")
         expect(page.locator(".chart-mark")).to_have_text("storefront:1.1")
@@ -76,8 +77,12 @@ def dashboard_of(responses):
 def test_the_plot_of_a_deleted_service_has_no_success_rate():
     responses = responses_of(world := base(), "")
     with dashboard_of(responses) as page:
+        expect(page.locator("#timeline")).to_contain_text("all succeed")
+        page.locator("#timeline-toggle").click()
         expect(page.locator("#plots")).to_contain_text("success 100 %")
     with dashboard_of(responses_of(play(world, "delete service web", 10), "")) as page:
+        expect(page.locator("#timeline .tone-bad")).to_have_text("deleted")
+        page.locator("#timeline-toggle").click()
         expect(page.locator("#plots .tone-bad")).to_have_text("deleted")
         expect(page.locator("#plots")).not_to_contain_text("100 %")
 
