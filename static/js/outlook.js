@@ -37,7 +37,7 @@ export class OutlookLine {
     this.outlook = {};
     this.drawn = '';
     this.isSkipping = false;
-    new ResizeObserver(() => this.fit()).observe(root);
+    new ResizeObserver(() => this.fit()).observe(this.text);
     // A `disabled` button would lose the keyboard's focus between two skips.
     root.addEventListener(
       'click',
