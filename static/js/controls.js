@@ -10,6 +10,11 @@ import { openDetail } from './parts/open.js';
 const CLOSES_MENU = '[data-inspect], #reset, #find-button, #levels, #speeds, .item:not(summary, [data-copy], [data-theme-button])';
 const openMenus = () => [...document.querySelectorAll('.menu[open]')];
 
+function showHelp() {
+  document.getElementById('help').showModal();
+  import('./legend.js');
+}
+
 function closeSuggestions() {
   document.getElementById('tries').remove();
   keepAsked('start', null);
@@ -18,7 +23,6 @@ function closeSuggestions() {
 
 /** Bind the page's buttons, links and keys to the play, the inspector, the zoom and the time bar. */
 export function bind(page, play, inspector, zoom, room) {
-  const help = document.getElementById('help');
   const open = (subject, opener) => inspector.open(subject, opener);
 
   const isBig = () => page.dataset.big === 'true';
@@ -44,7 +48,7 @@ export function bind(page, play, inspector, zoom, room) {
   const clicks = [
     ['[data-close]', (button) => inspector.close(button)],
     ['[data-close-tries]', closeSuggestions],
-    ['[data-help]', () => help.showModal()],
+    ['[data-help]', showHelp],
     ['[data-big-button]', big],
     ['[data-catch-up]', () => play.catchUp()],
     ['dialog [data-done]', (button) => button.closest('dialog').close()],
@@ -81,7 +85,7 @@ export function bind(page, play, inspector, zoom, room) {
   listenEverywhere({
     ' ': () => (room.past.isOn ? room.toggle() : press(play.state?.paused ? 'resume' : 'pause')),
     '.': step,
-    '?': () => help.showModal(),
+    '?': showHelp,
     a: () => open('apply/'),
     b: () => (isBig() ? step() : big()),
     '+': () => zoom.move('in'),

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
-from django.template.loader import render_to_string
 from django.test import Client
 
 from core.web.common.static import IMPORT
@@ -127,11 +126,6 @@ def test_workload_colours_are_legible_and_differ_from_the_others_in_the_diagram(
     assert len(workloads) == 6
     assert [name for name in workloads if contrast(known[name], known["raise"]) < CONTRAST] == []
     assert [pair for pair in pairs if dist(oklab(known[pair[0]]), oklab(known[pair[1]])) < APART] == []
-
-
-def test_the_legend_has_a_word_for_every_colour() -> None:
-    legend = render_to_string("dashboard/legend.html")
-    assert re.findall(r'<li class="(\w+)">\w[^<]+</li>', legend) == MEANINGS
 
 
 def test_no_selector_makes_the_browser_restyle_the_whole_page_after_each_change() -> None:

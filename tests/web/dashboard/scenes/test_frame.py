@@ -1,9 +1,11 @@
 """The timeline and the event log leave their room to the diagram, which moves only while you can watch time pass."""
 
 import json
+import re
 from contextlib import contextmanager
 
 import pytest
+from django.conf import settings
 from playwright.sync_api import expect
 
 from tests.support.chromium import chromium
@@ -11,6 +13,7 @@ from tests.support.web.dashboard.panes import expect_panes
 from tests.support.web.dashboard.recorded_site import Feed, recorded_site, responses_of
 from tests.support.web.dashboard.scenes import clusters
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
+from tests.support.world import World
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 REPORT, SNAPSHOT = "/clusters/test/outlook.json", "/clusters/test/snapshot.json"
@@ -117,3 +120,13 @@ def test_the_diagram_moves_only_while_the_clock_runs_and_the_tab_is_visible():
         page.locator("#late").evaluate("(notice) => Object.assign(notice, {hidden: false, textContent: 'behind'})")
         notice = page.locator("#late").bounding_box()
         assert notice["y"] + notice["height"] <= page.locator("#drawing").bounding_box()["y"]
+
+
+def test_the_legend_has_every_state_of_a_pod_and_every_mark():
+    styles = (settings.BASE_DIR / "static/css/marks.css").read_text()
+    states = {*re.findall(r'\[data-pod-state="\w+"]', styles), "[data-pod-state=unready]", ".is-old"}
+    marks = {"path.mark-track", ".mark-segment", ".mark-tick", ".mark-ring", ".mark-dots"}
+    with dashboard_of(responses_of(World("test", members=1, workers=1), "")) as (page, _, _):
+        page.keyboard.press("?")
+        for selector in {*states, *marks, "[data-tone=bad]", "[data-tone=wait]"}:
+            expect(page.locator(f"#legend li:has({selector})").first).to_have_text(re.compile(r"\w"))
