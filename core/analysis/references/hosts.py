@@ -28,21 +28,31 @@ OTHER_SETTING = re.compile(
 KEY = re.compile(r"""(?<![\w.-])[\w.-]++["']?(?: ?=|:(?![\w$]))""")
 HAS_ADDRESS = re.compile(r"//|\w[: ]\d\d|\.svc|host|addr|serv|url|endpoint|upstream|lookup", re.IGNORECASE)
 NOT_SERVICE = re.compile(r"^[\w-]+-\d+\.(?![\w-]+\.svc\b)|\.svc\b.*")
+FULL_ADDRESS = re.compile(r"(?:^|(?<!\S)(?:-[\w.-]++=|--[\w.-]++ ))(?:\w++://\S+|[\w.-]++:\d+)")
 ASSUMED = phrase("The Pod's configuration names this Service, so it probably calls it.")
 
 
 def assumed_calls(inputs: Inputs) -> Iterator[Reference]:
-    """Yield the Services of other Pods that a Pod with an unknown image names. Such an image makes no calls here."""
-    return host_references(inputs, (each for each in inputs.pods if unknown_containers(each.pod)))
+    """Yield the Services of other Pods that each Pod names. A simulated program may not have called them yet."""
+    return host_references(inputs, inputs.pods, is_strict=True)
 
 
-def host_references(inputs: Inputs, pods: Iterable[PodSource], *, reads_secrets: bool = False) -> Iterator[Reference]:
-    """Yield the Services of other Pods that these Pods name."""
+def host_references(
+    inputs: Inputs, pods: Iterable[PodSource], *, reads_secrets: bool = False, is_strict: bool = False
+) -> Iterator[Reference]:
+    """Yield the Services of other Pods that these Pods name.
+
+    With `is_strict`, a Pod with simulated programs needs a full address as the value of a variable or an option.
+    """
     services_in = cache(partial(_services_in, inputs))
     for pod in pods:
         paths: dict[Field, Path] = {}
-        for path, name, text, _ in _settings(inputs.view, pod, reads_secrets=reads_secrets):
-            for service in services_in(pod.root.namespace, f"{name}={text}"):
+        needs_address = is_strict and not unknown_containers(pod.pod)
+        for path, name, text, is_stored in _settings(inputs.view, pod, reads_secrets=reads_secrets):
+            if needs_address and is_stored:
+                break
+            value = " ".join(FULL_ADDRESS.findall(text)) if needs_address else text
+            for service in services_in(pod.root.namespace, f"{name}={value}"):
                 selector = selector_of(service)
                 if not (selector and selector.items() <= labels_of(pod.pod).items()):
                     paths.setdefault(Field.of("services", service), path)
@@ -57,7 +67,7 @@ def settings_of(view: ClusterView, pod: PodSource) -> Iterator[tuple[Path, str, 
 
 
 def _settings(view: ClusterView, pod: PodSource, *, reads_secrets: bool) -> Iterator[tuple[Path, str, str, bool]]:
-    """Also yield the name of the variable or key, after the path."""
+    """Also yield the name of the variable or key, after the path. Stored values come last."""
     kinds = {CONFIGMAPS: "configMap"} | ({SECRETS: "secret"} if reads_secrets else {})
     uses: list[tuple[Path, str, str, Obj | None]] = []
     for path, container in pod.containers():

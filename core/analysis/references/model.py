@@ -59,7 +59,7 @@ class Kind(StrEnum):
     METRIC = "metric"  # autoscaler → requests of the workload's Pods
     RELEASE = "release"  # object → newest Secret of its Helm release, whose name is the desired value
     DEFINITION = "definition"  # custom resource → CustomResourceDefinition
-    HOST = "host"  # setting of a Pod with an unknown image → the Service that it names
+    HOST = "host"  # setting of a Pod → the Service that it names
     CALL = "call"  # caller → its target, or what refused it
 
 

@@ -270,3 +270,21 @@ def test_a_word_that_is_no_host_names_no_service():
         world.create("pods", pod.obj())
     world.run(10)
     assert {settings[each.source.name] for each in references(world, Kind.HOST)} == set(hosts)
+
+
+def test_an_address_in_a_setting_of_a_simulated_program_names_its_service():
+    settings = {
+        "joined": {"args": ["./podinfo", "--backend-url=http://backend:9898/echo"]},
+        "separate": {"args": ["./podinfo", "--backend-url", "http://backend:9898"]},
+        "command": {"command": ["./podinfo", "--cache-server=backend:6379"]},
+        "variable": {"env": [{"name": "PODINFO_BACKEND_URL", "value": "http://backend"}]},
+        "word": {"command": ["./podinfo", "--ui-message=backend"]},
+    }
+    world = World(members=1, workers=1)
+    world.create("services", make_service("backend").selects(app="backend").port(80).obj())
+    for name, setting in settings.items():
+        pod = make_pod(name).image("ghcr.io/stefanprodan/podinfo:6.7.0")
+        pod.container.update(setting)
+        world.create("pods", pod.obj())
+    world.run(10)
+    assert {each.source.name for each in references(world, Kind.HOST)} == settings.keys() - {"word"}

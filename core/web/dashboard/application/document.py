@@ -103,6 +103,8 @@ def _graph(cards: Cards, addresses: Sequence[Address], references: Sequence[Refe
     add_backend_flows(cards, links, flows)
     _share_colors(cards, links)
     add_traffic(whole, cards, flows, is_recording=query.is_recording)
+    calls = {(edge.source, edge.target) for edge in whole.edges}
+    links = [link for link in links if link.kind != Kind.HOST or link.ends not in calls]
     links += map(Link, whole.edges)
     has_fields = not query.is_recording and EXPLANATIONS not in view.hidden
     return Graph({card.id: card for card in whole.cards}, links, cards, has_fields)
