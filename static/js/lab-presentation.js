@@ -8,7 +8,7 @@ let current = null;
 
 function presentStep() {
   const article = document.querySelector('#lab article');
-  const title = article?.querySelector('h3')?.textContent; // unique within a lab
+  const title = article?.querySelector('.debrief-parts') ? 'debrief' : article?.querySelector('h3')?.textContent; // unique within a lab
   if (!article || title === current) return;
   current = title;
   const { level, highlight = '', parts = '', focus = '', kind, defaultFocus } = article.dataset;

@@ -3,9 +3,11 @@
 from collections.abc import Callable
 from typing import Any
 
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.language import retold, tr
 from core.models import LabRun
 from core.teaching.labs.drills import jobs, lost_checks
+from core.teaching.labs.drills.debrief_focus import fault_presentation
 from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.labs.drills.exam_column import exam_context
 from core.teaching.labs.drills.goal_list import goal_states, is_diagnosis_open, task_score, without_faulty_objects
@@ -13,12 +15,13 @@ from core.teaching.labs.drills.history import debrief_history
 from core.teaching.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
 from core.teaching.labs.drills.post_mortem import fenced
 from core.teaching.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
-from core.teaching.labs.drills.steps import Cause, Repair
+from core.teaching.labs.drills.steps import Cause, Repair, Ticket
 from core.teaching.labs.drills.timeline import timeline_of
 from core.teaching.labs.drills.verdict import STAGES
 from core.teaching.labs.drills.worked_repair import worked_repair
 from core.teaching.labs.pages.study import study_links
 from core.teaching.labs.parsing.pictures import picture_urls
+from core.teaching.labs.parsing.presentation import Presentation
 from core.teaching.labs.parsing.text import html, inline_html
 from core.teaching.labs.runner import checks
 from core.teaching.labs.runs.lab_run import LabSession
@@ -46,7 +49,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "heading": _heading(session),
         "domain": say(DOMAINS[drill.card.domain]),
         "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
-        "presentation": drill.ticket.presentation,
+        "presentation": _presentation(session),
         "result": result,
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
@@ -58,6 +61,16 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "study": study_links(drill.lab.name) if _needs_study(session) else None,
         "exam": exam_context(session),
     }
+
+
+def _presentation(session: DrillSession) -> Presentation:
+    drill, result = session.drill, session.result
+    offered = session.record(Cause.kind).offered if result.has_debrief and not result.is_task else ()
+    for choice in (each for each in offered if drill.cause.objects[0] in (each, each.partition(" -n ")[0])):
+        view, opened = ClusterView.of(session.run.cluster), session.record(Ticket.kind).began.revision
+        return fault_presentation(view, choice, opened, is_repaired=result.is_repaired)
+    ticket = drill.ticket.presentation
+    return Presentation(ticket.layout, "overview") if session.exam_task else ticket
 
 
 def _needs_study(session: DrillSession) -> bool:

@@ -59,7 +59,9 @@ class Graph:
         is_open = is_open or self.cards[card_id].is_open or card_id in self.source.named_fields
         if (card_id, is_open) not in self._rows:
             rows = (
-                pod_rows(obj, is_open=is_open) if address[0] == "pods" else field_rows(address[0], obj, is_open=is_open)
+                pod_rows(obj, is_open=is_open)
+                if address[0] == "pods"
+                else field_rows(address[0], obj, is_open=is_open, named=self.source.named_fields.get(card_id, ()))
             )
             self._rows[card_id, is_open] = {row.id: row for row in islice(rows, FIELDS_MAX)}
         return self._rows[card_id, is_open]

@@ -103,14 +103,14 @@ SHORT_KEYS = {
 """The key of a row, by the last name or the last two names of its path."""
 
 
-def field_rows(resource: str, obj: Obj, *, is_open: bool) -> Iterator[Row]:
-    """Yield a row for each listed field that the object has. A Secret's rows have no values."""
+def field_rows(resource: str, obj: Obj, *, is_open: bool, named: Iterable[str] = ()) -> Iterator[Row]:
+    """Yield a row for each listed field, and each `named` path in `spec`, that exists. A Secret's rows have no values."""
     plural, _, group = resource.partition(".")
     is_listed = plural in FIELDS and (group in GROUPS or group.endswith(".k8s.io"))
     patterns = FIELDS[plural] if is_listed else "spec.* metadata.finalizers"
     if is_open:
         patterns += f" {DETAILS.get(plural, '')} metadata.ownerReferences.* metadata.labels.*"
-    for pattern in patterns.split():
+    for pattern in (*patterns.split(), *(each for each in named if each.startswith("spec."))):
         for path, value in values_at(obj, pattern.split(".")):
             is_hidden = (resource, path[0]) == ("secrets", "data") or path[0] == "binaryData"
             row = field_row(path, HIDDEN if is_hidden else value)
@@ -134,7 +134,7 @@ def values_at(value: Any, pattern: list[str] | Path, path: Path = ()) -> Iterato
         yield path, value
     elif isinstance(value, dict | list):
         for key, part in value.items() if isinstance(value, dict) else enumerate(value):
-            if pattern[0] in ("*", key):
+            if pattern[0] in ("*", key, str(key)):
                 yield from values_at(part, pattern[1:], (*path, key))
 
 

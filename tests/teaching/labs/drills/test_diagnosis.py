@@ -8,11 +8,15 @@ import pytest
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, LabRun
 from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.debrief_focus import fault_presentation
 from core.teaching.labs.drills.results import result_of
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.web.dashboard.application.document import Query, document_of
+from tests.support.analysis.why.outlook import web_cluster
 from tests.support.teaching.labs.drills.runs import NAME, SEED, Learner, learner
+from tests.support.traffic.clusters import kubectl, view_of
 
 __all__ = ["learner"]  # fixtures
 
@@ -98,3 +102,24 @@ def test_debrief_shows_the_original_output_and_a_repair_that_runs(client):
 def test_debrief_of_a_task_shows_a_solution(client):
     page = Learner(client, "publish-a-web-server").do("debrief")
     assert 'data-type="kubectl' in page.partition("One way to solve it")[2]
+
+
+def test_debrief_opens_on_the_field_that_was_wrong(learner):
+    subject = "service/{namespace}/{app}".format(**learner.values)
+    assert subject not in learner.column()
+    page = learner.do("debrief")
+    assert 'data-level="application"' in page
+    assert f'data-focus="{subject}"' in page
+    assert f'data-highlight="{subject}#spec.selector"' in page
+
+
+def test_debrief_shows_a_field_of_a_template_or_a_component():
+    world = web_cluster()
+    kubectl(world, "set env deployment web A=1 B=2")
+    view = view_of(world)
+    shown = fault_presentation(view, "deployment/web -n default", view.cluster.revision, is_repaired=False)
+    [card] = (each for each in document_of(view, Query(shown.focus)).cards if each.kind == "Deployment")
+    assert [row.id for row in card.rows] == ["spec.template.spec.containers.0.env"]
+    panels = {"component/etcd": "etcd/", "component/scheduler": "scheduler/", "node/worker-1": "node/worker-1"}
+    for choice, subject in panels.items():
+        assert fault_presentation(view, choice, 0, is_repaired=False).highlight == (subject,)
