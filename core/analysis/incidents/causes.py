@@ -17,6 +17,7 @@ from core.analysis.incidents.inputs import Faults, Weight, messages_of, missing
 from core.analysis.incidents.objects import JOBS, pod_warn_at, warnings, workload_of
 from core.analysis.incidents.onsets import IDLE_SECONDS, QUIET_SECONDS, Onset, Outages, is_healthy, outages
 from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.reference_inputs import shared_defects
 from core.analysis.incidents.requests import SERVICE
 from core.analysis.incidents.triggers import with_other_changes
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -41,13 +42,17 @@ LOOKBACKS_MAX = 4  # faults and repairs before which the cluster is read again
 
 
 class Finding(NamedTuple):
-    """`root` is the subject at which an explanation ends, and `since` the start of its symptom, if that is known."""
+    """`root` is the subject at which an explanation ends, and `since` the start of its symptom, if that is known.
+
+    `defects` is what it can share with other subjects, such as a missing Secret.
+    """
 
     root: str
     candidate: Candidate | None = None
     since: float | None = None
     is_examined: bool = True
     has_worked: bool = True
+    defects: tuple[object, ...] = ()
 
     @property
     def cause(self) -> Change | None:
@@ -220,7 +225,8 @@ class CauseFinder:
         has_worked = _has_worked(root, candidate, onset)
         if answer.symptom is REFUSES and candidate and not (onset and onset.has_worked):
             has_worked = has_worked and not _was_always_closed(self.log, candidate.change)
-        own = Finding(_workload_address(view, root), candidate, since, has_worked=has_worked)
+        defects = tuple(shared_defects(view, answer))
+        own = Finding(_workload_address(view, root), candidate, since, has_worked=has_worked, defects=defects)
         return self._with_dependencies(own, self._dependencies(root, answer))
 
     def _dependencies(self, subject: Subject, answer: Answer) -> Iterator[str]:

@@ -90,16 +90,15 @@ def incidents(view: ClusterView, problems: Sequence[Problem] | None = None) -> l
 
 
 def _groups(findings: Group) -> Iterable[Group]:
-    """Changes that have caused one problem together count as one cause for all problems."""
+    """Changes that have caused one problem together, or that meet the same defect, count as one cause."""
     joint: dict[object, frozenset[object]] = {}
-    for cause in (finding.cause for _, finding in findings):
-        if cause and cause.related:
-            changes = frozenset(each for change in (cause, *cause.related) for each in joint.get(change, [change]))
-            joint |= dict.fromkeys(changes, changes)
+    for _, finding in findings:
+        keys = (finding.cause or finding.root, *(finding.cause.related if finding.cause else ()), *finding.defects)
+        merged = frozenset(each for key in keys for each in joint.get(key, [key]))
+        joint |= dict.fromkeys(merged, merged)
     groups: dict[object, Group] = {}
     for problem, finding in findings:
-        key = finding.cause or finding.root
-        groups.setdefault(joint.get(key, key), []).append((problem, finding))
+        groups.setdefault(joint[finding.cause or finding.root], []).append((problem, finding))
     return groups.values()
 
 

@@ -231,4 +231,6 @@ def _autoscalers(objects: Objects) -> Iterator[Problem]:
             if found["status"] == "False" and found.get("reason") != "ScalingDisabled":
                 stamp = found.get("lastTransitionTime")
                 since = parse_timestamp(stamp) if stamp else created(scaler)
-                yield _problem(AUTOSCALERS, scaler, found.get("reason", ""), since + START_SECONDS)
+                reason = found.get("reason", "")
+                symptom = tr("conflicts with another autoscaler") if reason == "AmbiguousSelector" else reason
+                yield _problem(AUTOSCALERS, scaler, symptom, since + START_SECONDS)

@@ -12,6 +12,7 @@ from core.analysis.references.names import CONFIGMAPS, SECRETS
 from core.analysis.references.selectors import BUDGETS
 from core.analysis.why.answer import Answer
 from core.analysis.why.mismatches import broken_references, editable_field
+from core.analysis.why.slow_service import AUTOSCALERS
 from core.lib.kube.ingresses import INGRESSES
 
 DATA = r"^(data|binaryData)\b"
@@ -36,8 +37,19 @@ def of_clauses(view: ClusterView, answer: Answer) -> Iterator[Fields]:
         for address in clause.cited:
             if view.objects.get(*address) is None:
                 yield _of_object(address, NO_FIELD, Weight.CITED)
+            elif address[0] == AUTOSCALERS:
+                yield _of_object(address, "scaleTargetRef", Weight.CITED)._replace(actions=ANY_ACTION, is_obstacle=True)
             elif address[0] in OBSTACLES:
                 yield _of_object(address, r"^spec\.|rewrite-target")._replace(actions=ANY_ACTION, is_obstacle=True)
+
+
+def shared_defects(view: ClusterView, answer: Answer) -> Iterator[object]:
+    """Yield the missing objects, the missing keys and the conflicting autoscalers that an explanation names."""
+    for clause in answer.clauses:
+        yield from (each for each in clause.cited if each[0] == AUTOSCALERS or view.objects.get(*each) is None)
+        reference = clause.mismatch.reference if clause.mismatch else None
+        if reference and reference.is_problem and not reference.missing and reference.kind in TARGET_FIELDS:
+            yield from ((each.address, reference.desired) for each in reference.found[:1])
 
 
 def _of_target(reference: Reference) -> Iterator[Fields]:

@@ -12,6 +12,7 @@ from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.view import View
 from core.analysis.why.webhooks import REJECTED, failing_webhook
 from core.lib.kube.objects import Key, key_of
+from core.lib.kube.resources import REGISTRY
 from core.lib.language import tr
 
 CLASSES = {"PriorityClass": "priorityClassName", "RuntimeClass": "runtimeClassName"}
@@ -54,7 +55,10 @@ def _with_fields(view: View, workload: Subject, rejected: Clause) -> Iterator[Cl
     elif kind := next((each for each in CLASSES if each in message and CLASSES[each] in template.pod["spec"]), ""):
         name = template.pod["spec"][CLASSES[kind]]
         advice = tr(CORRECT_NAME, name=f"{kind} {name}")
-        yield with_field(view, rejected, template.field(("spec", CLASSES[kind])), name, "", advice)
+        absent = tuple((resource, "", name) for resource, row in REGISTRY.items() if row.kind == kind)
+        yield with_field(
+            view, rejected._replace(cited=absent), template.field(("spec", CLASSES[kind])), name, "", advice
+        )
     else:
         yield rejected
 

@@ -1,13 +1,14 @@
 """Autoscaler not scaling: the autoscaler has no metrics, has reached `maxReplicas`, or is within a stabilization
 window."""
 
+import re
 from dataclasses import replace
 from itertools import pairwise
 
-from core.analysis.references.model import Kind
+from core.analysis.references.model import Field, Kind
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.analysis.why.availability import unavailability_of
-from core.analysis.why.formatting import ago, capitalized, quoted
+from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.mismatches import broken_references, with_field, with_reference
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
@@ -16,8 +17,8 @@ from core.analysis.why.view import View
 from core.journal.actors import is_person
 from core.kubernetes.client.agenda import next_multiple
 from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN, HELD_UP, TOO_MANY, WINDOW_DOWN
-from core.kubernetes.controllers.workloads.autoscaler.controller import PERIOD
-from core.lib.kube.objects import Key, Obj, condition
+from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS, PERIOD
+from core.lib.kube.objects import Key, Obj, condition, key_of
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
@@ -133,8 +134,7 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
         return fails(tr("Its Pods have no metrics yet: they have just started or are not ready"), *shown)
     failure = fails(quoted(capitalized(message.rstrip("."))), *shown, message=message)
     if found.get("reason") == "AmbiguousSelector":
-        advice = tr("Give each autoscaler its own target, or delete one of them.")
-        return with_field(view, failure, scaler.field_at("spec", "scaleTargetRef"), "", message, advice)
+        return _conflict(view, scaler, failure)
     for index, metric in enumerate(scaler.obj["spec"].get("metrics") or ()):
         if found.get("reason") == f"FailedGet{metric['type']}Metric" and not metric["type"].endswith("Resource"):
             advice = tr(
@@ -142,3 +142,16 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             )
             return with_field(view, failure, scaler.field_at("spec", "metrics", index), metric["type"], "", advice)
     return failure
+
+
+def _conflict(view: View, scaler: Subject, failure: Clause) -> Clause:
+    """The controller's message names only two of the autoscalers, as `{name namespace}`."""
+    namespace, target = scaler.key.namespace, scaler.obj["spec"]["scaleTargetRef"]
+    others = [each for each in view.objects.all(AUTOSCALERS, namespace) if each["spec"]["scaleTargetRef"] == target]
+    names = sorted({*re.findall(r"\{(\S+) ", failure.message), *(key_of(each).name for each in others)})
+    text = tr("Several autoscalers control the same Pods, so none of them scales: {names}.", names=short_list(names))
+    clause = failure._replace(text=text, cited=tuple((AUTOSCALERS, namespace, name) for name in names))
+    advice = tr("Give each autoscaler its own target, or delete one of them.")
+    found = f"{target['kind']} {target['name']}"
+    newest = max(others, key=lambda each: each["metadata"]["creationTimestamp"])
+    return with_field(view, clause, Field.of(AUTOSCALERS, newest, ("spec", "scaleTargetRef")), "", found, advice)

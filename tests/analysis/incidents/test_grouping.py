@@ -9,6 +9,7 @@ from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.builders import make_pod
 from tests.support.linux.kernel.load.shop import change, shop
 from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -92,3 +93,54 @@ def test_independent_failures_stay_separate_beyond_those_that_are_examined():
         kubectl(world, f"create service clusterip empty-{number} --tcp=80")
     world.run(15)
     assert [each.cause_state for each in incidents(view_of(world))] == ["known"] * 100 + ["unexamined"] * 10
+
+
+def lacking(what, name):
+    """Return the spec of a Pod that needs `name`."""
+    container = {"name": "app", "image": "nginx:1.27"} | {
+        "Secret": {"envFrom": [{"secretRef": {"name": name}}]},
+        "key": {"env": [{"name": "A", "valueFrom": {"configMapKeyRef": {"name": "settings", "key": name}}}]},
+        "ConfigMap": {"volumeMounts": [{"name": "data", "mountPath": "/data"}]},
+    }.get(what, {})
+    return {"containers": [container]} | {
+        "ConfigMap": {"volumes": [{"name": "data", "configMap": {"name": name}}]},
+        "claim": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]},
+        "ServiceAccount": {"serviceAccountName": name},
+        "PriorityClass": {"priorityClassName": name},
+        "RuntimeClass": {"runtimeClassName": name},
+    }.get(what, {})
+
+
+@pytest.mark.parametrize(
+    "what", ["Secret", "key", "ConfigMap", "claim", "ServiceAccount", "PriorityClass", "RuntimeClass"]
+)
+def test_workloads_that_lack_the_same_thing_are_one_incident(what):
+    world = World(members=1, workers=1)
+    kubectl(world, "create configmap settings --from-literal=color=blue")
+    for name, needed in {"a": "shared", "b": "shared", "c": "shared", "d": "other"}.items():
+        template = {"metadata": {"labels": {"app": name}}, "spec": lacking(what, needed)}
+        spec = {"selector": {"matchLabels": {"app": name}}, "template": template}
+        metadata = {"name": name, "namespace": "default"}
+        world.create(
+            "deployments.apps", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": spec}
+        )
+    world.run(70)
+    assert ["".join(problem.name[-1] for problem in each.problems) for each in incidents(view_of(world))] == [
+        "abc",
+        "d",
+    ]
+
+
+@pytest.mark.parametrize("names", ["ab", "abc"])
+def test_autoscalers_of_one_workload_are_one_incident_in_plain_words(names):
+    world = web_cluster()
+    kubectl(world, "set resources deployment web --requests=cpu=100m")
+    for name in names:
+        world.run(20)
+        kubectl(world, f"autoscale deployment web --name={name} --max=5")
+    world.run(100)
+    [incident] = agreed_incidents(world)
+    assert (len(incident["problems"]), incident["cause"]["name"]) == (len(names), names[-1])
+    [step] = incident["story"]["steps"]
+    assert "control the same Pods" in step["text"]
+    assert "{a default}" not in str(incident["story"])

@@ -188,7 +188,7 @@ class _Search:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
         edits: dict[tuple[str, str, str], Edit] = {}
         proposal = self.inputs.proposal
-        for _ in range(PROPOSALS_MAX):
+        for _ in range(max(PROPOSALS_MAX, len(self.inputs.subjects))):  # several workloads can share a mistake
             if proposal is None:
                 break
             original = self.view.objects.get(*proposal[:3])
