@@ -6,6 +6,7 @@ import { drawFigures } from '../incidents/figures.js';
 import { setReport } from '../incidents/report.js';
 import { level } from '../level.js';
 import { legendOf, tableOf } from '../matrix/table.js';
+import { showPart } from '../parts/marks.js';
 import { openDetail } from '../parts/open.js';
 import { Picture } from '../picture.js';
 import { Play } from '../play.js';
@@ -77,7 +78,7 @@ export function showFrame(frame, speed = frame.speed, until = undefined) {
 function drawViews({ application: content, part = '', matrix }) {
   application.content = content ?? null;
   application.fit();
-  updateHtml(element('#part-content'), part);
+  showPart(part);
   element('#matrix-note').textContent = matrix?.note ?? '';
   element('#matrix-table').replaceChildren(...(matrix?.rows.length ? [tableOf(matrix, level())] : []));
   element('#matrix-details').replaceChildren(...(matrix?.rows.length ? legendOf(level()) : []));

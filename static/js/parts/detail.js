@@ -3,7 +3,7 @@
 import { drawFigures } from '../incidents/figures.js';
 import { tr } from '../language.js';
 import { follow } from '../spotlight.js';
-import { updateHtml } from '../update-dom.js';
+import { showPart } from './marks.js';
 import { loadPart } from './source.js';
 
 // The milliseconds between two requests are `backoff` times the duration of the last one, within these bounds.
@@ -56,7 +56,7 @@ export class Detail {
   replace(text) {
     if (text === this.shown) return;
     this.shown = text;
-    updateHtml(this.content, text);
+    showPart(text);
     drawFigures();
     follow();
   }

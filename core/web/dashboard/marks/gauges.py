@@ -22,11 +22,11 @@ from core.web.dashboard.marks.pods import is_off, name_of
 QUEUE_CELLS = 14  # each stands for LONG_WAIT, and only a full queue fills the last
 
 
-def requests(resource: str, view: ClusterView, node: Obj) -> Iterator[Gauge]:
+def requests(resource: str, view: ClusterView, node: Obj, without: Obj | None = None) -> Iterator[Gauge]:
     """Yield what each workload requests of a node's `cpu` or `memory`, beside the node's usage."""
     name, held = key_of(node).name, Counter[str]()
     for pod in view.objects.all("pods"):
-        if node_of(pod) == name:
+        if node_of(pod) == name and pod != without:
             held[name_of(pod)[0]] += counts(held_by(pod)).get(resource, 0)
     if limit := counts(node.get("status", {}).get("allocatable")).get(resource):
         text, used = tr("{percent} % requested", percent=100 * held.total() // limit), None

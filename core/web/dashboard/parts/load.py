@@ -1,18 +1,18 @@
 """The gauges of a Pod under load, and the charts of its workload. All figures come from the recorded usage samples."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import dropwhile
-from math import ceil
 from typing import NamedTuple
 
-from core.analysis.why.saturation import FULL, LONG_WAIT, THROTTLED, Server
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.saturation import Server
 from core.journal.events import PodUsage, UsageSampled
 from core.journal.reading import Entry
-from core.journal.traffic_text import latency_text
-from core.lib.kube.quantities import write_size
-from core.lib.language import tr, trc, trn
-from core.web.dashboard.marks.gauges import QUEUE_CELLS
-from core.web.dashboard.parts.model import Chart, Gauge, cells, percent, stacked
+from core.lib.kube.objects import Obj
+from core.lib.language import tr, trn
+from core.web.dashboard.marks import gauges
+from core.web.dashboard.marks.model import Caption
+from core.web.dashboard.parts.model import Cell, Chart
 
 PERIOD = 300.0  # virtual seconds that a chart covers, at most
 WIDTH, HEIGHT, HEADROOM = 600, 100, 1.1
@@ -29,48 +29,15 @@ class Sample(NamedTuple):
     pods: int
 
 
-def gauges_of(server: Server, *, has_queue: bool) -> Iterator[Gauge]:
+def load_cells(view: ClusterView, pod: Obj, server: Server, *, has_queue: bool) -> Iterator[Cell]:
     """Yield the gauges of a Pod's queue, CPU and memory."""
-    usage = server.usage
-    if has_queue:
-        yield _queue(server)
-    cpu = _resource("CPU", "{}m".format, usage.cpu, usage.cpu_request, usage.cpu_limit)
-    if usage.throttled >= THROTTLED and (server.lacks_cpu or not server.is_throttled_below_limit):
-        tone = "bad" if server.is_overloaded else "wait"
-        cpu = cpu._replace(text=tr("{usage}, throttled", usage=cpu.text), tone=tone)
-    yield cpu
-    memory = _resource(tr("Memory"), _size, usage.memory, usage.memory_request, usage.memory_limit)
-    yield memory._replace(tone="wait" if 0 < FULL * usage.memory_limit <= usage.memory else "")
-
-
-def _size(mebibytes: int) -> str:
-    return write_size(mebibytes << 20)
-
-
-def _queue(server: Server) -> Gauge:
-    usage = server.usage
-    wait = latency_text(usage.wait)
-    workers = trn("{count} worker", "{count} workers", usage.workers) if usage.workers else ""
+    workers = trn("{count} worker", "{count} workers", server.usage.workers) if server.usage.workers else ""
     if server.lacks_workers:
         workers = tr("{workers}, all busy", workers=workers)
-    if usage.refused:
-        text, filled, tone = tr("queue full: {time} wait", time=wait), QUEUE_CELLS, "bad"
-    elif server.is_overloaded:
-        text = tr("queue: {time} wait", time=wait)
-        filled = min(QUEUE_CELLS - 1, ceil(usage.wait / LONG_WAIT))
-        tone = "wait"
-    else:
-        text, filled, tone = tr("queue: {time} wait", time=wait) if usage.wait else tr("queue empty"), 0, ""
-    return Gauge(text, cells(["used"] * filled, QUEUE_CELLS), tone=tone, note=workers)
-
-
-def _resource(name: str, write: Callable[[int], str], used: int, request: int, limit: int) -> Gauge:
-    total = limit or 2 * max(used, request)
-    bounds = {trc("in a chart", "request"): request, trc("in a chart", "limit"): limit}
-    note = ", ".join(f"{word} {write(bound)}" for word, bound in bounds.items() if bound)
-    marks = [percent(bound, total) for bound in bounds.values() if bound]
-    bars = stacked(total, (used, "used")) if marks else []
-    return Gauge(f"{name} {write(used)}", bars, marks, note=note or tr("no request or limit"))
+    if has_queue:
+        yield Cell(next(gauges.queue(view, pod), Caption(text=tr("queue empty"))), workers)
+    for gauge in (*gauges.usage("cpu", view, pod), *gauges.usage("memory", view, pod)):
+        yield Cell(gauge, "" if gauge.bounds else tr("no request or limit"))
 
 
 def charts_of(entries: Sequence[Entry[UsageSampled]], workload: str, now: float, started: float = 0.0) -> list[Chart]:

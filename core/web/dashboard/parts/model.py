@@ -3,42 +3,27 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-
-class Bar(NamedTuple):
-    """A rectangle of a gauge, in percent of the gauge's width. `style` is a CSS class."""
-
-    x: float
-    width: float
-    style: str
+from core.web.dashboard.marks.model import Caption, Replica
 
 
-class Timer(NamedTuple):
-    """The page replaces `{time}` in `text` with the time until `due`, or else with the time from `since`."""
+class Cell(NamedTuple):
+    """A mark or only a caption, with a note below it."""
 
-    text: str
-    due: float = 0.0
-    since: float = 0.0
-
-
-class Gauge(NamedTuple):
-    """Bars above a text. `marks` are the positions of bounds, in percent."""
-
-    text: str
-    bars: Sequence[Bar] = ()
-    marks: Sequence[float] = ()
-    tone: str = ""
+    mark: Caption
     note: str = ""
-    timer: Timer | None = None
 
 
 class Card(NamedTuple):
-    """A box. Its title opens the panel of `subject`."""
+    """A box. Its title opens the panel of `subject`. It shows the icon of its `kind`, or the shape of its `pod`."""
 
     title: str
     subject: str
     lines: Sequence[str] = ()
-    gauges: Sequence[Gauge] = ()
+    cells: Sequence[Cell] = ()
     tone: str = ""
+    kind: str = ""
+    pod: Replica | None = None
+    suffix: str = ""
 
 
 class Group(NamedTuple):
@@ -69,23 +54,4 @@ class Detail(NamedTuple):
     groups: Sequence[Group]
     charts: Sequence[Chart] = ()
     note: str = ""
-
-
-def percent(value: float, total: float) -> float:
-    """Return a position in a gauge."""
-    return round(max(0.0, min(100.0, 100 * value / total)), 1) if total else 0.0
-
-
-def stacked(total: float, *amounts: tuple[float, str]) -> list[Bar]:
-    """Return a track for `total`, with one bar after the other for each (amount, style)."""
-    bars, start = [Bar(0, 100, "empty")], 0.0
-    for amount, style in amounts:
-        bars.append(Bar(percent(start, total), percent(min(amount, total - start), total), style))
-        start += amount
-    return bars
-
-
-def cells(styles: Sequence[str], count: int) -> list[Bar]:
-    """Return `count` cells, of which the first have these styles."""
-    padded = [*styles, *["empty"] * count][:count]
-    return [Bar(percent(index, count), percent(0.78, count), style) for index, style in enumerate(padded)]
+    now: float = 0.0

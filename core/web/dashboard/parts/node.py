@@ -5,84 +5,71 @@ from dataclasses import replace
 from functools import cache
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.why.kubelets import sync_context_of
-from core.analysis.why.node import seconds_to_eviction
 from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
 from core.lib.kube.objects import Obj, is_true
 from core.lib.kube.pods import is_finished, is_ready
-from core.lib.kube.taints import no_execute_taints
 from core.lib.language import retold, tr, trn
-from core.web.dashboard.application.status import pod_name
 from core.web.dashboard.inspect.node import facts as nodes
 from core.web.dashboard.inspect.pod.brief import Brief
 from core.web.dashboard.inspect.pod.facts import STEPS, upcoming
-from core.web.dashboard.inspect.pod.probes import probes
-from core.web.dashboard.parts.model import Card, Detail, Gauge, Group, Timer, cells, stacked
-from core.web.dashboard.parts.scheduler import requests_gauge
-from core.web.dashboard.parts.workload import pod_status
+from core.web.dashboard.marks import gauges, timers
+from core.web.dashboard.marks.model import Caption, Gauge, Segment, Timer
+from core.web.dashboard.marks.pods import name_of
+from core.web.dashboard.marks.table import marks_of
+from core.web.dashboard.parts.model import Card, Cell, Detail, Group
+from core.web.dashboard.parts.scheduler import with_amounts
+from core.web.dashboard.parts.workload import pod_card
 from core.web.dashboard.templatetags.formatting import lasting
 
 ROWS = 12
-CHECKS = 14  # of a probe
 
 
 def node(view: ClusterView, name: str) -> Detail:
     """Raises NothingThere."""
     view = replace(view, disk=cache(view.disk))
     facts = nodes.read(view, name)
-    evicting = no_execute_taints(view.objects.get("nodes", "", name) or {})
+    obj = view.objects.get("nodes", "", name) or {}
     pods = [(row, view.find("pods", *row.key.split("/"))) for row in facts.pods]
     pods.sort(key=lambda each: (is_ready(each[1]) or is_finished(each[1]), each[0].key.startswith("kube-system/")))
-    cards = [_pod(view, row, pod, evicting) for row, pod in pods[:ROWS]]
+    cards = [_pod(view, row, pod) for row, pod in pods[:ROWS]]
     title = trn("{count} Pod", "{count} Pods", len(pods))
     if len(pods) > ROWS:
         title = tr("{count} of {total}", count=ROWS, total=title)
     note = tr("Probe results and back-off timers are not recorded for the past.") if view.is_past else ""
     steps = tr("Steps: scheduled › sandbox › init containers › containers ready › Pod ready")
-    return Detail([_machine(facts), _lease(facts, view.now)], [Group(f"{title} · {steps}", cards)], note=note)
+    summary = [_machine(view, facts, obj), _lease(view, facts, obj)]
+    return Detail(summary, [Group(f"{title} · {steps}", cards)], note=note)
 
 
-def _machine(facts: nodes.Node) -> Card:
+def _machine(view: ClusterView, facts: nodes.Node, obj: Obj) -> Card:
     parts = [facts.machine] if facts.machine and not facts.machine.runs else facts.parts
     problems = [f"{part.target}: {part.word}" for part in parts if not part.runs]
     problems += [tr("cut off from {peer}", peer=peer) for peer in facts.cuts]
-    gauges = [
-        requests_gauge(each.name, each.asked, each.room)._replace(note=_use(each))
-        for each in facts.capacities
-        if each.asked is not None
-    ]
+    requests = (cell for name in ("cpu", "memory") for cell in _requests(view, obj, name)) if obj else ()
     tone = "wait" if problems or facts.ready != "True" else ""
-    return Card(facts.name, f"node/{facts.name}", [f"API: {facts.status}", *problems], gauges, tone)
+    return Card(facts.name, f"node/{facts.name}", [f"API: {facts.status}", *problems], list(requests), tone, "Node")
 
 
-def _use(capacity: nodes.Capacity) -> str:
-    if capacity.used is None:
-        return ""
-    used = int(100 * capacity.used / capacity.room) if capacity.room else 0  # rounded down, as in kubectl top
-    return tr("{percent} % in use", percent=used)
+def _requests(view: ClusterView, obj: Obj, resource: str) -> Iterator[Cell]:
+    for gauge in gauges.requests(resource, view, obj):
+        use = "" if gauge.used is None else tr("{percent} % in use", percent=int(100 * gauge.used / gauge.limit))
+        yield Cell(with_amounts(resource, gauge), use)
 
 
-def _lease(facts: nodes.Node, now: float) -> Card:
+def _lease(view: ClusterView, facts: nodes.Node, obj: Obj) -> Card:
     subject = f"object/leases.coordination.k8s.io/kube-node-lease/{facts.name}"
     if facts.beat is None:
-        return Card("Lease", subject, [tr("never renewed")], tone="wait")
+        return Card("Lease", subject, [tr("never renewed")], tone="wait", kind="kubelet")
     tone = "bad" if facts.beat >= GRACE else "wait" if facts.silence else ""
-    text = tr("heartbeat {time} ago", time=lasting(facts.beat))
-    note = tr("After {grace:g} s without one, the node becomes NotReady.", grace=GRACE)
-    timer = Timer(tr("heartbeat {time} ago", time="{time}"), since=now - facts.beat) if facts.silence else None
-    gauge = Gauge(text, stacked(GRACE, (facts.beat, "used")), [100], tone, note, timer)
-    return Card("Lease", subject, gauges=[gauge], tone=tone)
+    age = Caption(text=tr("heartbeat {time} ago", time=lasting(facts.beat)), tone=tone)
+    note = tr("After {grace:g} s without a heartbeat, the node becomes NotReady.", grace=GRACE)
+    mark = next(timers.heartbeat(view, obj), age) if obj else age
+    return Card("Lease", subject, [], [Cell(mark, note)], tone, "kubelet")
 
 
-def _pod(view: ClusterView, row: Brief, pod: Obj, taints: list[Obj]) -> Card:
-    lines = [pod_status(view, pod, row)]
-    if row.restarts:
-        lines.append(trn("restarted {count}×", "restarted {count}×", row.restarts))
-    if is_finished(pod):
-        return Card(pod_name(pod), f"pod/{row.key}", lines, tone="bad" if row.tone == "bad" else "")
-    tone = "bad" if row.tone == "bad" else "" if is_ready(pod) and row.is_heard else "wait"
-    gauges = [_steps(pod), *_probes(view, pod), *_timers(view, pod, taints)]
-    return Card(pod_name(pod), f"pod/{row.key}", lines, gauges, tone)
+def _pod(view: ClusterView, row: Brief, pod: Obj) -> Card:
+    lines = [trn("restarted {count}×", "restarted {count}×", row.restarts)] if row.restarts else []
+    return pod_card(view, pod, row, lines, [] if is_finished(pod) else [Cell(_steps(pod)), *_progress(view, pod)])
 
 
 def _steps(pod: Obj) -> Gauge:
@@ -91,26 +78,16 @@ def _steps(pod: Obj) -> Gauge:
     text = tr("{count} of {total} steps done", count=done, total=len(STEPS))
     if missing:
         text = tr("waits for {condition}", condition=missing)
-    return Gauge(text, cells(["used"] * done + ["pending"], len(STEPS)))
+    return Gauge([Segment(1, name_of(pod)[0])] * done, len(STEPS), text=text)
 
 
-def _probes(view: ClusterView, pod: Obj) -> Iterator[Gauge]:
-    for strip in probes(sync_context_of(view, pod)):
-        checks = strip.stretches[-CHECKS:]
-        styles = ["used" if check.tone == "ok" else "failed" for check in checks]
-        yield Gauge(strip.name, cells(styles, CHECKS), note=checks[-1].say if checks else strip.said)
-
-
-def _timers(view: ClusterView, pod: Obj, taints: list[Obj]) -> Iterator[Gauge]:
-    if (seconds := seconds_to_eviction([pod], taints, view.now)) is not None:
-        yield _countdown(tr("toleration ends in {time}", time="{time}"), seconds, view.now)
-    if is_ready(pod) or (step := upcoming(view, pod)) is None:
+def _progress(view: ClusterView, pod: Obj) -> Iterator[Cell]:
+    """Yield the probes and timers. A Pod that waits without a timer shows the kubelet's next step."""
+    marks = [mark for mark in marks_of(view, "pods", pod, is_subject=True) if not isinstance(mark, Gauge)]
+    yield from map(Cell, marks)
+    if is_ready(pod) or any(isinstance(mark, Timer) for mark in marks) or (step := upcoming(view, pod)) is None:
         return
-    gauge = Gauge(retold(step.what) or tr("waiting"), tone="wait")
+    text = retold(step.what) or tr("waiting")
     if step.seconds is not None:
-        gauge = _countdown(tr("next step in {time}", time="{time}"), step.seconds, view.now)
-    yield gauge._replace(note=retold(step.why))
-
-
-def _countdown(text: str, seconds: float, now: float) -> Gauge:
-    return Gauge(text.format(time=lasting(max(seconds, 0))), tone="wait", timer=Timer(text, now + seconds))
+        text = tr("next step in {time}", time=lasting(max(step.seconds, 0)))
+    yield Cell(Caption(text=text, tone="wait"), retold(step.why))

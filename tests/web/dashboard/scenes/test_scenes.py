@@ -99,7 +99,8 @@ def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) 
         page.locator("#parts-menu > summary").press("Enter")
         assert violations(page, "#stage, #parts-menu") == []
         page.locator("#parts-menu").get_by_role("button", name="worker-1").press("Enter")
-        expect(page.locator("#part")).to_contain_text("readiness probe")
+        expect(page.locator("#part")).to_contain_text("readinessProbe")
+        expect(page.locator("#part .mark-tick").first).to_be_visible()
         expect(page.locator("#part-close")).to_be_focused()
 
 

@@ -67,19 +67,17 @@ SCENES = {
     "open-apiserver": Scene(clusters.lost_quorum, {"etcd/": "1 of 3"}, "?parts=apiserver", is_dark=True),
     "open-workload": Scene(
         clusters.autoscaled_overload,
-        {"pod/": "queue full", "autoscaler/": "range 1 to 3"},
+        {"pod/": "Queue: full", "autoscaler/": "range 1 to 3"},
         part="workload/default/storefront",
     ),
     "open-rollout": Scene(
         clusters.bad_rollout,
-        {"pod/": "CrashLoopBackOff", "object/": "höchstens"},
+        {"pod/": "CrashLoopBackOff", "object/": "max."},
         part="workload/default/api",
         language="de",
         is_dark=True,
     ),
-    "open-node": Scene(
-        clusters.failing_pods, {"pod/": "next step in", "object/leases": "heartbeat"}, part="node/worker-1"
-    ),
+    "open-node": Scene(clusters.failing_pods, {"pod/": "restart", "object/leases": "heartbeat"}, part="node/worker-1"),
     "open-workload-and-lost-node": Scene(clusters.lost_node, {"object/": "desired"}, part="workload/default/api"),
     "open-etcd-and-lost-zone": Scene(clusters.lost_zone, {"service/default/front": "% fail"}, "?parts=etcd"),
     "open-apiserver-and-terminal": Scene(clusters.lost_node, POWERED_OFF, "?parts=apiserver", has_terminal=True),

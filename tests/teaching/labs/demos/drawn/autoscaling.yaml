@@ -1,6 +1,6 @@
 '**CPU limit**': limit 200m
 an estimated 50: can serve 50
 up to 20: ['maxReplicas: 20', cpu 60%]
-Only two: [2 desired, 'CPU 200m, throttled', 100% ÷ 60%, rounded up to 2]
+Only two: [2 desired, 'CPU: 200m, throttled', 100% ÷ 60%, rounded up to 2]
 another step: ['desiredReplicas: 4', Users]
 '**minimum**': ['minReplicas: 7', 7 of 7 ready]

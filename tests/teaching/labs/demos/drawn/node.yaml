@@ -1,5 +1,5 @@
 its node's Lease: heartbeat
-missing **heartbeat**: After 50 s without one
+missing **heartbeat**: After 50 s without a heartbeat
 only the other four: 4 of 6 ready
 The errors stop: '! listens on port'
-'**tolerates**': toleration ends in
+'**tolerates**': eviction in

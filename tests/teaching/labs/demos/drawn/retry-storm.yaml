@@ -1,3 +1,3 @@
 plenty of headroom: gets 20/s, can serve 80
-'**retry storm**': [queue full, 'gets 180/s, can serve 80']
+'**retry storm**': ['Queue: full', 'gets 180/s, can serve 80']
 recovers by itself: gets 20/s, can serve 80
