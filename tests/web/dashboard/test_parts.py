@@ -1,11 +1,17 @@
 """The parts of the diagram that the server renders. `scenes/test_scenes.py` opens them in a browser."""
 
+import html
+import json
+import re
+
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
 from core.lib.kube.objects import key_of, labels_of
+from core.lib.kube.pods import node_of, requests_of
 from core.models import LabRun
+from core.web.dashboard.inspect.text_view import marks
 from core.web.dashboard.parts.names import parts_problem
 from core.web.dashboard.parts.rendering import detail_of, part_names
 from core.web.dashboard.parts.subjects import part_about
@@ -25,11 +31,11 @@ def test_workload_shows_revisions_and_bounds_now_in_the_past_and_as_text() -> No
     for path in ("part?name=workload/default/api", "text/?parts=workload/default/api"):
         text = page(world, path)
         assert "Revision 2 · busybox:1.37" in text
-        assert "at least 3 must be available, and at most 5" in text
+        assert "min. 3 available, max. 5" in text
     earlier = page(world, "part?name=workload/default/api&at=12")
     assert "4 ready, 0 not ready" in earlier
     assert "Revision 2" not in earlier
-    assert "must be available" not in earlier
+    assert "min. 3 available" not in earlier
 
 
 def test_scheduler_shows_the_scores_and_the_selected_node() -> None:
@@ -59,7 +65,7 @@ def test_step_that_hides_its_cause_shows_the_queue_but_not_the_autoscalers_range
     world = clusters.autoscaled_overload()
     LabRun.objects.create(cluster=world.cluster, lab="blind-drill", fog={CAUSES: "hidden"})
     text = page(world, "part?name=workload/default/storefront")
-    assert "queue full" in text
+    assert "Queue: full" in text
     assert "range" not in text
 
 
@@ -93,3 +99,41 @@ def test_workloads_of_different_kinds_can_share_a_name() -> None:
         assert all(name in detail_of(view, "workload/default/web").note for name in names)
         assert "was not found" in detail_of(view, "workload/default/job/api").note
     assert parts_problem(["workload/default/unknown/web"])
+
+
+def test_scheduler_counts_a_bound_pod_once_on_each_node() -> None:
+    world = clusters.overload()
+    pods = world.all("pods")
+    pod = next(each for each in pods if requests_of(each).get("cpu"))
+    cards = page(world, f"part?name=scheduler/{key_of(pod)}").split('data-contains="node/')[1:]
+    assert cards
+    for card in cards:
+        gauge = json.loads(html.unescape(re.findall('data-mark="(.*?)"', card)[0]))
+        counted = [each for each in pods if each is pod or card.startswith(node_of(each))]
+        assert sum(each["value"] for each in gauge["segments"]) == sum(
+            requests_of(each).get("cpu", 0) for each in counted
+        )
+
+
+def test_text_view_states_the_marks_of_failing_objects_first(monkeypatch: pytest.MonkeyPatch) -> None:
+    def values() -> str:
+        return page(world, "text/").partition('id="mark-values"')[2].partition("<h2>")[0]
+
+    world = clusters.failing_pods()
+    text = values()
+    for words in (
+        "4 ready, 0 not ready, 4 desired",
+        "readinessProbe: fails",
+        "% requested",
+        "heartbeat due within",
+        "(request 100m)",
+    ):
+        assert words in text
+    assert "{time}" not in text
+    monkeypatch.setattr(marks, "OBJECTS_MAX", 1)
+    text = values()
+    assert text.count("#pod/") == 1
+    assert re.search(r"restart \d+ in \d", text)
+    assert "Not shown" in text
+    LabRun.objects.create(cluster=world.cluster, lab="blind-drill", fog={EXPLANATIONS: "hidden"})
+    assert not re.search("restart|heartbeat|requested|available", values())

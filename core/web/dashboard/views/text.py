@@ -59,6 +59,7 @@ def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str,
     from core.analysis.incidents.ended import likely_times
     from core.analysis.incidents.grouping import incidents
     from core.web.dashboard.incident_reports import pane_context
+    from core.web.dashboard.inspect.text_view.marks import mark_rows
     from core.web.dashboard.inspect.text_view.tables import (
         tables,  # it imports most panels, which would delay the start
     )
@@ -73,5 +74,6 @@ def told(request: HttpRequest, cluster: Cluster, view: ClusterView) -> dict[str,
     problems = failing(view)
     current, seen = incidents(view, problems), likely_times(view, view.now - ENDED_SECONDS)
     found |= pane_context(view, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
+    found["marks"] = mark_rows(view, problems, only)
     found["cluster"] = view.cluster
     return {"results": results, "warnings": problems, "outlook": outlook_fields(view, current), **more, **found}
