@@ -15,7 +15,7 @@ from core.teaching.labs.drills.history import debrief_history
 from core.teaching.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
 from core.teaching.labs.drills.post_mortem import fenced
 from core.teaching.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
-from core.teaching.labs.drills.steps import Cause, Repair, Ticket
+from core.teaching.labs.drills.steps import Cause, Repair
 from core.teaching.labs.drills.timeline import timeline_of
 from core.teaching.labs.drills.verdict import STAGES
 from core.teaching.labs.drills.worked_repair import worked_repair
@@ -67,8 +67,8 @@ def _presentation(session: DrillSession) -> Presentation:
     drill, result = session.drill, session.result
     offered = session.record(Cause.kind).offered if result.has_debrief and not result.is_task else ()
     for choice in (each for each in offered if drill.cause.objects[0] in (each, each.partition(" -n ")[0])):
-        view, opened = ClusterView.of(session.run.cluster), session.record(Ticket.kind).began.revision
-        return fault_presentation(view, choice, opened, is_repaired=result.is_repaired)
+        view = ClusterView.of(session.run.cluster)
+        return fault_presentation(view, choice, drill.lab.beginning.objects, is_repaired=result.is_repaired)
     ticket = drill.ticket.presentation
     return Presentation(ticket.layout, "overview") if session.exam_task else ticket
 

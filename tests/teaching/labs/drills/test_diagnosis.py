@@ -7,6 +7,7 @@ import pytest
 
 from core.analysis.readmodel.secrecy import INTERNALS
 from core.models import Assignment, AssignmentWork, Course, Enrollment, Exam, LabRun
+from core.simulator.engine.clock import ManualClock
 from core.teaching.labs.drills import jobs
 from core.teaching.labs.drills.debrief_focus import fault_presentation
 from core.teaching.labs.drills.results import result_of
@@ -14,9 +15,9 @@ from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.verdict import Verdict
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from core.web.dashboard.application.document import Query, document_of
-from tests.support.analysis.why.outlook import web_cluster
 from tests.support.teaching.labs.drills.runs import NAME, SEED, Learner, learner
 from tests.support.traffic.clusters import kubectl, view_of
+from tests.support.world import World
 
 __all__ = ["learner"]  # fixtures
 
@@ -104,22 +105,28 @@ def test_debrief_of_a_task_shows_a_solution(client):
     assert 'data-type="kubectl' in page.partition("One way to solve it")[2]
 
 
-def test_debrief_opens_on_the_field_that_was_wrong(learner):
+@pytest.mark.parametrize("is_repaired", [False, True])
+def test_debrief_opens_on_the_field_that_was_wrong(learner, is_repaired):
+    if is_repaired:
+        learner.repair()
     subject = "service/{namespace}/{app}".format(**learner.values)
     assert subject not in learner.column()
     page = learner.do("debrief")
     assert 'data-level="application"' in page
     assert f'data-focus="{subject}"' in page
-    assert f'data-highlight="{subject}#spec.selector"' in page
+    assert re.findall('data-highlight="(.*)"', page) == [f"{subject}#spec.selector"]
 
 
-def test_debrief_shows_a_field_of_a_template_or_a_component():
-    world = web_cluster()
-    kubectl(world, "set env deployment web A=1 B=2")
+def test_debrief_shows_a_repaired_field_of_a_template_or_a_component(learner):
+    learner.do("debrief")
+    world = World.__new__(World)
+    world._live_in(learner.run.cluster, ManualClock(learner.run.cluster.clock_base))
+    choice = "deployment/{app} -n {namespace}".format(**learner.values)
+    kubectl(world, f"set env {choice} A=1")
     view = view_of(world)
-    shown = fault_presentation(view, "deployment/web -n default", view.cluster.revision, is_repaired=False)
+    shown = fault_presentation(view, choice, learner.drill.lab.beginning.objects, is_repaired=True)
     [card] = (each for each in document_of(view, Query(shown.focus)).cards if each.kind == "Deployment")
     assert [row.id for row in card.rows] == ["spec.template.spec.containers.0.env"]
     panels = {"component/etcd": "etcd/", "component/scheduler": "scheduler/", "node/worker-1": "node/worker-1"}
     for choice, subject in panels.items():
-        assert fault_presentation(view, choice, 0, is_repaired=False).highlight == (subject,)
+        assert fault_presentation(view, choice, [], is_repaired=False).highlight == (subject,)
