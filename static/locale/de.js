@@ -268,6 +268,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{time} ago": "vor {time}",
 "select to show each Pod": "auswählen, um jeden Pod zu sehen",
 "no worker nodes: all Pods stay Pending": "keine Worker-Nodes: Alle Pods bleiben Pending",
+"Clients": "Clients",
 "all {total}": "alle {total}",
 "of a volume\u0004not attached": "nicht angehängt",
 "of a volume\u0004on {node}": "an {node}",
@@ -373,10 +374,16 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Nothing changed in this period.": "In diesem Zeitraum hat sich nichts geändert.",
 "Open in the inspector": "Im Inspektor öffnen",
 "Impact report": "Auswirkungsbericht",
+"API: Ready for {time} more": "API: noch {time} Ready",
 "Show fewer": "Weniger zeigen",
+"mirror Pod": "Mirror-Pod",
 "stand-in": "Platzhalter",
 "static Pod": "statischer Pod",
 "Service {service}": "Service {service}",
+"still sends to {count} dead Pod": [
+"sendet an {count} toten Pod",
+"sendet an {count} tote Pods"
+],
 "a box of the API server\u0004admit": "zulassen",
 "a box of the API server\u0004authenticate": "authentifizieren",
 "a box of the API server\u0004authorize": "autorisieren",
@@ -463,6 +470,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Service",
 "{count} Services"
 ],
+"{percent} used": "{percent} genutzt",
+"{sum} of {limit} {unit} requested": "{sum} von {limit} {unit} angefordert",
 "Skip ahead": "Vorspulen",
 "Skipping…": "Spult vor…",
 "Chart height": "Höhe der Kurven",
