@@ -14,7 +14,7 @@ import { drawTimer } from './timer.js';
 
 const HEIGHTS = { slots: 24, gauge: 14, ticks: 18, timer: 22 };
 const [LINE, RING, WIDTH_MIN, SLOTS_MAX] = [17, 28, 120, 8];
-const LONGEST_WAIT = 44 * 60 + 44; // a timer keeps the room for this time, so that nothing moves while it runs
+const LONGEST_WAIT = 4 * 60 + 44; // a timer keeps the room for this time, so that nothing moves while it runs
 
 /** @type {(mark: Mark, seconds: number) => string} */
 const textOf = ({ text = '' }, seconds) => text.replace('{time}', span(Math.max(0, seconds)));

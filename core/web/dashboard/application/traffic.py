@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import chain
 from math import floor
 
@@ -213,7 +214,8 @@ def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]
         return
     if queues := [gauge for pod in pods_in(view, group) for gauge in queue(view, pod) if gauge.tone]:
         longest = max(queues, key=severity)
-        yield Row("queue", "", tone="bad" if longest.tone == "bad" else "wait", mark=longest)
+        tone: Tone = "bad" if longest.tone == "bad" else "wait"
+        yield Row("queue", longest.label, note=longest.text, tone=tone, mark=replace(longest, label="", text=""))
 
 
 def flows_of(view: ClusterView, seconds: float = LATE_MAX) -> list[Flow]:
