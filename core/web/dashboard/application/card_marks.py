@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import islice
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.grouping import group_by
@@ -18,24 +19,29 @@ from core.web.dashboard.marks.table import TABLE, Use, failed_a_probe
 def add_marks(document: Document, cards: Cards, *, is_recording: bool) -> None:
     """An exercise that hides anything gets only the slots of workloads, and a recording reads no disk."""
     view = replace(cards.view, disk=cache(cards.view.disk), is_past=cards.view.is_past or is_recording)
+    is_running = not (view.is_past or view.cluster.paused)
     addresses = group_by(cards.by_address, lambda address: (cards.of(address).id, address[0]))
     for card in document.cards:
         if (address := cards.addresses.get(card.id)) and address in cards.objects:
             stack = [cards.objects[each] for each in addresses[card.id, address[0]]]
             stack.sort(key=lambda obj: not failed_a_probe(view, obj))
             names = [] if card.is_open else cards.named_fields.get(card.id, [])
-            for use in (each for each in TABLE if each.resource == address[0] and not (each.fields and view.hidden)):
-                found = [(mark, obj) for obj in stack[:STACKS_MAX] for mark in _shown(view, use, obj, card, names)]
-                for alike in group_by(found, lambda each: (each[0].row, each[0].label)).values():
-                    mark, obj = max(alike, key=lambda each: severity(each[0]))
-                    is_shared = sum(each == mark for each, _ in alike) >= len(stack)
-                    _place(card, mark, "" if is_shared else name_of(obj)[1] or name_of(obj)[0])
-                    is_watched = (
-                        not all(mark.results) if isinstance(mark, Ticks) else mark.tone or names or card.is_open
-                    )
-                    document.is_changing |= bool(
-                        use.is_live and is_watched and not (view.is_past or view.cluster.paused)
-                    )
+            for use in TABLE:
+                if use.resource == address[0] and not (use.fields and view.hidden):
+                    document.is_changing |= _add(view, use, stack, card, names) and is_running
+
+
+def _add(view: ClusterView, use: Use, stack: Sequence[Obj], card: Card, names: Sequence[str]) -> bool:
+    """Add the worst marks of one use, and return whether the page should ask for them again."""
+    found = ((mark, obj) for obj in stack[:STACKS_MAX] for mark in _shown(view, use, obj, card, names))
+    most = None if use.is_live or len(stack) == 1 else 1  # each further timer could load another node's disk
+    is_watched = False
+    for alike in group_by(islice(found, most), lambda each: (each[0].row, each[0].label)).values():
+        mark, obj = max(alike, key=lambda each: severity(each[0]))
+        is_shared = sum(each == mark for each, _ in alike) >= len(stack)
+        _place(card, mark, "" if is_shared else name_of(obj)[1] or name_of(obj)[0])
+        is_watched |= not all(mark.results) if isinstance(mark, Ticks) else bool(mark.tone or names or card.is_open)
+    return use.is_live and is_watched
 
 
 def _shown(view: ClusterView, use: Use, obj: Obj, card: Card, names: Sequence[str]) -> Iterator[Mark]:
@@ -50,7 +56,7 @@ def _shown(view: ClusterView, use: Use, obj: Obj, card: Card, names: Sequence[st
 def _place(card: Card, mark: Mark, pod: str) -> None:
     """Put a mark on its field's row, or else below the title. It names the `pod` unless it is true of the whole stack."""
     if row := next((row for row in card.rows if row.id == mark.row), None):
-        mark = replace(mark, label=pod, text="" if row.note and mark.type == "gauge" else mark.text)
+        mark = replace(mark, label=pod, text="" if "hard" in row.path else mark.text)  # a quota's row has the amounts
         card.rows[card.rows.index(row)] = replace(row, mark=mark)
     elif isinstance(mark, Timer):
         card.marks = [*card.marks, replace(mark, text=f"{pod}: {mark.text}") if pod else mark]
