@@ -161,7 +161,7 @@ function routesOf(edges, cardSlots) {
         [-1, 1].every((side) => cardSlots.some((slot) => slot.group === group && side * (slot.column - column) >= 0));
       const group = [from.slot.group, to.slot.group].filter(Boolean).find(surrounds) ?? '';
       const slot = { ...text, x: 0, y: mean([yOf(from), yOf(to)]), column, group, links: [] };
-      return { slot, offset: text.height + 2 };
+      return { slot, offset: text.height + (text.height && edge.rate ? 5 : 2) };
     });
     /** @type {Port[]} */
     const ports = [from, ...between, to];

@@ -231,7 +231,7 @@ function drawLine({ edge, points: fromLeft, mark, isReversed }, cards, passOn) {
     element('title', {}, title.trim()),
     flow.rate ? painted((pen) => drawFlow(pen, flow, d)) : element('path', { d }),
     edge.subject || flow.rate ? element('path', { d, class: 'app-target' }) : '',
-    dot(start),
+    flow.rate ? '' : dot(start),
     typeof edge.rate === 'number' && start.x !== end.x ? arrow() : dot(end),
     isBroken && stop ? element('g', { transform: `translate(${stop.x} ${stop.y})` }, ...cross) : '',
   );

@@ -57,8 +57,11 @@ export const nameParts = ({ name, workload, suffix }) =>
 export const marksHeight = (marks = []) =>
   marks.reduce((sum, mark) => sum + (mark ? blockSize(mark).height + MARK_GAP : 0), 0);
 
+/** @type {(row: Row) => string} The caption of a row's mark, if it can take the place of the note. */
+const inlineCaption = ({ note, mark }) => (!note && !mark?.label && mark?.type !== 'timer' && mark?.text) || '';
+
 /** @type {(row: Row) => number} */
-export const textHeight = ({ key, value, note, mark }) => (key || value || note || !mark ? ROW : MARK_GAP);
+export const textHeight = (row) => (row.mark && (inlineCaption(row) || !(row.key || row.value)) ? MARK_GAP : ROW);
 
 /** @type {(row: Row) => number} */
 export const rowHeight = (row) => textHeight(row) + marksHeight([row.mark]);
@@ -83,7 +86,7 @@ export function cardSize({ below, ...card }) {
       noteWidth(card.status, card.tone),
     ...marks.map((mark) => blockSize(mark).width),
     nameOffset(card) + width(nameParts(card).join(''), 'strong') + (hasToggle(card) ? TOGGLE : 0),
-    ...card.rows.map((row) => textWidth(row) + noteWidth(row.note, signedTone(row))),
+    ...card.rows.map((row) => textWidth(row) + noteWidth(row.note || inlineCaption(row), signedTone(row))),
   );
   return {
     width: Math.max(card.widthMin ?? WIDTH_MIN, Math.ceil((widest + 2 * PADDING) / WIDTH_STEP) * WIDTH_STEP),

@@ -17,7 +17,8 @@ const [LINE, RING, WIDTH_MIN, SLOTS_MAX] = [17, 28, 120, 8];
 const LONGEST_WAIT = 4 * 60 + 44; // a timer keeps the room for this time, so that nothing moves while it runs
 
 /** @type {(mark: Mark, seconds: number) => string} */
-const textOf = ({ text = '' }, seconds) => text.replace('{time}', span(Math.max(0, seconds)));
+const textOf = ({ text = '' }, seconds) =>
+  text.replace('{time}', Number.isNaN(seconds) ? '…' : span(Math.max(0, seconds)));
 
 /** @type {(mark: Mark) => number} */
 const captionHeight = ({ type, label, text }) => (type !== 'timer' && (label || text) ? LINE : 0);

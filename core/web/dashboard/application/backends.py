@@ -43,7 +43,7 @@ def served_rows(cards: Cards, card: Card, served: Counter[str], failed: Counter[
     if "served" in cards.named_fields.get(card.id, ()) and len(pods) <= LISTED_MAX and (served or failed):
         for subject, pod in pods.items():
             yield _row(f"served.{subject}", [served[subject]], failed[subject], name_of(pod)[1])
-    elif any(served[each] or failed[each] for each in pods):
+    elif any(served[each] or (failed[each] and not card.tone) for each in pods):  # a status explains the failures
         failures = sum(failed[each] for each in pods)
         yield _row("traffic", [served[each] for each in pods], failures, tr("recently"))
 

@@ -8,6 +8,7 @@ from itertools import islice
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
+from core.lib.kube.pods import container_statuses
 from core.web.dashboard.application.cards import STACKS_MAX, Cards
 from core.web.dashboard.application.fields import is_named
 from core.web.dashboard.application.model import Card, Document
@@ -29,6 +30,8 @@ def add_marks(document: Document, cards: Cards, *, is_recording: bool) -> None:
             for use in TABLE:
                 if use.resource == address[0] and not (use.fields and view.hidden):
                     document.is_changing |= _add(view, use, stack, card, names) and is_running
+            if card.pods and any(row.mark for row in card.rows) and len(container_statuses(stack[0])) == 1:
+                card.rows = [row for row in card.rows if row.note or not row.is_heading]  # the marks need the room
 
 
 def _add(view: ClusterView, use: Use, stack: Sequence[Obj], card: Card, names: Sequence[str]) -> bool:

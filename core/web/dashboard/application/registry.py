@@ -34,7 +34,8 @@ def _layer_rows(manifest: Manifest) -> list[Row]:
     """Return the top layers, stacked on the base image. The start of its digest shows which layer a push changed."""
     rows = [Row("layers", tr("Image layers"), is_heading=True)]
     for index, step in enumerate(manifest.layers[::-1][:LAYERS_MAX]):
-        rows.append(Row(f"layers.{index}", shortened(step.instruction), note=step.layer.removeprefix("sha256:")[:6]))
+        instruction = step.instruction.replace("/bin/sh -c ", "")
+        rows.append(Row(f"layers.{index}", shortened(instruction), note=step.layer.removeprefix("sha256:")[:6]))
     if rest := manifest.layers[:-LAYERS_MAX]:
         rows.append(Row("more", tr("and {count} more", count=len(rest))))
     return [*rows, Row("layers.base", shortened(f"FROM {manifest.base.rpartition('/')[2]}"))]
